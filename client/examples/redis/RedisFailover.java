@@ -221,7 +221,7 @@ public final class RedisFailover {
         }
     }
 
-    /** A process of Redis on a free port of loopback, without files. */
+    /** A process of Redis on a free port of loopback. A replica keeps what it receives in the working folder. */
     private static final class Server {
         private final int port;
         private final Process process;
@@ -236,6 +236,8 @@ public final class RedisFailover {
                     String.valueOf(port),
                     "--bind",
                     "127.0.0.1",
+                    "--dbfilename",
+                    port + ".rdb",
                     "--save",
                     "",
                     "--repl-diskless-sync-delay",
