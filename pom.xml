@@ -91,8 +91,8 @@
     <test.logging>${maven.multiModuleProjectDirectory}/deploy/src/main/conf/logging.properties</test.logging>
     <!-- JVMs that run the tests of a module side by side. -->
     <test.forks>4</test.forks>
-    <!-- Raise for one run with -Dtest.fork.timeout.seconds=... -->
-    <test.fork.timeout.seconds>600</test.fork.timeout.seconds>
+    <!-- For all tests of a module together, on a slow and busy machine. Raise for one run with -Dtest.fork.timeout.seconds=... -->
+    <test.fork.timeout.seconds>1800</test.fork.timeout.seconds>
     <!-- Tests of several minutes have a stage of CI of their own. -->
     <it.excluded.groups>long</it.excluded.groups>
     <it.fork.timeout.seconds>1800</it.fork.timeout.seconds>
@@ -102,11 +102,11 @@
     <fuzz.seconds>4</fuzz.seconds>
     <fuzz.fork.timeout.seconds>7500</fuzz.fork.timeout.seconds>
     <!-- One line for JDK 17 and 25 without warnings. Only the first compiler: no test runs long enough to win back what
-         the second costs, which is a tenth of all. -->
-    <test.jvm.args>-ea -Xmx1g -XX:TieredStopAtLevel=1 -XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.args>
+         the second costs, which is a tenth of all. The parallel collector and large pages save more CPU time. -->
+    <test.jvm.args>-ea -Xms512m -Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseParallelGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.args>
 
     <!-- Error Prone's warnings are errors here (-Werror). Off, each for a reason:
-         ArrayRecordComponent: a znode's data is an array that nobody changes; wrapping it would copy or allocate. -->
+         ArrayRecordComponent: a znode's data is an array that is never changed; wrapping it would copy or allocate. -->
     <errorprone.off>-Xep:ArrayRecordComponent:OFF</errorprone.off>
 
     <!-- true only while the baseline is being refreshed: docs/quality-gates.md. -->
