@@ -12,6 +12,8 @@ enum ComparedWorkload {
     SET(8, 32, ComparedWorkload::set),
     /** One write after the other. */
     SET_1X1(1, 1, ComparedWorkload::set),
+    /** The same with the client at a follower. */
+    SET_1X1_FOLLOWER(1, 1, ComparedWorkload::set),
     /** Reads the state of the client's member. */
     GET(8, 32, LoadClient::get),
     /** Reads of the newest. */
@@ -71,6 +73,11 @@ enum ComparedWorkload {
 
     int clients() {
         return clients;
+    }
+
+    /** The member of a client, counted from the leader: clients are spread over the members alike. */
+    int placeOf(int client) {
+        return this == SET_1X1_FOLLOWER ? client + 1 : client;
     }
 
     /** Number of concurrent operations of each client. */

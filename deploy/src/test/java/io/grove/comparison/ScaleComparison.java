@@ -75,6 +75,7 @@ final class ScaleComparison implements Callable<Integer> {
                 Runtime.getRuntime().addShutdownHook(new Thread(system::close));
                 system.start();
                 system.awaitReady(Deadline.after(PATIENCE));
+                note(system, "CPU of a member from its start until it is ready, s", allCpu(system).toMillis() / 3e3);
                 EqualTerms.require(system);
                 measureSessions(system);
                 measureZnodes(system);
@@ -111,8 +112,11 @@ final class ScaleComparison implements Callable<Integer> {
 
     private void measureSessions(ComparedSystem system) throws Exception {
         note(system, "members' CPU while idle, without sessions, % of a core", idleCpu(system));
-        // Virtual machines that have just started compile for longer than these openings take: a round is not counted.
-        LoadClient.closeAll(openSessions(system, "/warmup"));
+        // Virtual machines that have just started compile for longer than these openings take.
+        Deadline young = Deadline.after(PATIENCE);
+        List<LoadClient> first = openSessions(system, "/first");
+        note(system, "the first sessions after the start, opened per second", perSecond(sessions, young));
+        LoadClient.closeAll(first);
         Deadline begun = Deadline.after(PATIENCE);
         List<LoadClient> clients = openSessions(system, "/session");
         try {

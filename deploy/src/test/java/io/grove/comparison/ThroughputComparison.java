@@ -138,7 +138,7 @@ final class ThroughputComparison implements Callable<Integer> {
 
     private BenchResult measure(ComparedSystem system, ComparedWorkload workload, int lasting) throws Exception {
         ClosedLoop loop = new ClosedLoop();
-        List<LoadClient> clients = connect(system, workload.clients());
+        List<LoadClient> clients = connect(system, workload);
         try {
             operations(clients, workload).forEach(loop::keep);
             return loop.measure(
@@ -149,12 +149,11 @@ final class ThroughputComparison implements Callable<Integer> {
         }
     }
 
-    /** Clients spread over the members alike; a single one is at the leader. */
-    private static List<LoadClient> connect(ComparedSystem system, int count) throws Exception {
+    private static List<LoadClient> connect(ComparedSystem system, ComparedWorkload workload) throws Exception {
         int leader = ComparedSystem.members().indexOf(system.leader());
         List<LoadClient> clients = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            clients.add(system.loadClient(ComparedSystem.members().get((leader + i) % 3)));
+        for (int i = 0; i < workload.clients(); i++) {
+            clients.add(system.loadClient(ComparedSystem.members().get((leader + workload.placeOf(i)) % 3)));
         }
         return clients;
     }
