@@ -59,7 +59,7 @@ def control_access(channel, tree):
     proven = "bob:" + base64.b64encode(hashlib.sha1(b"bob:secret").digest()).decode()
     check(("digest", proven) in [(i.scheme, i.id) for i in who.identities], "the ensemble knows bob")
 
-    # `auth` stands for whoever sets the list; everybody else may read.
+    # `auth` stands for the client that sets the list; all others may read.
     everything = [
         common_pb2.PERMISSION_READ,
         common_pb2.PERMISSION_WRITE,
@@ -81,7 +81,7 @@ def control_access(channel, tree):
     except grpc.RpcError as error:
         check(error.code() == grpc.StatusCode.PERMISSION_DENIED, f"not {error.code().name}")
     else:
-        check(False, "nobody but bob may set it")
+        check(False, "only bob may set it")
     call(tree.Set, tree_pb2.SetRequest(path=f"{ROOT}/a/b", data=b"bob's"), BOB)
     masked = call(tree.GetAcl, tree_pb2.GetAclRequest(path=f"{ROOT}/a/b")).acl.entries[0].identity.id
     check(masked == "bob:x", "the hash is for those with ADMIN")
@@ -105,7 +105,7 @@ def scan(tree):
 
 
 def resume_a_watch(channel, tree):
-    """What happens while nobody listens is told later: a watch goes on from the zxid of its last message."""
+    """Events are not lost while no client listens: a watch continues from the zxid of its last message."""
     service = watch_pb2_grpc.WatchServiceStub(channel)
 
     def request(from_zxid=None):

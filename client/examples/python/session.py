@@ -18,7 +18,7 @@ from grove.v1 import session_pb2, session_pb2_grpc  # noqa: E402
 def connect(servers):
     """A channel to whichever of the servers ("host:port,host:port", as IPv4 addresses) can be reached.
 
-    gRPC itself goes on to the next address when a member dies; all we do is to make it try again soon.
+    gRPC itself continues with the next address when a member dies; all we do is to make it try again soon.
     """
     return grpc.insecure_channel(
         "ipv4:" + servers,
@@ -45,7 +45,7 @@ class Session:
         self.timeout_seconds = opened.timeout.ToMilliseconds() / 1000
         # Set when the ensemble says that the session is gone: its ephemerals are, too.
         self.expired = threading.Event()
-        # How many signs of life were answered.
+        # How many heartbeats were answered.
         self.heartbeats = 0
 
         self._stopped = threading.Event()

@@ -128,9 +128,9 @@ def live_and_die(channel, tree, events, timeout_seconds):
     print(f"5. session {session.id:#x} (timeout {session.timeout_seconds:g} s) owns {path}; the watch told us")
 
     time.sleep(session.timeout_seconds * 1.5)
-    check(session.heartbeats >= 3, "the signs of life were answered")
+    check(session.heartbeats >= 3, "the heartbeats were answered")
     check(call(tree.Exists, tree_pb2.ExistsRequest(path=path)).HasField("stat"), "kept alive, it stays")
-    print(f"6. still there after 1.5 timeouts and {session.heartbeats} signs of life")
+    print(f"6. still there after 1.5 timeouts and {session.heartbeats} heartbeats")
 
     session.abandon()
     fell_silent = time.monotonic()

@@ -47,7 +47,7 @@ def main():
 
 
 def follow(channel, group, session):
-    """Says what happens in the group. A broken stream goes on, at another member, where the old one ended."""
+    """Says what happens in the group. A broken stream continues, at another member, where the old one ended."""
     stub = watch_pb2_grpc.WatchServiceStub(channel)
     request = watch_pb2.WatchRequest(path=group, mode=watch_pb2.WATCH_MODE_PERSISTENT_RECURSIVE)
     while not session.expired.is_set():

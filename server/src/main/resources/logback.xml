@@ -6,7 +6,7 @@
     </encoder>
   </appender>
 
-  <!-- Why a member does not start, or ends: one line on standard error, for whoever has started it. -->
+  <!-- Why a member does not start, or ends: one line on standard error, for the operator or supervisor. -->
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <filter class="ch.qos.logback.classic.filter.ThresholdFilter">

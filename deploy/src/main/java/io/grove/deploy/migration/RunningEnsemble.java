@@ -95,7 +95,7 @@ final class RunningEnsemble {
 
     private static String reason(IOException failure) {
         if (failure instanceof ConnectException) {
-            return "nobody listens, and followers don't";
+            return "its port is closed, as that of a follower is";
         }
         if (failure instanceof UnknownHostException) {
             return "there is no such host";

@@ -186,7 +186,7 @@ public final class UpCommand implements Callable<Integer> {
             output.output().result(fields, layout.clientAddresses(), "");
             return;
         }
-        String leader = ensemble.leader().orElse("nobody");
+        String leader = ensemble.leader().orElse("");
         for (MemberPorts member : layout.members()) {
             out.printf(
                     "%-3s pid %-7d clients %s:%d  metrics http://%s:%d/metrics%s%n",

@@ -149,7 +149,7 @@ public final class Settings {
                     + " that of a proxy, for example."));
 
     public static final Setting<Boolean> CONSOLE_READ_ONLY = ROWS.add(yesOrNo(
-            "console.read.only", "false", "Whether the console refuses to change anything, whoever is logged in."));
+            "console.read.only", "false", "Whether the console refuses to change anything, even for the superuser."));
 
     static {
         ROWS.add(TlsSettings.ROWS);

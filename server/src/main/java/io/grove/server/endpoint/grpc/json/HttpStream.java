@@ -16,6 +16,6 @@ public interface HttpStream {
     /** Sets what runs whenever the client can take more, on the thread of its connection. */
     void onReady(Runnable task);
 
-    /** Runs a task when the connection has ended, whoever has ended it. */
+    /** Runs a task when the connection was ended by either side. */
     void onEnd(Runnable task);
 }
