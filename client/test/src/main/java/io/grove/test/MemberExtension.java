@@ -5,33 +5,49 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.platform.commons.support.AnnotationSupport;
 
-/** Keeps one member for each test class, and tidies it up after each test. */
+/** Keeps one ensemble for each test class, and tidies it up after each test. */
 final class MemberExtension implements ParameterResolver, AfterEachCallback {
     private static final Namespace NAMESPACE = Namespace.create(MemberExtension.class);
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext test) {
         Class<?> type = parameter.getParameter().getType();
-        return type == GroveClient.class || type == TestMember.class;
+        return type == GroveClient.class || type == TestMember.class || type == TestEnsemble.class;
     }
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext test) {
-        TestMember member = member(test);
-        return parameter.getParameter().getType() == TestMember.class ? member : member.connect();
+        Class<?> type = parameter.getParameter().getType();
+        if (type == TestMember.class) {
+            if (members(test) != 1) {
+                throw new ParameterResolutionException("with several members, take a TestEnsemble, not a TestMember");
+            }
+            return new TestMember(ensemble(test));
+        }
+        return type == TestEnsemble.class ? ensemble(test) : ensemble(test).connect();
     }
 
-    /** The store of the class closes the member after the last test. Uses only what JUnit 5 has, too. */
-    private static synchronized TestMember member(ExtensionContext test) {
+    /** The store of the class closes the ensemble after the last test. Uses only what JUnit 5 has, too. */
+    private static synchronized TestEnsemble ensemble(ExtensionContext test) {
         ExtensionContext.Store store = ofClass(test).getStore(NAMESPACE);
-        TestMember member = store.get(TestMember.class, TestMember.class);
-        if (member == null) {
-            member = TestMember.start();
-            store.put(TestMember.class, member);
+        int members = members(test);
+        TestEnsemble ensemble = store.get(members, TestEnsemble.class);
+        if (ensemble == null) {
+            ensemble = TestEnsemble.start(members);
+            store.put(members, ensemble);
         }
-        return member;
+        return ensemble;
+    }
+
+    /** A nested class without the annotation has as many as the class around it. */
+    private static int members(ExtensionContext test) {
+        return AnnotationSupport.findAnnotation(test.getTestClass(), GroveTest.class)
+                .map(GroveTest::members)
+                .orElseGet(() -> members(test.getParent().orElseThrow()));
     }
 
     private static ExtensionContext ofClass(ExtensionContext test) {
@@ -44,9 +60,9 @@ final class MemberExtension implements ParameterResolver, AfterEachCallback {
 
     @Override
     public void afterEach(ExtensionContext test) throws InterruptedException {
-        TestMember member = ofClass(test).getStore(NAMESPACE).get(TestMember.class, TestMember.class);
-        if (member != null) {
-            member.reset();
+        TestEnsemble ensemble = ofClass(test).getStore(NAMESPACE).get(members(test), TestEnsemble.class);
+        if (ensemble != null) {
+            ensemble.reset();
         }
     }
 }

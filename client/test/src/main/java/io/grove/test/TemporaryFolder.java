@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A folder for the data of one member. */
+/** A folder for the data of one ensemble. */
 final class TemporaryFolder {
     private final Path path;
 
@@ -16,7 +16,7 @@ final class TemporaryFolder {
         try {
             path = Files.createTempDirectory("grove-test-");
         } catch (IOException e) {
-            throw new UncheckedIOException("no folder for the member's data", e);
+            throw new UncheckedIOException("no folder for the members' data", e);
         }
     }
 
@@ -32,7 +32,7 @@ final class TemporaryFolder {
                 Files.delete(file);
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("the member's data could not be deleted", e);
+            throw new UncheckedIOException("the members' data could not be deleted", e);
         }
     }
 }

@@ -89,4 +89,9 @@ class GroveTestTest {
             assertThatThrownBy(() -> member.disconnect(client)).isInstanceOf(IllegalArgumentException.class);
         }
     }
+
+    @Test
+    void anEvenNumberOfMembersIsRefused() {
+        assertThatThrownBy(() -> TestEnsemble.start(2)).hasMessageContaining("1, 3 or 5 members");
+    }
 }

@@ -1,0 +1,78 @@
+package io.grove.test;
+
+import io.grove.Grove;
+import io.grove.client.BlockingGrove;
+import io.grove.client.ClientConfig;
+import io.grove.client.Credential;
+import io.grove.client.GroveAdmin;
+import io.grove.client.GroveClient;
+import io.grove.client.SessionInfo;
+import io.grove.client.internal.Connections;
+import io.grove.client.internal.Line;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+
+/** The clients of a test with their lines, and what the superuser does for it. Thread-safe. */
+final class Clients {
+    /** A superuser, who may delete what a test has protected. */
+    private static final Credential SUPERUSER = Credential.digest("super", "test");
+
+    static final String SUPERUSER_DIGEST = "super:D/InIHSb7yEEbrWz8b9l71RjZJU=";
+
+    private final String servers;
+    private final Map<GroveClient, Line> clients = new ConcurrentHashMap<>();
+
+    Clients(String servers) {
+        this.servers = servers;
+    }
+
+    GroveClient connect(UnaryOperator<ClientConfig> settings) {
+        ClientConfig config = settings.apply(ClientConfig.of(servers).withClientName("test"));
+        Line[] line = new Line[1];
+        GroveClient client = Connections.clientOfTest(config, made -> line[0] = made);
+        clients.put(client, line[0]);
+        client.connectedInTime().join();
+        return client;
+    }
+
+    Line line(GroveClient client) {
+        Line line = clients.get(client);
+        if (line == null) {
+            throw new IllegalArgumentException("this client does not come from connect() of this member or ensemble");
+        }
+        return line;
+    }
+
+    void endSession(GroveClient client) {
+        SessionInfo session =
+                client.session().orElseThrow(() -> new IllegalArgumentException("the client has no session yet"));
+        try (GroveAdmin admin = Grove.admin(asSuperuser())) {
+            admin.killSession(session.id()).join();
+        }
+    }
+
+    private ClientConfig asSuperuser() {
+        return ClientConfig.of(servers).withCredentials(List.of(SUPERUSER));
+    }
+
+    void emptyTree() throws InterruptedException {
+        try (GroveClient client = Grove.connect(asSuperuser())) {
+            BlockingGrove grove = client.blocking();
+            for (String name : grove.children("/")) {
+                if (!name.equals("zookeeper")) {
+                    Trees.delete(grove, "/" + name);
+                }
+            }
+        }
+    }
+
+    void closeAll() {
+        clients.forEach((client, line) -> {
+            line.mend();
+            client.closeAsync().join();
+        });
+        clients.clear();
+    }
+}

@@ -1,0 +1,100 @@
+package io.grove.test;
+
+import io.grove.Grove;
+import io.grove.client.ClientConfig;
+import io.grove.client.GroveClient;
+import io.grove.client.MemberAddress;
+import io.grove.client.MemberClient;
+import io.grove.server.GroveServer;
+import io.grove.server.ServerStartException;
+import io.grove.server.config.ConfigException;
+import io.grove.server.config.ConfigLoader;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The server of one member, which keeps its ports and data when it is stopped. Not thread-safe. */
+final class EmbeddedServer {
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    private final String id;
+    private final Path data;
+    private final int[] ports = FreePorts.find(3);
+    private @Nullable GroveServer server;
+
+    EmbeddedServer(String id, Path folder) {
+        this.id = id;
+        this.data = folder.resolve(id);
+    }
+
+    String id() {
+        return id;
+    }
+
+    String address() {
+        return "127.0.0.1:" + ports[0];
+    }
+
+    boolean isRunning() {
+        return server != null;
+    }
+
+    /** Starts it as one of these members, without waiting for a leader. */
+    void start(List<EmbeddedServer> members) {
+        try {
+            GroveServer starting =
+                    new GroveServer(ConfigLoader.load(flags(members), Map.of()).config(), end -> {});
+            starting.start();
+            server = starting;
+        } catch (ConfigException | ServerStartException e) {
+            throw new IllegalStateException("member " + id + " did not start: " + e.getMessage(), e);
+        }
+    }
+
+    private List<String> flags(List<EmbeddedServer> members) {
+        // A single member elects itself at once. Several must not take a busy JVM for a dead leader.
+        boolean isAlone = members.size() == 1;
+        return List.of(
+                "--cluster=test",
+                "--member=" + id,
+                "--members=" + members.stream().map(EmbeddedServer::entry).collect(Collectors.joining(",")),
+                "--data=" + data,
+                "--listen.host=127.0.0.1",
+                "--admin.port=0",
+                "--super.digest=" + Clients.SUPERUSER_DIGEST,
+                "--session.timeout.min=500ms",
+                "--tick=50ms",
+                "--election.timeout.min=" + (isAlone ? "50ms" : "1s"),
+                "--election.timeout.max=" + (isAlone ? "400ms" : "2s"),
+                "--container.empty.max=100ms");
+    }
+
+    private String entry() {
+        return id + "=" + address() + ":" + ports[1] + ":" + ports[2];
+    }
+
+    /** Waits until it opens a session, for which it needs a leader and all earlier writes. */
+    void awaitService() {
+        try (GroveClient client = Grove.connect(ClientConfig.of(address()).withRequestTimeout(PATIENCE))) {
+            client.connectedInTime().join();
+        }
+    }
+
+    /** The id of the leader that it knows; empty during an election. */
+    String leader() {
+        try (MemberClient member = Grove.member(MemberAddress.parse(address()), PATIENCE)) {
+            return member.status().join().raft().leader();
+        }
+    }
+
+    /** Harmless when it is stopped. */
+    void stop() {
+        if (server != null) {
+            server.close();
+            server = null;
+        }
+    }
+}
