@@ -2,88 +2,106 @@ package io.grove.deploy.system;
 
 import io.grove.Grove;
 import io.grove.client.ClientConfig;
+import io.grove.client.Committed;
 import io.grove.client.GroveClient;
 import io.grove.client.Operation;
 import io.grove.client.SessionState;
 import io.grove.client.SetOptions;
-import io.grove.client.recipe.DistributedLock;
-import io.grove.client.recipe.DistributedLock.Held;
+import io.grove.deploy.system.ContestedRecipe.Claim;
+import io.grove.deploy.system.ContestedRecipe.Grant;
+import io.grove.deploy.system.LockUses.Use;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Queue;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Acquires a lock, writes under it and releases it, again and again, with a session of its own; does not always wait
- * until it has the lock. When its session has ended it continues with a new one.
+ * Contends for all recipes at the same time, with a session of its own: acquires each, writes twice under it and
+ * releases it, again and again; does not always wait until it has it. After its session it continues with a new one.
  */
 final class Contender {
-    static final String LOCK = "/lock";
     static final String GUARDED = "/guarded";
-
-    /**
-     * A write under the lock that has succeeded.
-     *
-     * @param zxid its place in the order of all writes
-     * @param token the fencing token of the lock
-     */
-    record Use(long zxid, long token) {}
 
     private final ClientConfig config;
     private final Random random;
-    private final Queue<Use> uses = new ConcurrentLinkedQueue<>();
-    private final CompletableFuture<Void> finished = new CompletableFuture<>();
+    private final LockUses uses;
+    private final Map<ContestedRecipe, Claim> claims = new ConcurrentHashMap<>();
+    private final List<CompletableFuture<Void>> loops = new ArrayList<>();
     private volatile boolean finishing;
-    private volatile CompletableFuture<Held> acquisition = new CompletableFuture<>();
-    private volatile GroveClient client;
+    private GroveClient client;
 
-    Contender(ClientConfig config, long seed) {
+    Contender(ClientConfig config, long seed, LockUses uses) {
         this.config = config;
+        this.uses = uses;
         random = new Random(seed);
         client = Grove.connect(config);
     }
 
-    /** Starts, or continues. */
-    void next() {
+    void start() {
+        for (ContestedRecipe recipe : ContestedRecipe.values()) {
+            CompletableFuture<Void> finished = new CompletableFuture<>();
+            loops.add(finished);
+            next(recipe, finished);
+        }
+    }
+
+    private void next(ContestedRecipe recipe, CompletableFuture<Void> finished) {
         if (finishing) {
             finished.complete(null);
             return;
         }
-        if (client.state() == SessionState.EXPIRED) {
-            client.close();
-            client = Grove.connect(config);
-        }
-        CompletableFuture<Held> acquired = new DistributedLock(client, LOCK).acquireAsync();
-        acquisition = acquired;
+        GroveClient holder = client();
+        Claim claim = recipe.claim(holder, random);
+        claims.put(recipe, claim);
         if (random.nextInt(4) == 0) {
-            acquired.orTimeout(random.nextInt(500), TimeUnit.MILLISECONDS);
+            var unusedLimit = claim.waiting().orTimeout(random.nextInt(500), TimeUnit.MILLISECONDS);
         }
-        var unused = acquired.thenCompose(this::use).whenCompleteAsync((done, failure) -> next());
+        var unused = claim.granted()
+                .thenCompose(grant -> use(holder, claim, grant))
+                .whenCompleteAsync((done, failure) -> next(recipe, finished));
     }
 
-    /** Completes when the lock is released. */
-    private CompletableFuture<Void> use(Held held) {
-        return client.commit(
-                        List.of(Operation.check(held.znode()), Operation.set(GUARDED, new byte[0], SetOptions.any())))
-                .thenAccept(written -> uses.add(new Use(written.zxid(), held.fencingToken())))
+    /** Completes after the release. A write that succeeds shows that the session, and so the lock, was still there. */
+    private CompletableFuture<Void> use(GroveClient holder, Claim claim, Grant grant) {
+        return write(holder, grant)
+                .thenCompose(first -> write(holder, grant)
+                        .exceptionally(failure -> first)
+                        .thenAccept(last -> note(claim, grant, first, last)))
                 .exceptionally(failure -> null)
-                .thenCompose(written -> held.release());
+                .thenCompose(written -> grant.release().get());
+    }
+
+    private static CompletableFuture<Long> write(GroveClient holder, Grant grant) {
+        List<Operation> operations = new ArrayList<>(grant.checks());
+        operations.add(Operation.set(GUARDED, new byte[0], SetOptions.any()));
+        return holder.commit(operations).thenApply(Committed::zxid);
+    }
+
+    private void note(Claim claim, Grant grant, long firstZxid, long lastZxid) {
+        claim.paths().forEach(path -> uses.add(new Use(path, claim.places(), grant.token(), firstZxid, lastZxid)));
     }
 
     /** Waits for no lock any more; completes when none is held. */
     CompletableFuture<Void> finish() {
         finishing = true;
-        acquisition.cancel(false);
-        return finished;
+        claims.values().forEach(claim -> claim.waiting().cancel(false));
+        return CompletableFuture.allOf(loops.toArray(CompletableFuture[]::new));
     }
 
-    Queue<Use> uses() {
-        return uses;
-    }
-
-    GroveClient client() {
+    /** Its client, a new one when the session has expired. */
+    synchronized GroveClient client() {
+        if (client.state() == SessionState.EXPIRED && !finishing) {
+            client.close();
+            client = Grove.connect(config);
+        }
         return client;
+    }
+
+    void close() {
+        finishing = true;
+        client().close();
     }
 }

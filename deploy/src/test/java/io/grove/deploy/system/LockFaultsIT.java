@@ -1,7 +1,5 @@
 package io.grove.deploy.system;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.grove.Grove;
 import io.grove.client.ClientConfig;
 import io.grove.client.CreateOptions;
@@ -12,22 +10,20 @@ import io.grove.client.Stat;
 import io.grove.client.recipe.DistributedLock;
 import io.grove.deploy.ensemble.EnsembleLayout;
 import io.grove.deploy.ensemble.LocalEnsemble;
-import io.grove.deploy.system.Contender.Use;
 import io.grove.deploy.time.Deadline;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Contenders for one lock, while members are killed or stand still, and sessions are killed. */
+/** Contenders for each kind of lock, while members are killed or stand still, and sessions are killed. */
 class LockFaultsIT {
     /** Longer, with {@code -Dlock.seconds=60}, among the long process tests. */
     private static final Duration FAULTS = Duration.ofSeconds(Integer.getInteger("lock.seconds", 5));
@@ -39,9 +35,15 @@ class LockFaultsIT {
 
     private static final Duration OUTAGE = Duration.ofMillis(1_200);
 
+    private static final List<String> PATHS = Stream.of(ContestedRecipe.values())
+            .flatMap(recipe -> recipe.paths().stream())
+            .toList();
+
+    private final LockUses uses = new LockUses();
+
     @Test
     @Timeout(value = 4, unit = TimeUnit.MINUTES)
-    void noTwoHoldTheLockAndNothingIsLeftBehind(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder)
+    void holdersExcludeEachOtherAndNothingIsLeftBehind(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder)
             throws Exception {
         try (LocalEnsemble ensemble =
                 LocalEnsemble.at(EnsembleLayout.atFreePorts(folder, 3), Distribution.launcher(), List.of())) {
@@ -51,14 +53,14 @@ class LockFaultsIT {
             try (GroveClient observer = Grove.connect(config)) {
                 observer.blocking().create(Contender.GUARDED, null, CreateOptions.persistent());
                 List<Contender> contenders = IntStream.range(0, CONTENDERS)
-                        .mapToObj(i -> new Contender(config.withRequestTimeout(REQUEST_TIMEOUT), i))
+                        .mapToObj(i -> new Contender(config.withRequestTimeout(REQUEST_TIMEOUT), i, uses))
                         .toList();
                 try {
-                    contenders.forEach(Contender::next);
+                    contenders.forEach(Contender::start);
                     harm(ensemble, config, contenders);
                     verify(observer, contenders);
                 } finally {
-                    contenders.forEach(contender -> contender.client().close());
+                    contenders.forEach(Contender::close);
                 }
             }
         }
@@ -106,8 +108,8 @@ class LockFaultsIT {
         ensemble.awaitComplete(Distribution.patience());
     }
 
-    private static int znodesOfTheLock(GroveClient observer) {
-        return observer.exists(Contender.LOCK, ReadOptions.linearizable())
+    private static int znodesOfTheLock(GroveClient observer, String path) {
+        return observer.exists(path, ReadOptions.linearizable())
                 .join()
                 .stat()
                 .map(Stat::numChildren)
@@ -115,24 +117,22 @@ class LockFaultsIT {
     }
 
     /** While the sessions live, so that no znode has gone with its session. */
-    private static void verify(GroveClient observer, List<Contender> contenders) throws Exception {
+    private void verify(GroveClient observer, List<Contender> contenders) throws Exception {
+        for (String path : PATHS) {
+            Distribution.patience()
+                    .await("a write under " + path, () -> !uses.of(path).isEmpty());
+        }
         CompletableFuture.allOf(contenders.stream().map(Contender::finish).toArray(CompletableFuture[]::new))
                 .get(60, TimeUnit.SECONDS);
-        new DistributedLock(observer, Contender.LOCK)
-                .acquire(Duration.ofSeconds(60))
-                .release()
-                .get(60, TimeUnit.SECONDS);
-        Distribution.patience().await("all znodes of the lock gone", () -> znodesOfTheLock(observer) == 0);
-
-        List<Use> uses = new ArrayList<>();
-        contenders.forEach(contender -> uses.addAll(contender.uses()));
-        uses.sort(Comparator.comparingLong(Use::zxid));
-        System.out.println(uses.size() + " writes under the lock");
-        assertThat(uses)
-                .extracting(Use::token)
-                .as("tokens in the order of writes")
-                .isNotEmpty()
-                .isSorted()
-                .doesNotHaveDuplicates();
+        for (String path : PATHS) {
+            new DistributedLock(observer, path)
+                    .acquire(Duration.ofSeconds(60))
+                    .release()
+                    .get(60, TimeUnit.SECONDS);
+            Distribution.patience()
+                    .await("all znodes of " + path + " gone", () -> znodesOfTheLock(observer, path) == 0);
+            System.out.println(uses.of(path).size() + " holders have written under " + path);
+            uses.verify(path);
+        }
     }
 }

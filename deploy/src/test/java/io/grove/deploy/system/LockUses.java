@@ -1,0 +1,48 @@
+package io.grove.deploy.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/** When locks were held, in the order of all writes, and whether their holders have excluded each other. Thread-safe. */
+final class LockUses {
+    /** A holder has written at both zxids; {@code places} holders were allowed meanwhile. */
+    record Use(String path, int places, long token, long firstZxid, long lastZxid) {}
+
+    private final Queue<Use> uses = new ConcurrentLinkedQueue<>();
+
+    void add(Use use) {
+        uses.add(use);
+    }
+
+    /** The uses of one lock, as they began. */
+    List<Use> of(String path) {
+        return uses.stream()
+                .filter(use -> use.path().equals(path))
+                .sorted(Comparator.comparingLong(Use::firstZxid))
+                .toList();
+    }
+
+    /** No lock had more holders than one of them allows, and tokens grow except among those who share it. */
+    void verify(String path) {
+        List<Use> holders = new ArrayList<>();
+        long highestToken = 0;
+        long exclusiveToken = 0;
+        for (Use use : of(path)) {
+            holders.removeIf(holder -> holder.lastZxid() < use.firstZxid());
+            holders.add(use);
+            assertThat(holders).as("holders at one time").allMatch(holder -> holders.size() <= holder.places());
+
+            boolean isExclusive = use.places() == 1;
+            assertThat(use.token()).as("token of %s", use).isGreaterThan(isExclusive ? highestToken : exclusiveToken);
+            highestToken = Math.max(highestToken, use.token());
+            if (isExclusive) {
+                exclusiveToken = use.token();
+            }
+        }
+    }
+}
