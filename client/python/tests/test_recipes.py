@@ -58,6 +58,24 @@ async def test_cancelling_at_any_await_leaves_no_contender(ensemble: Ensemble) -
             assert await client.children("/locks/d") == [held.znode.removeprefix("/locks/d/")]
 
 
+async def test_cancelling_just_after_the_answer_leaves_no_contender(ensemble: Ensemble) -> None:
+    async with ensemble.client() as client:
+        contender = asyncio.create_task(client.lock("/locks/e").__aenter__())
+        await asyncio.sleep(0)
+        while not client._opened().window.is_empty:  # noqa: ASYNC110 - runs between the answer and its receiver
+            await asyncio.sleep(0)
+        contender.cancel()
+        await asyncio.wait({contender})
+        assert await client.children("/locks/e") == []
+
+
+async def test_a_released_lock_is_not_certain(ensemble: Ensemble) -> None:
+    async with ensemble.client() as client:
+        async with client.lock("/locks/f") as held:
+            assert held.is_certain
+        assert not held.is_certain
+
+
 async def test_a_lock_says_that_it_is_lost(ensemble: Ensemble) -> None:
     async with ensemble.client() as one, ensemble.client() as two, one.lock("/locks/c") as held:
         await two.delete(held.znode)
@@ -70,6 +88,7 @@ async def test_the_next_candidate_leads(ensemble: Ensemble) -> None:
         election = two.election("/election", b"two")
         assert await election.leader() is None
         async with one.election("/election", b"one") as first:
+            await two.sync()
             assert await election.leader() == b"one"
         async with election as second:
             assert await election.leader() == b"two"

@@ -42,6 +42,11 @@ class Pending:
         elif self.late and not response.HasField("error"):
             self.late(response)
 
+    def abandon(self) -> None:
+        """The caller was cancelled. That can happen after the answer has arrived, which `late` then receives."""
+        if self.answer.done() and not self.answer.cancelled() and not self.answer.exception():
+            self.complete(self.answer.result())
+
     @property
     def is_useless(self) -> bool:
         """Whether it need not be sent. A numbered write is, since later ones cannot take effect before it."""

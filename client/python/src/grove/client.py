@@ -314,6 +314,9 @@ class Client:
         try:
             async with asyncio.timeout(self._request_timeout):
                 response = await pending.answer
+        except asyncio.CancelledError:
+            pending.abandon()
+            raise
         except TimeoutError:
             detail = "" if session.is_connected else f": {session.problem}"
             text = f"no answer within {self._request_timeout} s{detail}"

@@ -94,6 +94,7 @@ class Lock:
         """Release the lock. Later writes of this client take effect after the release."""
         if self._own:
             (held, guard), self._own = self._own, None
+            held.lost.set()  # A guard that is cancelled before its start does not.
             self._abandon(held.znode, held.fencing_token)
             guard.cancel()
             await asyncio.wait({guard})
