@@ -23,3 +23,25 @@ def test_works_without_asyncio(ensemble: Ensemble) -> None:
     with pytest.raises(grove.ClosedError):
         client.get("/sync")
     assert all(thread.name != "grove" for thread in threading.enumerate())
+
+
+def test_has_all_methods_of_the_other_client() -> None:
+    assert {name for name in vars(grove.Client) if not name.startswith("_")} <= set(vars(grove.sync.Client))
+
+
+def test_elections_and_groups_work_without_asyncio(ensemble: Ensemble) -> None:
+    with grove.sync.Client(ensemble.servers, session_timeout=SESSION_TIMEOUT) as client:
+        election = client.election("/sync-election", b"me")
+        with election as leadership:
+            assert election.leader() == b"me"
+            assert client.get(leadership.znode, min_zxid=client.sync()).stat.ephemeral_owner == client.session_id
+        assert election.leader() is None
+
+        group = client.group("/sync-group")
+        changes = group.changes()
+        assert next(changes) == []
+        group.join("a")
+        assert next(changes) == group.members() == ["a"]
+        group.leave("a")
+        assert next(changes) == []
+    changes.close()  # Also after the client.
