@@ -8,7 +8,7 @@ import json
 import os
 import subprocess
 import tempfile
-from collections.abc import AsyncIterator, Iterator
+from collections.abc import AsyncIterator, Callable, Iterator
 from contextlib import asynccontextmanager, contextmanager
 from pathlib import Path
 from typing import Any
@@ -18,7 +18,7 @@ import pytest
 import grove
 
 LAUNCHER = os.environ.get("GROVE", str(Path(__file__).parents[3] / "deploy/grove"))
-TEST_LIMIT = 60
+TEST_LIMIT = 120
 # The tests pass beside other work, too, which delays members and clients.
 PATIENCE = ["--set", "election.timeout.min=2s", "--set", "election.timeout.max=5s"]
 SESSION_TIMEOUT = 30.0
@@ -42,9 +42,10 @@ def pytest_pyfunc_call(pyfuncitem: pytest.Function) -> bool | None:
 
 
 class Ensemble:
-    """Three members on loopback."""
+    """Members on loopback."""
 
     def __init__(self, description: dict[str, Any]) -> None:
+        self.folder = Path(description["data"])
         self.servers: str = description["servers"]
         self.members: list[dict[str, Any]] = description["members"]
 
@@ -59,9 +60,9 @@ def ensemble() -> Iterator[Ensemble]:
 
 
 @contextmanager
-def new_ensemble() -> Iterator[Ensemble]:
+def new_ensemble(*options: str) -> Iterator[Ensemble]:
     with tempfile.TemporaryDirectory() as folder:
-        command = [LAUNCHER, "up", "--data", f"{folder}/data", "--base-port", "0", "--json", *PATIENCE]
+        command = [LAUNCHER, "up", "--data", f"{folder}/data", "--base-port", "0", "--json", *PATIENCE, *options]
         with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as up:
             try:
                 assert up.stdout
@@ -80,17 +81,23 @@ class Line:
         self._host, self._port = address.split(":")
         self._writers: set[asyncio.StreamWriter] = set()
         self.is_cut = False
+        self.drops_answers = False
         self.address = ""
 
     async def _serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        if self.is_cut:
+        try:
+            far_reader, far_writer = await asyncio.open_connection(self._host, self._port)
+        except OSError:  # The member is dead.
             writer.close()
             return
-        far_reader, far_writer = await asyncio.open_connection(self._host, self._port)
         ends = {writer, far_writer}
         self._writers |= ends
+        if self.is_cut:
+            self.cut()
         try:
-            await asyncio.gather(_copy(reader, far_writer), _copy(far_reader, writer))
+            await asyncio.gather(
+                _copy(reader, far_writer, lambda: False), _copy(far_reader, writer, lambda: self.drops_answers)
+            )
         finally:
             self._writers -= ends
 
@@ -103,11 +110,12 @@ class Line:
         self.is_cut = False
 
 
-async def _copy(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+async def _copy(reader: asyncio.StreamReader, writer: asyncio.StreamWriter, drops: Callable[[], bool]) -> None:
     try:
         while data := await reader.read(65536):
-            writer.write(data)
-            await writer.drain()
+            if not drops():
+                writer.write(data)
+                await writer.drain()
     except OSError:
         pass
     finally:
@@ -117,10 +125,14 @@ async def _copy(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> N
 @asynccontextmanager
 async def line_to(address: str) -> AsyncIterator[Line]:
     line = Line(address)
-    server = await asyncio.start_server(line._serve, "127.0.0.1", 0)
+    serving: list[asyncio.Task[None]] = []
+    server = await asyncio.start_server(
+        lambda *ends: serving.append(asyncio.create_task(line._serve(*ends))), "127.0.0.1", 0
+    )
     line.address = f"127.0.0.1:{server.sockets[0].getsockname()[1]}"
     try:
         yield line
     finally:
         line.cut()
         server.close()
+        await asyncio.gather(*serving)

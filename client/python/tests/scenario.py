@@ -61,7 +61,7 @@ def _is_variable(value: Any) -> bool:
     return isinstance(value, str) and value.startswith("$")
 
 
-def _json(message: Any) -> Any:
+def _json(message: Any) -> dict[str, Any]:
     return json_format.MessageToDict(message, always_print_fields_with_no_presence=True)
 
 

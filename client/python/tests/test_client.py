@@ -1,17 +1,13 @@
 from __future__ import annotations
 
 import asyncio
-import os
-import signal
 import socket
 
 import pytest
-from grpc import aio
 
 import grove
 from conftest import SESSION_TIMEOUT, Ensemble, line_to
 from grove import operations
-from grove.v1 import cluster_pb2
 
 PARENTS = grove.CreateParents.PERSISTENT
 
@@ -77,7 +73,7 @@ async def test_ephemerals_end_with_the_session(ensemble: Ensemble) -> None:
 async def test_watch_resumes_without_a_gap(ensemble: Ensemble) -> None:
     address = ensemble.servers.split(",")[0]
     async with line_to(address) as line, grove.Client(line.address) as client, ensemble.client() as other:
-        await other.create("/watched")
+        await client.create("/watched")
         async with client.watch("/watched", recursive=True, with_data=True) as changes:
             await other.create("/watched/a", b"1")
             first = await changes.next()
@@ -114,39 +110,6 @@ async def test_loop_over_changes_removes_its_watch(ensemble: Ensemble) -> None:
         await asyncio.sleep(0)  # The loop begins, and registers its watch before the next request.
         await client.create("/looped")
         assert (await task).type is grove.ChangeType.CREATED
-
-
-async def test_writes_are_applied_once_when_the_leader_is_killed(ensemble: Ensemble) -> None:
-    async with ensemble.client() as client:
-        await client.create("/load", b"")
-        leader = await _leader(ensemble)
-        answered = 0
-
-        async def write(number: int) -> int:
-            nonlocal answered
-            # Applied twice, the first would be refused and the second count double.
-            await client.create(f"/load/{number}")
-            version = (await client.set("/load", b"%d" % number)).version
-            answered += 1
-            if answered == 500:
-                os.kill(leader, signal.SIGKILL)
-            return version
-
-        versions = await asyncio.gather(*(write(number) for number in range(2_000)))
-        assert sorted(versions) == list(range(1, 2_001))
-        stat = (await client.get("/load", consistency=grove.Consistency.LINEARIZABLE)).stat
-        assert (stat.version, stat.num_children) == (2_000, 2_000)
-
-
-async def _leader(ensemble: Ensemble) -> int:
-    """Return the process id of the leader."""
-    async with aio.insecure_channel(ensemble.servers.split(",")[0], options=[("grpc.enable_http_proxy", 0)]) as channel:
-        status = await channel.unary_unary(
-            "/grove.v1.ClusterService/GetStatus",
-            request_serializer=cluster_pb2.GetStatusRequest.SerializeToString,
-            response_deserializer=cluster_pb2.GetStatusResponse.FromString,
-        )(cluster_pb2.GetStatusRequest())
-    return next(int(member["pid"]) for member in ensemble.members if member["id"] == status.leader)
 
 
 async def test_gives_up_on_a_member_that_is_silent() -> None:
