@@ -4,7 +4,7 @@ import { createServer, type AddressInfo } from "node:net";
 import { test } from "node:test";
 
 import * as grove from "../src/index.js";
-import { client, Line, processOf, servers, SESSION_TIMEOUT_MS } from "./ensemble.js";
+import { client, Line, servers, SESSION_TIMEOUT_MS } from "./ensemble.js";
 
 const op = grove.operations;
 
@@ -173,51 +173,4 @@ void test("refuses what is no address", async () => {
     await assert.rejects(grove.Client.connect(address), /address/);
   }
   await assert.rejects(grove.Client.connect([]), /address/);
-});
-
-void test("writes are applied once and in order, whatever happens to the member", async (t) => {
-  await using first = await Line.to(servers()[0] ?? "");
-  await using second = await Line.to(servers()[1] ?? "");
-  await using third = await Line.to(servers()[2] ?? "");
-  const lines = [first, second, third];
-  const inUse = (): Line => lines.find((line) => line.isUsed) ?? first;
-  let paused = 0;
-  const faults = {
-    cut: () => {
-      inUse().cut();
-      return Promise.resolve();
-    },
-    paused: async () => process.kill((paused = await processOf(inUse().member)), "SIGSTOP"),
-    killed: async () => process.kill(await processOf(), "SIGKILL"),
-  };
-  for (const [name, fault] of Object.entries(faults)) {
-    await t.test(name, async () => {
-      await using one = await grove.Client.connect(
-        lines.map((line) => line.address),
-        { sessionTimeoutMs: 6_000, requestTimeoutMs: 100_000 },
-      );
-      const path = `/load-${name}`;
-      await one.create(path);
-      let answered = 0;
-      const writes = [...Array(1_000).keys()].map(async (number) => {
-        // Applied twice, the first would be refused and the second count double.
-        const [, { version }] = await Promise.all([one.create(`${path}/${number}`), one.set(path, String(number))]);
-        if (++answered === 250) {
-          await fault();
-        }
-        return version;
-      });
-      assert.deepEqual(
-        await Promise.all(writes),
-        [...Array(1_000).keys()].map((number) => number + 1),
-      );
-      const { data, stat } = await one.get(path, { consistency: "linearizable" });
-      assert.deepEqual([String(data), stat.version, stat.numChildren], ["999", 1_000, 1_000]);
-    });
-    lines.forEach((line) => line.mend());
-    if (paused) {
-      process.kill(paused, "SIGCONT");
-      paused = 0;
-    }
-  }
 });

@@ -1,19 +1,13 @@
-/** A program that holds a lock, and says at its first act after a suspension whether it still does. */
+/** A program that holds a lock, and says at the end of its input whether it still does. */
+import { readFileSync, writeSync } from "node:fs";
+
 import { Client } from "../src/index.js";
 
 const client = await Client.connect(process.argv[2] ?? "", { sessionTimeoutMs: 2_000 });
 const lock = await client.lock("/suspended");
-let last = performance.now();
-console.log("held");
-for (;;) {
-  await new Promise((resolve) => setImmediate(resolve));
-  const isCertain = lock.isCertain;
-  if (performance.now() - last > 1_000) {
-    console.log(isCertain ? "certain" : "lost");
-    break;
-  }
-  last = performance.now();
-}
+writeSync(1, "held\n");
+readFileSync(0); // Blocks the loop, so that no member can tell the client before it acts.
+console.log(lock.isCertain ? "certain" : "lost");
 await client.close();
 await client.get("/").catch(() => undefined); // Refused without a trace.
 const left = process.getActiveResourcesInfo().filter((kind) => ["Timeout", "TCPSocketWrap"].includes(kind));

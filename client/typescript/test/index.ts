@@ -3,3 +3,5 @@ import "./installed.test.js";
 import "./recipes.test.js";
 import "./process.test.js";
 import "./client.test.js";
+import "./tls.test.js";
+import "./faults.test.js";

@@ -1,9 +1,9 @@
 /** kill-leader.js DESCRIPTION   kills the member that leads, and ends when it is dead. */
 import { setTimeout as sleep } from "node:timers/promises";
 
-import { pidOf, type Description } from "./members.js";
+import { leaderOf, type Description } from "./members.js";
 
-const pid = await pidOf(JSON.parse(process.argv[2] ?? "") as Description);
+const { pid } = await leaderOf(JSON.parse(process.argv[2] ?? "") as Description);
 process.kill(pid, "SIGKILL");
 for (let isAlive = true; isAlive;) {
   await sleep(10);

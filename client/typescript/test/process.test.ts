@@ -7,17 +7,19 @@ import { test } from "node:test";
 
 import { client, servers } from "./ensemble.js";
 
-void test("a suspended holder learns of its loss before its next act, and its process ends by itself", async () => {
+void test("a suspended holder learns of its loss before its next act, and its process ends by itself", async (t) => {
   await using other = await client();
   const holder = spawn(process.execPath, [join(import.meta.dirname, "holder.js"), servers().join()], {
-    stdio: ["ignore", "pipe", "inherit"],
+    stdio: ["pipe", "pipe", "inherit"],
   });
+  t.after(() => holder.kill("SIGKILL"));
   const ended = once(holder, "exit");
   const lines = createInterface(holder.stdout)[Symbol.asyncIterator]();
   assert.equal((await lines.next()).value, "held");
   holder.kill("SIGSTOP");
   await using lock = await other.lock("/suspended"); // The session of the holder has expired.
   assert.ok(lock.isCertain);
+  holder.stdin.end();
   holder.kill("SIGCONT");
   assert.equal((await lines.next()).value, "lost");
   assert.equal((await lines.next()).value, "left: ");

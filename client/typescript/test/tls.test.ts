@@ -1,0 +1,16 @@
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { test } from "node:test";
+
+import { Client, TlsError } from "../src/index.js";
+import { SESSION_TIMEOUT_MS } from "./ensemble.js";
+import { start } from "./members.js";
+
+void test("connects only to members that it trusts", async () => {
+  await using secure = await start("--secure", "--members", "1");
+  const file = (name: string): string => join(secure.data, "certs", name);
+  const tls = { ca: file("ca.crt"), certificate: file("client.crt"), key: file("client.key") };
+  await using client = await Client.connect(secure.servers, { tls, sessionTimeoutMs: SESSION_TIMEOUT_MS });
+  assert.ok(await client.exists("/"));
+  await assert.rejects(Client.connect(secure.servers, { tls: { ...tls, ca: tls.certificate } }), TlsError);
+});
