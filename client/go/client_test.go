@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"syscall"
 	"testing"
 	"time"
 
@@ -133,9 +132,9 @@ func TestEphemeralsEndWithTheSession(t *testing.T) {
 
 func TestWatchResumesWithoutAGap(t *testing.T) {
 	ctx := begin(t)
-	line := lineTo(t, strings.Split(ensemble.Servers, ",")[0])
+	line := lineTo(t, ensemble.leader(ctx).address)
 	client, other := open(ctx, t, line.address), open(ctx, t, ensemble.Servers)
-	must(other.Create(ctx, "/watched", nil))(t)
+	must(client.Create(ctx, "/watched", nil))(t)
 	watch := must(client.Watch(ctx, "/watched", grove.Recursive(), grove.WithData()))(t)
 	must(other.Create(ctx, "/watched/a", []byte("1")))(t)
 	first := <-watch.Changes()
@@ -182,65 +181,6 @@ func TestUnreadChangesBecomeOneResync(t *testing.T) {
 	equal(t, (<-watch.Changes()).Type, grove.DataChanged) // It had left the queue.
 	equal(t, (<-watch.Changes()).Type, grove.Resync)
 	must(client.Get(ctx, "/unread"))(t)
-}
-
-func TestWritesAreAppliedOnceAndInOrder(t *testing.T) {
-	faults := map[string]func(ctx context.Context, lines []*line) (mend func()){
-		"connections cut": func(_ context.Context, lines []*line) func() {
-			for _, line := range lines {
-				line.cut()
-			}
-			return func() {
-				for _, line := range lines {
-					line.mend()
-				}
-			}
-		},
-		"leader paused": func(ctx context.Context, _ []*line) func() {
-			process := ensemble.leader(ctx)
-			check(syscall.Kill(process, syscall.SIGSTOP))
-			return func() { check(syscall.Kill(process, syscall.SIGCONT)) }
-		},
-		"leader killed": func(ctx context.Context, _ []*line) func() {
-			check(syscall.Kill(ensemble.leader(ctx), syscall.SIGKILL))
-			return func() {}
-		},
-	}
-	for _, name := range []string{"connections cut", "leader paused", "leader killed"} {
-		t.Run(name, func(t *testing.T) {
-			ctx := begin(t)
-			var lines []*line
-			var addresses []string
-			for _, server := range strings.Split(ensemble.Servers, ",") {
-				lines = append(lines, lineTo(t, server))
-				addresses = append(addresses, lines[len(lines)-1].address)
-			}
-			client := open(ctx, t, strings.Join(addresses, ","))
-			path := "/" + strings.ReplaceAll(name, " ", "-")
-			must(client.Create(ctx, path, nil))(t)
-			const writes = 3_000
-			calls := make([]*grove.Call, writes)
-			var mend func()
-			for i := range calls {
-				if i == writes/2 {
-					must(calls[100].Wait(ctx))(t) // The load is under way.
-					mend = faults[name](ctx, lines)
-				}
-				calls[i] = client.Start(ctx, grove.OpSet(path, []byte(strconv.Itoa(i))))
-			}
-			mended := make(chan struct{})
-			time.AfterFunc(2*time.Second, func() {
-				mend()
-				close(mended)
-			})
-			for i, call := range calls {
-				equal(t, must(call.Wait(ctx))(t).Stat.Version, int64(i+1))
-			}
-			<-mended
-			final := must(client.Get(ctx, path, grove.Linearizable))(t)
-			equal(t, fmt.Sprintf("%d %s", final.Stat.Version, final.Data), fmt.Sprintf("%d %d", writes, writes-1))
-		})
-	}
 }
 
 func TestGivesUpOnAMemberThatIsSilent(t *testing.T) {

@@ -2,6 +2,7 @@ package grove_test
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -14,6 +15,7 @@ import (
 	"runtime"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"syscall"
 	"testing"
 	"time"
@@ -41,6 +43,8 @@ type members struct {
 	}
 }
 
+var launcher = cmp.Or(os.Getenv("GROVE"), "../../deploy/grove")
+
 // ensemble has three members for all tests.
 var ensemble *members
 
@@ -51,7 +55,7 @@ func TestMain(m *testing.M) {
 		holdLock(argument)
 	case "kill":
 		check(json.Unmarshal([]byte(argument), &ensemble))
-		process := ensemble.leader(context.Background())
+		process := ensemble.leader(context.Background()).process
 		check(syscall.Kill(process, syscall.SIGKILL))
 		for isAlive(process) {
 			time.Sleep(5 * time.Millisecond)
@@ -69,10 +73,6 @@ func TestMain(m *testing.M) {
 func startEnsemble(options ...string) (started *members, stop func()) {
 	folder, err := os.MkdirTemp("", "grove-go")
 	check(err)
-	launcher := os.Getenv("GROVE")
-	if launcher == "" {
-		launcher = "../../deploy/grove"
-	}
 	options = append([]string{"up", "--data", filepath.Join(folder, "data"), "--base-port", "0", "--json",
 		"--set", "election.timeout.min=2s", "--set", "election.timeout.max=5s"}, options...) // Other work delays members, too.
 	up := exec.Command(launcher, options...)
@@ -137,7 +137,12 @@ func goroutinesOf(packages ...string) string {
 // open connects a client for the duration of a test.
 func open(ctx context.Context, t *testing.T, servers string) *grove.Client {
 	t.Helper()
-	client := must(grove.Open(ctx, grove.Config{Servers: servers, SessionTimeout: sessionTimeout}))(t)
+	return openWith(ctx, t, grove.Config{Servers: servers, SessionTimeout: sessionTimeout})
+}
+
+func openWith(ctx context.Context, t *testing.T, config grove.Config) *grove.Client {
+	t.Helper()
+	client := must(grove.Open(ctx, config))(t)
 	t.Cleanup(func() {
 		if err := client.Close(); err != nil {
 			t.Error(err)
@@ -173,24 +178,38 @@ func equal[T comparable](t *testing.T, got, want T) {
 	}
 }
 
-// leader returns the process of the present leader.
-func (m *members) leader(ctx context.Context) int {
-	for _, server := range strings.Split(m.Servers, ",") {
-		connection, err := grpc.NewClient("passthrough:///"+server,
-			grpc.WithTransportCredentials(insecure.NewCredentials()), grpc.WithNoProxy())
-		check(err)
-		status, err := grovev1.NewClusterServiceClient(connection).GetStatus(ctx, &grovev1.GetStatusRequest{})
-		check(connection.Close())
-		if err != nil {
-			continue // An earlier test has killed it.
+type member struct {
+	address string
+	process int
+}
+
+// leader waits until a majority names the same leader: a member that was paused may still name itself.
+func (m *members) leader(ctx context.Context) member {
+	ctx, cancel := context.WithTimeout(ctx, testLimit)
+	defer cancel()
+	servers := strings.Split(m.Servers, ",")
+	for ; ctx.Err() == nil; time.Sleep(5 * time.Millisecond) {
+		named := map[string]int{}
+		for _, server := range servers {
+			named[leaderAt(ctx, server)]++
 		}
-		for _, member := range m.Members {
-			if member.ID == status.Leader {
-				return member.PID
+		for i, candidate := range m.Members {
+			if named[candidate.ID] > len(servers)/2 {
+				return member{servers[i], candidate.PID}
 			}
 		}
 	}
 	panic("there is no leader")
+}
+
+// leaderAt returns the leader that one member knows; nothing when an earlier test has killed that member.
+func leaderAt(ctx context.Context, server string) string {
+	connection, err := grpc.NewClient("passthrough:///"+server,
+		grpc.WithTransportCredentials(insecure.NewCredentials()), grpc.WithNoProxy())
+	check(err)
+	status, _ := grovev1.NewClusterServiceClient(connection).GetStatus(ctx, &grovev1.GetStatusRequest{})
+	check(connection.Close())
+	return status.GetLeader()
 }
 
 func isAlive(process int) bool {
@@ -205,6 +224,21 @@ type line struct {
 	mu      sync.Mutex
 	isCut   bool
 	ends    map[net.Conn]bool
+
+	dropsAnswers atomic.Bool
+}
+
+// nearEnd is the end of a line at the client.
+type nearEnd struct {
+	net.Conn
+	line *line
+}
+
+func (e nearEnd) Write(answers []byte) (int, error) {
+	if e.line.dropsAnswers.Load() {
+		return len(answers), nil
+	}
+	return e.Conn.Write(answers)
 }
 
 func lineTo(t *testing.T, target string) *line {
@@ -218,7 +252,7 @@ func lineTo(t *testing.T, target string) *line {
 			if err != nil {
 				return
 			}
-			running.Go(func() { l.serve(near) })
+			running.Go(func() { l.serve(nearEnd{near, l}) })
 		}
 	})
 	t.Cleanup(func() {

@@ -72,7 +72,7 @@ func TestGivingUpLeavesNoContender(t *testing.T) {
 // After a reconnect, no member says any more whose turn it is, or that the znode of a holder was deleted.
 func TestLocksSurviveAReconnect(t *testing.T) {
 	ctx := begin(t)
-	line := lineTo(t, strings.Split(ensemble.Servers, ",")[0])
+	line := lineTo(t, ensemble.leader(ctx).address) // An earlier test has killed one of the others.
 	one, two := open(ctx, t, ensemble.Servers), open(ctx, t, line.address)
 	first := must(one.Lock(ctx, "/locks/d"))(t)
 	holding := make(chan *grove.Held)
@@ -194,9 +194,11 @@ func TestTheNextCandidateLeads(t *testing.T) {
 	_, err := two.Leader(ctx, "/election")
 	fails(t, err, grove.ErrNoNode)
 	first := must(one.Campaign(ctx, "/election", []byte("one")))(t)
+	must(two.Sync(ctx))(t)
 	equal(t, string(must(two.Leader(ctx, "/election"))(t)), "one")
 	first.Release()
 	second := must(two.Campaign(ctx, "/election", []byte("two")))(t)
+	must(one.Sync(ctx))(t)
 	equal(t, string(must(one.Leader(ctx, "/election"))(t)), "two")
 	equal(t, second.FencingToken > first.FencingToken, true)
 }

@@ -1,0 +1,74 @@
+package grove_test
+
+import (
+	"fmt"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	grove "grove/client/go"
+)
+
+func TestWritesAreAppliedOnceAndInOrder(t *testing.T) {
+	for _, fault := range []string{"cut", "paused", "killed"} {
+		t.Run(fault, func(t *testing.T) { loadUnder(t, fault) })
+	}
+}
+
+// The fault hits the client's member, which leads, when it has applied writes whose answers have not arrived.
+func loadUnder(t *testing.T, fault string) {
+	const part = 300
+	ctx, root := begin(t), "/load-"+fault
+	leader := ensemble.leader(ctx)
+	used := lineTo(t, leader.address)
+	config := grove.Config{Servers: used.address, SessionTimeout: sessionTimeout}
+	if fault == "paused" {
+		config.SessionTimeout = 10 * time.Second // A silent member is left after two thirds of it.
+	}
+	var others []*line
+	for server := range strings.SplitSeq(ensemble.Servers, ",") {
+		if server != leader.address {
+			other := lineTo(t, server)
+			other.cut()
+			others = append(others, other)
+			config.Servers += "," + other.address
+		}
+	}
+	client := openWith(ctx, t, config)
+	for _, other := range others {
+		other.mend()
+	}
+	witness := open(ctx, t, others[0].target)
+	unanswered := must(witness.Watch(ctx, fmt.Sprintf("%s/%d", root, part)))(t)
+	changes := must(client.Watch(ctx, root, grove.Recursive()))(t)
+	history := newHistory(t, client, root)
+	writes := func(first int) {
+		for i := range part {
+			history.start(ctx, first+i)
+		}
+	}
+
+	writes(0)
+	history.wait()
+	used.dropsAnswers.Store(true)
+	writes(part)
+	<-unanswered.Changes()
+	switch fault {
+	case "cut":
+		used.cut()
+	case "paused":
+		check(syscall.Kill(leader.process, syscall.SIGSTOP))
+		defer func() { check(syscall.Kill(leader.process, syscall.SIGCONT)) }()
+	case "killed":
+		check(syscall.Kill(leader.process, syscall.SIGKILL))
+	}
+	writes(2 * part)
+	history.wait()
+	history.finish(ctx, changes, witness)
+
+	want := fmt.Sprintf("%d writes acknowledged, %d events, 0 violations\n", 3*part, 3*part)
+	if verdict := history.verdict(); !strings.Contains(verdict, want) {
+		t.Fatal(verdict)
+	}
+}
