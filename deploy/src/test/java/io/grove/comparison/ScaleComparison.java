@@ -75,7 +75,10 @@ final class ScaleComparison implements Callable<Integer> {
                 Runtime.getRuntime().addShutdownHook(new Thread(system::close));
                 system.start();
                 system.awaitReady(Deadline.after(PATIENCE));
-                note(system, "CPU of a member from its start until it is ready, s", allCpu(system).toMillis() / 3e3);
+                note(
+                        system,
+                        "CPU of a member from its start until it is ready, s",
+                        allCpu(system).toMillis() / 3e3);
                 EqualTerms.require(system);
                 measureSessions(system);
                 measureZnodes(system);
