@@ -3,18 +3,25 @@ package io.grove.server.console;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
-import io.grove.api.v1.Consistency;
-import io.grove.api.v1.ReadOptions;
-import io.grove.api.v1.ScanRequest;
+import com.google.protobuf.ByteString;
+import io.grove.api.v1.ScannedNode;
+import io.grove.api.v1.Stat;
 import io.grove.machine.MachineState;
 import io.grove.server.endpoint.grpc.json.HttpAnswer;
 import io.grove.server.pipeline.MemberCore;
+import io.grove.server.read.Viewer;
+import io.grove.server.read.VisibleEphemerals;
 import io.grove.session.Session;
 import io.grove.session.SessionTable;
 import io.grove.tree.SessionId;
+import io.grove.tree.Znode;
+import io.grove.tree.ZnodePath;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
@@ -39,34 +46,51 @@ final class LocksPage implements Page {
 
     @Override
     public void answer(Visit visit, Consumer<HttpAnswer> receiver) {
+        ZnodePath top;
+        try {
+            top = new ZnodePath(visit.parameter("path", "/"));
+        } catch (IllegalArgumentException e) {
+            receiver.accept(refusals.badArguments(visit.question(), String.valueOf(e.getMessage())));
+            return;
+        }
         Runnable place = places.take(visit, receiver);
         if (place != null) {
-            ScanRequest request = ScanRequest.newBuilder()
-                    .setPath(visit.parameter("path", "/"))
-                    .setWithData(true)
-                    .setRead(ReadOptions.newBuilder().setConsistency(Consistency.CONSISTENCY_STALE))
-                    .build();
-            ContenderScan scan = new ContenderScan();
-            members.stream(visit, "grove.v1.TreeService/Scan", request, scan);
             refusals.deliver(
-                    scan.result()
-                            .thenApplyAsync(locks -> Answers.json(json(visit, locks)), workers)
+                    CompletableFuture.supplyAsync(() -> Answers.json(locks(top, members.viewer(visit))), workers)
                             .whenComplete((answer, failure) -> place.run()),
                     visit,
                     receiver);
         }
     }
 
-    private JsonArray json(Visit visit, Map<String, List<Contender>> byQueue) {
+    private JsonArray locks(ZnodePath top, Viewer viewer) {
         MachineState state = core.state();
+        Map<String, List<Contender>> byQueue = new TreeMap<>();
+        VisibleEphemerals.forEach(state, top, viewer, (path, znode) -> {
+            Contender found = Contender.of(scanned(path, znode)).orElse(null);
+            if (found != null) {
+                List<Contender> line = byQueue.computeIfAbsent(found.queue(), queue -> new ArrayList<>());
+                line.add(found);
+            }
+        });
         // As for the list of sessions.
-        SessionTable sessions = members.viewer(visit).isAdministrator(state) ? state.sessions() : SessionTable.empty();
+        SessionTable sessions = viewer.isAdministrator(state) ? state.sessions() : SessionTable.empty();
         JsonArray locks = new JsonArray();
         byQueue.forEach((queue, contenders) -> {
             contenders.sort(ORDER);
             locks.add(lock(queue, contenders, sessions));
         });
         return locks;
+    }
+
+    private static ScannedNode scanned(ZnodePath path, Znode znode) {
+        byte[] data = znode.data();
+        Stat.Builder stat = Stat.newBuilder().setCzxid(znode.czxid()).setCtimeMs(znode.ctimeMs());
+        return ScannedNode.newBuilder()
+                .setPath(path.value())
+                .setData(data == null ? ByteString.EMPTY : ByteString.copyFrom(data))
+                .setStat(stat.setEphemeralOwner(znode.owner().value()))
+                .build();
     }
 
     private static JsonObject lock(String queue, List<Contender> contenders, SessionTable sessions) {

@@ -1,0 +1,36 @@
+package io.grove.server.read;
+
+import io.grove.machine.MachineState;
+import io.grove.tree.SessionId;
+import io.grove.tree.Znode;
+import io.grove.tree.ZnodePath;
+import java.util.function.BiConsumer;
+
+/** The ephemerals that a scan would show, at a cost that does not depend on the number of other znodes. */
+public final class VisibleEphemerals {
+    private VisibleEphemerals() {}
+
+    /** Visits those at and below {@code top} that the viewer may read, like all znodes on the way to them. */
+    public static void forEach(MachineState state, ZnodePath top, Viewer viewer, BiConsumer<ZnodePath, Znode> action) {
+        for (SessionId owner : state.sessions().ephemeralOwners()) {
+            for (ZnodePath path : state.sessions().ephemerals(owner)) {
+                Znode znode = state.tree().find(path);
+                if (znode != null && path.isWithin(top) && isVisible(state, top, path, viewer)) {
+                    action.accept(path, znode);
+                }
+            }
+        }
+    }
+
+    private static boolean isVisible(MachineState state, ZnodePath top, ZnodePath path, Viewer viewer) {
+        for (ZnodePath at = path; ; at = at.parent()) {
+            Znode znode = state.tree().find(at);
+            if (znode == null || !viewer.mayRead(znode)) {
+                return false;
+            }
+            if (at.equals(top)) {
+                return true;
+            }
+        }
+    }
+}
