@@ -6,6 +6,7 @@ import { address } from "../base/route.js";
 import { editing } from "../base/self.js";
 import { useStore } from "../base/store.js";
 import { commandLine, count, dateOf, duration } from "../base/text.js";
+import { Filter, filtered } from "../parts/filter.js";
 import { Command, Loading, Moment, Problem } from "../parts/small.js";
 import { table } from "../parts/table.js";
 import { EndSession } from "./end-session.js";
@@ -20,9 +21,7 @@ import { EndSession } from "./end-session.js";
  */
 export function LocksPage({ route }) {
   const { value: locks, error, reload } = useLoaded(listed, [], 3000);
-  const [filter, setFilter] = useState("");
-  const wanted = filter.toLowerCase();
-  const shown = (locks ?? []).filter((lock) => `${lock.path} ${holdersOf(lock)}`.toLowerCase().includes(wanted));
+  const shown = filtered(route, locks, (lock) => `${lock.path} ${holdersOf(lock)}`);
   const isOpen = route.path !== "/";
   const chosen = locks?.find(({ path }) => path === route.path);
   return h(
@@ -32,18 +31,7 @@ export function LocksPage({ route }) {
     error && h(Problem, { error }),
     !locks && !error && h(Loading, { what: "the locks" }),
     locks && [
-      h(
-        "div",
-        { class: "bar" },
-        h("input", {
-          type: "search",
-          "aria-label": "Filter by path or holder",
-          placeholder: "Filter by path or holder",
-          value: filter,
-          onInput: (/** @type {any} */ event) => setFilter(event.target.value),
-        }),
-        h("span", { class: "quiet", role: "status" }, `${count(shown.length)} of ${count(locks.length)}`),
-      ),
+      h(Filter, { route, label: "Filter by path or holder", shown: shown.length, total: locks.length }),
       isOpen &&
         (chosen
           ? h(Detail, { lock: chosen, reload })
@@ -58,6 +46,7 @@ export function LocksPage({ route }) {
           })
         : h("p", { class: "quiet" }, locks.length ? "None matches." : "No client holds a lock or waits for one."),
     ],
+    h("p", { class: "quiet" }, "Locks that you may not read are left out."),
     h(Command, { command: isOpen ? commandLine("locks", route.path) : "grove locks" }),
   );
 }

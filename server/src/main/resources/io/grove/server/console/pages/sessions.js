@@ -6,6 +6,7 @@ import { address } from "../base/route.js";
 import { editing } from "../base/self.js";
 import { useStore } from "../base/store.js";
 import { commandLine, count } from "../base/text.js";
+import { Filter, filtered } from "../parts/filter.js";
 import { Command, Facts, Loading, Problem } from "../parts/small.js";
 import { table } from "../parts/table.js";
 import { EndSession } from "./end-session.js";
@@ -23,9 +24,7 @@ const SESSIONS_MAX = 20_000;
  */
 export function SessionsPage({ route }) {
   const { value: sessions, error, reload } = useLoaded(listed, [], 5000);
-  const [filter, setFilter] = useState("");
-  const wanted = filter.toLowerCase();
-  const shown = (sessions ?? []).filter((session) => textOf(session).includes(wanted));
+  const shown = filtered(route, sessions, textOf);
   const id = route.query["session"];
   const chosen = sessions?.find(({ sessionId }) => sessionId === id);
   return h(
@@ -35,22 +34,11 @@ export function SessionsPage({ route }) {
     error && h(Problem, { error }),
     !sessions && !error && h(Loading, { what: "the sessions" }),
     sessions && [
-      h(
-        "div",
-        { class: "bar" },
-        h("input", {
-          type: "search",
-          "aria-label": "Filter by client, label or number",
-          placeholder: "Filter by client, label or number",
-          value: filter,
-          onInput: (/** @type {any} */ event) => setFilter(event.target.value),
-        }),
-        h("span", { class: "quiet", role: "status" }, `${count(shown.length)} of ${count(sessions.length)}`),
-      ),
+      h(Filter, { route, label: "Filter by client, label or number", shown: shown.length, total: sessions.length }),
       id && h(Detail, { key: id, id, session: chosen, reload }),
       shown.length
         ? table({
-            label: "Sessions",
+            label: "List of sessions",
             rows: shown,
             keyOf: ({ sessionId }) => sessionId,
             chosen: id,
@@ -72,7 +60,7 @@ const columns = [
   { name: "Session", width: "id", cell: (/** @type {Session} */ { sessionId }) => sessionId },
   {
     name: "Ephemerals",
-    width: "short",
+    width: "medium",
     isNumber: true,
     cell: (/** @type {Session} */ { ephemerals }) => count(ephemerals),
   },
@@ -80,7 +68,7 @@ const columns = [
   {
     name: "Connected",
     width: "medium",
-    cell: (/** @type {Session} */ { connectedHere }) => (connectedHere ? "to this member" : "elsewhere, or away"),
+    cell: (/** @type {Session} */ { connectedHere }) => (connectedHere ? "to this member" : "not here"),
   },
 ];
 
@@ -107,7 +95,7 @@ function labelText(labels = {}) {
 
 /** @param {Session} session */
 function textOf({ sessionId, clientName = "", labels }) {
-  return `${sessionId} ${clientName} ${labelText(labels)}`.toLowerCase();
+  return `${sessionId} ${clientName} ${labelText(labels)}`;
 }
 
 /**
