@@ -95,7 +95,7 @@ export function indented(text) {
   let depth = 0;
   const line = () => `\n${"  ".repeat(depth)}`;
   for (const [at, word] of words.entries()) {
-    const isEmpty = /[{[]/.test(words[at - 1] ?? "");
+    const isEmpty = /^[{[]$/.test(words[at - 1] ?? "");
     if (/^[{[]$/.test(word)) {
       depth += 1;
       lines += word + (/^[}\]]$/.test(words[at + 1] ?? "") ? "" : line());

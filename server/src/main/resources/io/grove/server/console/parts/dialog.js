@@ -1,5 +1,5 @@
 import { h } from "preact";
-import { useEffect, useRef } from "preact/hooks";
+import { useLayoutEffect, useRef } from "preact/hooks";
 
 /** @import { ComponentChildren } from "preact" */
 
@@ -10,8 +10,11 @@ import { useEffect, useRef } from "preact/hooks";
  */
 export function Dialog({ title, onClose, isWide, children }) {
   const ref = useRef(/** @type {HTMLDialogElement | null} */ (null));
-  useEffect(() => {
+  useLayoutEffect(() => {
+    const opener = /** @type {HTMLElement | null} */ (document.activeElement);
     ref.current?.showModal();
+    // The browser returns the focus when a dialog is closed, but not when it is removed.
+    return () => queueMicrotask(() => opener?.focus());
   }, []);
   return h(
     "dialog",

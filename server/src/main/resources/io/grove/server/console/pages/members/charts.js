@@ -99,7 +99,10 @@ function optionsOf({ lines, unit }, element, zone) {
     ...sizeOf(element),
     // Points at the values below the mouse; it does not zoom.
     cursor: { drag: { x: false, y: false } },
-    scales: { y: { range: (_, __, most) => [0, Math.max(most * 1.1, 1)] } },
+    scales: {
+      x: { range: () => [Date.now() / 1000 - 3600, Date.now() / 1000] },
+      y: { range: (_, __, most) => [0, Math.max(most * 1.1, 1)] },
+    },
     axes: [
       { ...axis, size: 30, values: (_, times) => times.map(clock) },
       { ...axis, size: 64, values: (_, values) => values.map((value) => textOf(value, unit)) },
