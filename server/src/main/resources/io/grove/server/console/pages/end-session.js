@@ -32,7 +32,7 @@ export function EndSession({ id, client, onClose, onEnded }) {
       null,
       `${client || "Its client"} loses its locks and all its ephemerals at once, and has to begin a new session.`,
     ),
-    error && h(Problem, { error }),
+    error && h(Problem, { error, isWrite: true }),
     h(Command, { command: commandLine("sessions", "kill", id) }),
     h(Actions, { action: "End the session", isDangerous: true, isBusy, onAct: end, onClose }),
   );

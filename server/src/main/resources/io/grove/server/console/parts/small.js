@@ -51,29 +51,33 @@ export function Notice({ kind = "plain", children }) {
   return h("div", { class: `notice ${kind}`, role: kind === "error" ? "alert" : "status" }, children);
 }
 
+const UNKNOWN = "The change may or may not have been made: look before you repeat it.";
+
 /** What a refusal means to somebody who reads the page; other refusals say it themselves. */
 /** @type {Record<string, string>} */
 const meanings = {
   NO_AUTH: "You have no right to see or do this.",
   NO_LEADER: "The ensemble has no leader now, so this has to wait. The page Members says why.",
-  OUTCOME_UNKNOWN: "The member stopped waiting. The change may or may not have been made: look before you repeat it.",
+  OUTCOME_UNKNOWN: `The member stopped waiting. ${UNKNOWN}`,
   OVERLOADED: "The member has too much to do. Try again in a moment.",
 };
 
 /**
  * Why something could not be shown or done.
  *
- * @param {{ error: Error, onRetry?: () => void }} properties
+ * @param {{ error: Error, isWrite?: boolean }} properties
  */
-export function Problem({ error, onRetry }) {
-  if (error instanceof Unreachable) return null; // The top of the page says it.
+export function Problem({ error, isWrite }) {
+  if (error instanceof Unreachable) {
+    // For reads, the top of the page says it.
+    return isWrite ? h(Notice, { kind: "error" }, `${error.message} ${UNKNOWN}`) : null;
+  }
   const meaning = error instanceof Refusal ? meanings[error.reason] : undefined;
   return h(
     Notice,
     { kind: error instanceof Refusal && error.reason === "NO_AUTH" ? "warning" : "error" },
     meaning && h("strong", null, `${meaning} `),
     h("span", null, sentence(error.message)),
-    onRetry && h("button", { type: "button", onClick: onRetry }, "Try again"),
   );
 }
 

@@ -83,7 +83,7 @@ export function AclDialog({ path, entries, stat, onClose, reload }) {
         ),
     bad && h(Notice, { kind: "error" }, `This line is no entry: ${bad}`),
     !bad && text !== before && h(Difference, { before, after: lines.join("\n"), label: "Changes" }),
-    error && h(Problem, { error }),
+    error && h(Problem, { error, isWrite: true }),
     h(Command, { command: commandLine("acl", "set", path, lines.join(",")) }),
     h(Actions, {
       action: "Save",

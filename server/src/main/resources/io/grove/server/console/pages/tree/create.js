@@ -76,7 +76,8 @@ export function CreateDialog({ parent, onClose }) {
         onInput: (/** @type {any} */ event) => setData(event.target.value),
       }),
     ),
-    error && h(Problem, { error }),
+    h("p", { class: "quiet" }, "It is open to everyone until you change its access list."),
+    error && h(Problem, { error, isWrite: true }),
     h(Command, { command: commandLine("create", ...modes[mode].flags, path, data) }),
     h(Actions, { action: "Create", isBusy, isDisabled: !name, onAct: create, onClose }),
   );

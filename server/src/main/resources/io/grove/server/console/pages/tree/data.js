@@ -7,6 +7,7 @@ import { address } from "../../base/route.js";
 import { bytes, commandLine, count, duration } from "../../base/text.js";
 import { choice } from "../../parts/choice.js";
 import { Command, Facts, Moment, Notice } from "../../parts/small.js";
+import { draftOf } from "./drafts.js";
 import { Editor } from "./editor.js";
 
 /** @import { Form } from "../../base/data.js" */
@@ -34,6 +35,8 @@ export function DataTab({ path, node, reload }) {
     isEditing
       ? h(Editor, { path, node, form, onForm: setForm, reload, hasFocus: hasBegunHere })
       : [
+          draftOf(path) &&
+            h(Notice, { kind: "warning" }, "You have text for this znode that is not saved. Edit shows it."),
           choice({ label: "Show the data as", value: form, values: forms, onChoose: setForm }),
           h(Content, { node, data, form }),
         ],
@@ -51,7 +54,11 @@ function Content({ node, data, form }) {
   const isCut = !isWhole && text.length > SHOWN_MAX;
   return [
     problem && h(Notice, { kind: "warning" }, problem),
-    h("pre", { class: "data", tabIndex: 0, "aria-label": "Data" }, isCut ? text.slice(0, SHOWN_MAX) : text),
+    h(
+      "pre",
+      { class: "data", tabIndex: 0, role: "region", "aria-label": "Data" },
+      isCut ? text.slice(0, SHOWN_MAX) : text,
+    ),
     isCut && h("button", { type: "button", onClick: () => setWhole(true) }, "Show all of it"),
   ];
 }

@@ -18,13 +18,14 @@ export function DeleteDialog({ path, node, onClose }) {
   const { value: content, error: unknown } = useLoaded(() => countAt(path), [path]);
   const [error, setError] = useState(/** @type {Error | undefined} */ (undefined));
   const [isBusy, setBusy] = useState(false);
+  const [expectedMzxid] = useState(node.stat?.mzxid ?? "0");
   const descendants = Number(content?.descendants ?? 0);
 
   const remove = async () => {
     setBusy(true);
     try {
       const limit = descendants + 1;
-      await call("TreeService/DeleteTree", { path, expectedMzxid: node.stat?.mzxid ?? "0", limit });
+      await call("TreeService/DeleteTree", { path, expectedMzxid, limit });
       onClose();
       go(address("tree", parentOf(path)));
     } catch (failure) {
@@ -46,7 +47,7 @@ export function DeleteDialog({ path, node, onClose }) {
           `${bytes(content.dataBytes)} of data in all.`,
         )
       : !unknown && h(Loading, { what: "what is below it" }),
-    problem && h(Problem, { error: problem }),
+    problem && h(Problem, { error: problem, isWrite: !!error }),
     h(Command, { command: commandLine("rm", ...(descendants ? ["-r"] : []), path) }),
     h(Actions, { action: "Delete", isDangerous: true, isBusy, isDisabled: !content, onAct: remove, onClose }),
   );

@@ -1,9 +1,9 @@
 import { h } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { bestForm, forms, fromBase64, hexDigits, indented, parse, textOf } from "../../base/data.js";
-import { unsaved } from "../../base/member.js";
 import { choice } from "../../parts/choice.js";
 import { Moment, Notice } from "../../parts/small.js";
+import { draftOf, keepDraft } from "./drafts.js";
 import { SaveDialog } from "./save.js";
 
 /** @import { Form } from "../../base/data.js" */
@@ -19,11 +19,11 @@ import { SaveDialog } from "./save.js";
  */
 export function Editor({ path, node, form, onForm, reload, hasFocus }) {
   // The state from which the user has begun.
-  const [base, setBase] = useState(node);
+  const [base, setBase] = useState(draftOf(path)?.base ?? node);
   const data = fromBase64(base.data);
-  const isHex = form === "hex" || !isTypable(data);
+  const isHex = draftOf(path)?.isHex ?? (form === "hex" || !isTypable(data));
   const original = isHex ? hexDigits(data) : (textOf(data) ?? "").replaceAll("\r\n", "\n");
-  const [typed, setTyped] = useState(/** @type {string | undefined} */ (undefined));
+  const [typed, setTyped] = useState(draftOf(path)?.typed);
   const [isSaving, setSaving] = useState(false);
   // What was saved stays in the field until it has been read again.
   const isSaved = useRef(false);
@@ -37,22 +37,21 @@ export function Editor({ path, node, form, onForm, reload, hasFocus }) {
   useEffect(() => {
     if (hasFocus || document.activeElement === document.body) field.current?.focus();
   }, []);
-  useEffect(() => {
-    unsaved.set(isChanged);
-    return () => unsaved.set(false);
-  }, [isChanged]);
+  useLayoutEffect(() => keepDraft(path, isChanged ? { base, typed: text, isHex } : undefined), [text, base]);
   useLayoutEffect(() => {
     if (isOvertaken && (!isChanged || isSaved.current)) restart(node);
-  }, [node]);
+  }, [node, isSaving]);
 
   const restart = (/** @type {GetResponse} */ from) => {
     isSaved.current = false;
+    keepDraft(path, undefined);
     setBase(from);
     setTyped(undefined);
   };
   const choose = (/** @type {Form} */ next) => {
     // Hexadecimal digits are another text; what was typed would get lost.
     if (isChanged && (next === "hex") !== isHex) return;
+    if (!isChanged) setTyped(undefined);
     onForm(next);
   };
   const canIndent = !isHex && bestForm(new TextEncoder().encode(text)) === "json";
@@ -62,12 +61,13 @@ export function Editor({ path, node, form, onForm, reload, hasFocus }) {
     choice({ label: "Edit the data as", value: isHex ? "hex" : form, values: forms, onChoose: choose }),
     isOvertaken &&
       isChanged &&
+      !isSaving &&
       h(
         Notice,
         { kind: "warning" },
         "Another client has changed this znode at ",
         h(Moment, { at: node.stat?.mtimeMs }),
-        ", while you were typing. The comparison shows your text beside the new one. ",
+        ", while you were typing. ",
         h("button", { type: "button", onClick: () => restart(node) }, "Drop my text"),
       ),
     h("textarea", {
@@ -78,7 +78,7 @@ export function Editor({ path, node, form, onForm, reload, hasFocus }) {
       rows: Math.min(Math.max(text.split("\n").length + 1, 6), 30),
       onInput: (/** @type {Event} */ event) => setTyped(/** @type {HTMLTextAreaElement} */ (event.currentTarget).value),
       onKeyDown: (/** @type {KeyboardEvent} */ event) => {
-        if (event.key === "Enter" && (event.ctrlKey || event.metaKey) && isChanged) setSaving(true);
+        if (event.key === "Enter" && (event.ctrlKey || event.metaKey) && isChanged && "data" in result) setSaving(true);
       },
     }),
     "problem" in result && h(Notice, { kind: "error" }, result.problem),
@@ -99,10 +99,12 @@ export function Editor({ path, node, form, onForm, reload, hasFocus }) {
       h(SaveDialog, {
         path,
         node,
+        base,
         data: result.data,
         onClose: () => setSaving(false),
         onSaved: () => {
           isSaved.current = true;
+          keepDraft(path, undefined);
         },
         reload,
       }),

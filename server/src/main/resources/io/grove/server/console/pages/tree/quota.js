@@ -57,7 +57,7 @@ export function QuotaDialog({ path, usage, onClose, reload }) {
       ),
     ),
     bad && h(Notice, { kind: "error" }, `This is no whole number: ${quota[bad.name]}`),
-    error && h(Problem, { error }),
+    error && h(Problem, { error, isWrite: true }),
     h(Command, {
       command: given.length ? commandLine("quota", "set", path, ...flags) : commandLine("quota", "rm", path),
     }),

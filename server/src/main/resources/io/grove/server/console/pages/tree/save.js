@@ -13,14 +13,16 @@ import { Notice, Problem } from "../../parts/small.js";
  *
  * @param {{
  *   path: string, node: GetResponse, data: Uint8Array, title?: string, onClose: () => void, onSaved?: () => void,
- *   reload: () => void
- * }} properties `node`: the newest known state, without `stat` if the znode does not exist
+ *   reload: () => void, base?: GetResponse
+ * }} properties `node`: the newest known state, without `stat` if the znode does not exist; `base`: the one from
+ *   which the user has begun
  */
-export function SaveDialog({ path, node, data, title = `Save ${path}`, onClose, onSaved, reload }) {
-  const [compared, setCompared] = useState(node);
+export function SaveDialog({ path, node, base = node, data, title = `Save ${path}`, onClose, onSaved, reload }) {
+  const [compared, setCompared] = useState(base);
   const [error, setError] = useState(/** @type {Error | undefined} */ (undefined));
   const [isBusy, setBusy] = useState(false);
-  const isOvertaken = node.stat?.mzxid !== compared.stat?.mzxid;
+  // While the write is on its way, the change may be its own.
+  const isOvertaken = !isBusy && node.stat?.mzxid !== compared.stat?.mzxid;
   const isRefused = error instanceof Refusal && ["BAD_VERSION", "NO_NODE", "NODE_EXISTS"].includes(error.reason);
 
   const save = async () => {
@@ -41,7 +43,8 @@ export function SaveDialog({ path, node, data, title = `Save ${path}`, onClose, 
     Dialog,
     { title, onClose, isWide: true },
     h(Difference, { before, after, label: "Changes" }),
-    isOvertaken || isRefused
+    !compared.stat && h(Notice, { kind: "warning" }, "The znode is created again: persistent, and open to everyone."),
+    isRefused || (isOvertaken && !error)
       ? h(
           Notice,
           { kind: "error" },
@@ -60,7 +63,7 @@ export function SaveDialog({ path, node, data, title = `Save ${path}`, onClose, 
               "Compare with the new data",
             ),
         )
-      : error && h(Problem, { error }),
+      : error && h(Problem, { error, isWrite: true }),
     h(Actions, { action: "Save", isBusy, isDisabled: isOvertaken || isRefused, onAct: save, onClose }),
   );
 }
