@@ -1,7 +1,7 @@
 import { h } from "preact";
 import { useState } from "preact/hooks";
 import { consoles, continuedAt, lost, unsaved } from "./base/member.js";
-import { self } from "./base/self.js";
+import { loggedOut, self } from "./base/self.js";
 import { useStore } from "./base/store.js";
 import { Moment, Notice } from "./parts/small.js";
 
@@ -29,6 +29,14 @@ export function Connection() {
   );
 }
 
+/** Says that the user is not who he was. */
+export function EndedLogin() {
+  const user = useStore(loggedOut);
+  return user
+    ? h(Notice, { kind: "warning" }, `The login of ${user} has ended. Nothing more is done in this name.`)
+    : null;
+}
+
 /** Says why the page is at this member now. */
 export function Arrival() {
   const me = useStore(self);
@@ -42,6 +50,7 @@ export function Arrival() {
     Notice,
     { kind: "warning" },
     `Member ${from} did not answer, so this page continues at ${me.member}. `,
+    !me.user && "A login counts at one member only. ",
     h("button", { type: "button", onClick: close }, "Close"),
   );
 }

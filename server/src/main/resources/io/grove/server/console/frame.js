@@ -2,7 +2,7 @@ import { h } from "preact";
 import { useEffect, useErrorBoundary } from "preact/hooks";
 import { askEnsemble, ensemble } from "./base/ensemble.js";
 import { useKey, useRepeated } from "./base/hooks.js";
-import { reportLost, returns } from "./base/member.js";
+import { lost, reportLost, returns } from "./base/member.js";
 import { address, route } from "./base/route.js";
 import { askSelf, editing, mayEdit, self } from "./base/self.js";
 import { settings } from "./base/settings.js";
@@ -12,7 +12,7 @@ import { LocksPage } from "./pages/locks.js";
 import { MembersPage } from "./pages/members/page.js";
 import { SessionsPage } from "./pages/sessions.js";
 import { TreePage } from "./pages/tree/page.js";
-import { Arrival, Connection } from "./connection.js";
+import { Arrival, Connection, EndedLogin } from "./connection.js";
 import { Keys } from "./keys.js";
 import { Login, User } from "./login.js";
 import { Notice } from "./parts/small.js";
@@ -34,7 +34,7 @@ export function Frame() {
   const here = useStore(route);
   const theme = useStore(settings.theme);
   const isEditing = useStore(editing);
-  const page = pages[here.page];
+  const page = Object.hasOwn(pages, here.page) ? pages[here.page] : undefined;
 
   useEffect(() => {
     void askSelf().then((isAnswered) => isAnswered || reportLost());
@@ -43,7 +43,7 @@ export function Frame() {
     document.documentElement.dataset["theme"] = theme;
   }, [theme]);
   useEffect(() => {
-    const subject = here.path === "/" ? page?.name : here.path;
+    const subject = here.path === "/" ? (page?.name ?? "No such page") : here.path;
     document.title = `${subject} - ${me?.ensemble ?? "Grove"}`;
   }, [here, me]);
   useKey("e", () => mayEdit(me) && editing.set(!editing.value));
@@ -70,6 +70,7 @@ export function Frame() {
     ),
     h(Connection, null),
     h(Arrival, null),
+    h(EndedLogin, null),
     h(
       "main",
       { tabIndex: -1 },
@@ -105,6 +106,7 @@ function Health() {
   const returned = useStore(returns);
   useEffect(() => void askEnsemble(), [returned]);
   useRepeated(() => void askEnsemble(), 15_000);
+  if (useStore(lost)) return h("span", { class: "health" }, "No answer");
   if (!value) return error ? null : h("span", { class: "health" }, "…");
   const findings = value.findings ?? [];
   const worst = findings.some(({ severity }) => severity === "outage")
@@ -127,7 +129,7 @@ function EditSwitch() {
     isEditing ? "Editing " : "Read-only ",
     h(
       "button",
-      { type: "button", "aria-pressed": isEditing, onClick: () => editing.set(!isEditing), title: "Key: e" },
+      { type: "button", onClick: () => editing.set(!isEditing), title: "Key: e" },
       isEditing ? "Stop editing" : "Edit",
     ),
   );

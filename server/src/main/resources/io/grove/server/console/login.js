@@ -1,7 +1,7 @@
 import { h } from "preact";
 import { useState } from "preact/hooks";
 import { post } from "./base/api.js";
-import { askSelf } from "./base/self.js";
+import { askSelf, loggedOut } from "./base/self.js";
 import { settings } from "./base/settings.js";
 import { useStore } from "./base/store.js";
 import { Dialog } from "./parts/dialog.js";
@@ -60,6 +60,7 @@ export function User({ me }) {
   const logout = async () => {
     await post("api/logout", {}).catch(() => undefined);
     await askSelf();
+    loggedOut.set("");
     close();
   };
   const identities = me.identities.map((one) => (typeof one === "string" ? one : `${one.scheme}:${one.id ?? ""}`));

@@ -1,5 +1,5 @@
-import { lost, reportLost } from "./member.js";
-import { askSelf, self } from "./self.js";
+import { lost, reportLost, returns } from "./member.js";
+import { ANSWER_MS, askSelf, self } from "./self.js";
 
 /** @import { Header } from "./protocol.js" */
 
@@ -25,6 +25,14 @@ export class Unreachable extends Error {}
 /** The highest zxid that this page has seen: later reads are not older, at whichever member. */
 let seen = 0n;
 
+// It may have returned with a new ensemble.
+returns.listen(() => (seen = 0n));
+
+/** @param {string} [zxid] one that the page has seen */
+export function noteZxid(zxid = "0") {
+  if (BigInt(zxid) > seen) seen = BigInt(zxid);
+}
+
 /**
  * Performs an operation of the protos.
  *
@@ -35,8 +43,7 @@ let seen = 0n;
  */
 export async function call(method, request) {
   const answer = await post(`api/call/grove.v1.${method}`, request);
-  const zxid = BigInt(answer?.header?.zxid ?? 0);
-  if (zxid > seen) seen = zxid;
+  noteZxid(answer?.header?.zxid);
   return answer;
 }
 
@@ -46,10 +53,16 @@ export async function call(method, request) {
  * @template T
  * @param {string} method
  * @param {object} request
- * @returns {Promise<T & { header?: Header }>}
+ * @returns {Promise<T & { header?: Header, isStale?: boolean }>}
  */
-export function readHere(method, request) {
-  return call(method, { ...request, read: { consistency: "CONSISTENCY_SESSION", minZxid: String(seen) } });
+export async function readHere(method, request) {
+  try {
+    return await call(method, { ...request, read: { consistency: "CONSISTENCY_SESSION", minZxid: String(seen) } });
+  } catch (error) {
+    if (!(error instanceof Refusal) || ![503, 504].includes(error.status)) throw error;
+    const answer = await call(method, { ...request, read: { consistency: "CONSISTENCY_STALE" } });
+    return { ...answer, isStale: true };
+  }
 }
 
 /**
@@ -83,11 +96,13 @@ export function get(address) {
  * @returns {Promise<any>}
  */
 async function send(address, request) {
+  const user = self.value?.user;
   const answer = await open(address, request).catch(async (error) => {
     // The token of a login that has ended, or of a member that has restarted.
     if (!request.body || !(error instanceof Refusal) || error.status !== 403 || error.reason !== "AUTH_FAILED")
       throw error;
     await askSelf();
+    if (self.value?.user !== user) throw new Error("Your login has ended, so nothing was done", { cause: error });
     return open(address, { ...request, headers: headers() });
   });
   const text = await answer.text();
@@ -103,12 +118,16 @@ async function send(address, request) {
 export async function open(address, request) {
   /** @type {Response} */
   let answer;
+  // A machine that hangs or has lost its network refuses no connection.
+  const doubt = setTimeout(() => void askSelf().then((isAnswered) => isAnswered || reportLost()), ANSWER_MS);
   try {
     answer = await fetch(address, request);
   } catch (error) {
     if (request.signal?.aborted) throw error;
     reportLost();
     throw new Unreachable(`Member ${self.value?.member ?? ""} does not answer.`);
+  } finally {
+    clearTimeout(doubt);
   }
   if (answer.ok) {
     lost.set(undefined);

@@ -1,4 +1,5 @@
-import { useCallback, useEffect, useRef, useState } from "preact/hooks";
+import { useCallback, useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { Refusal } from "./api.js";
 import { returns } from "./member.js";
 import { useStore } from "./store.js";
 
@@ -7,9 +8,12 @@ import { useStore } from "./store.js";
  * @typedef {{ value?: T, error?: Error, reload: () => void }} Loaded
  */
 
+/** The pause between two loads of the same thing: a znode may change thousands of times in a second. */
+const PAUSE_MS = 250;
+
 /**
  * Loads something when a component appears, when one of `inputs` changes, when the member has returned, and on `reload`.
- * The former value stays until the next one has arrived, unless an input has changed.
+ * The former value stays until the next one has arrived, unless an input has changed. One load runs at a time.
  *
  * @template T
  * @param {() => Promise<T>} load
@@ -20,20 +24,35 @@ import { useStore } from "./store.js";
 export function useLoaded(load, inputs, everyMs) {
   const key = JSON.stringify(inputs);
   const [state, setState] = useState(/** @type {{ key: string, value?: T, error?: Error }} */ ({ key }));
-  const [turn, setTurn] = useState(0);
+  const again = useRef(() => {});
   const returned = useStore(returns);
-  useEffect(() => {
+  useLayoutEffect(() => {
     let isCurrent = true;
-    load().then(
-      (value) => isCurrent && setState({ key, value }),
-      (error) => isCurrent && setState((former) => ({ ...(former.key === key && former), key, error })),
-    );
+    let isRunning = false;
+    let isWanted = false;
+    again.current = async () => {
+      isWanted = true;
+      if (isRunning) return;
+      isRunning = true;
+      while (isWanted && isCurrent) {
+        isWanted = false;
+        await load().then(
+          (value) => isCurrent && setState({ key, value }),
+          (error) => isCurrent && setState((former) => ({ ...(former.key === key && former), key, error })),
+        );
+        await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
+      }
+      isRunning = false;
+    };
+    again.current();
     return () => {
       isCurrent = false;
     };
-  }, [key, turn, returned]);
-  const reload = useCallback(() => setTurn((number) => number + 1), []);
-  useRepeated(reload, everyMs);
+  }, [key, returned]);
+  const reload = useCallback(() => again.current(), []);
+  const status = state.error instanceof Refusal ? state.error.status : 0;
+  // Each refusal for lack of rights is a line in the audit log; an election or an overload passes by itself.
+  useRepeated(reload, status === 403 ? undefined : (everyMs ?? (status === 429 || status > 501 ? 3000 : undefined)));
   return { ...(state.key === key && { value: state.value, error: state.error }), reload };
 }
 
@@ -69,7 +88,7 @@ export function useRepeated(action, everyMs) {
 export function useKey(key, action) {
   const latest = useRef(action);
   latest.current = action;
-  useEffect(() => {
+  useLayoutEffect(() => {
     const onKey = (/** @type {KeyboardEvent} */ event) => {
       const target = /** @type {Element} */ (event.target);
       const isTyping = target.matches?.("input, textarea, select") || document.querySelector("dialog[open]");

@@ -1,3 +1,4 @@
+import { address as addressOf, route } from "./route.js";
 import { askSelf, self } from "./self.js";
 import { Store } from "./store.js";
 
@@ -18,6 +19,9 @@ export const unsaved = new Store(false);
 
 /** The consoles of the other members, as far as they are known. */
 export const consoles = new Store(/** @type {string[]} */ ([]));
+
+/** The zxid up to which the open list of changes is complete: another member continues there. */
+export const position = new Store("");
 
 /** How long the member has to be silent before the page moves: a restart of a proxy takes less. */
 const PATIENCE_MS = 3000;
@@ -62,7 +66,8 @@ async function waitForMember() {
 export function continuedAt(other, isLoss = true) {
   const address = new URL(other);
   if (isLoss) address.searchParams.set("lost", self.value?.member ?? "");
-  address.hash = location.hash;
+  const { page, path, query } = route.value;
+  address.hash = addressOf(page, path, { ...query, after: position.value });
   return address.href;
 }
 

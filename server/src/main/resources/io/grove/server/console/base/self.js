@@ -9,8 +9,14 @@ import { Store } from "./store.js";
  */
 export const self = new Store(/** @type {Self | undefined} */ (undefined));
 
+/** A member that takes longer counts as gone. */
+export const ANSWER_MS = 10_000;
+
 /** Whether the user has pressed "Edit". */
 export const editing = new Store(false);
+
+/** The user whose login has ended; empty while there is none. */
+export const loggedOut = new Store("");
 
 /** @param {Self | undefined} me */
 export function mayEdit(me) {
@@ -24,11 +30,12 @@ export function mayEdit(me) {
  */
 export async function askSelf() {
   try {
-    const answer = await fetch("api/self", { signal: AbortSignal.timeout(3000) });
+    const answer = await fetch("api/self", { signal: AbortSignal.timeout(ANSWER_MS) });
     if (!answer.ok) return false;
     const me = /** @type {Self} */ (await answer.json());
+    if (!mayEdit(me) || me.user !== self.value?.user) editing.set(false);
+    loggedOut.set(me.user ? "" : self.value?.user || loggedOut.value);
     self.set(me);
-    if (!mayEdit(me)) editing.set(false);
     return true;
   } catch {
     return false;

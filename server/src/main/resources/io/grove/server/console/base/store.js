@@ -1,4 +1,4 @@
-import { useEffect, useState } from "preact/hooks";
+import { useLayoutEffect, useState } from "preact/hooks";
 
 /**
  * A value that several components show.
@@ -47,7 +47,7 @@ export class Store {
  */
 export function useStore(store) {
   const [value, setValue] = useState(() => store.value);
-  useEffect(() => {
+  useLayoutEffect(() => {
     const update = () => setValue(() => store.value);
     update(); // It may have changed since the component was drawn.
     return store.listen(update);

@@ -1,4 +1,4 @@
-import { Refusal } from "./api.js";
+import { noteZxid, Refusal } from "./api.js";
 import { events } from "./events.js";
 
 /** @import { WatchResponse } from "./protocol.js" */
@@ -9,9 +9,9 @@ import { events } from "./events.js";
  *
  * @typedef {{
  *   recursive?: boolean, after?: string | undefined, onChange: (change: WatchResponse) => void,
- *   onRefusal?: (refusal: Refusal) => void
+ *   onRefusal?: (refusal: Refusal) => void, onProgress?: (zxid: string) => void
  * }} Watcher `recursive`: the descendants count, too; `after`: the zxid after which changes are of interest, by default
- *   the present one; `onRefusal`: the watch has ended
+ *   the present one; `onRefusal`: the watch has ended; `onProgress`: all changes up to this zxid have arrived
  *
  * @param {string} path
  * @param {Watcher} watcher
@@ -32,7 +32,7 @@ export function watch(path, watcher) {
  * @param {Watcher} watcher
  * @param {AbortSignal} signal
  */
-async function follow(path, { recursive = false, after = "", onChange }, signal) {
+async function follow(path, { recursive = false, after = "", onChange, onProgress }, signal) {
   while (!signal.aborted) {
     await visible(signal);
     const query = new URLSearchParams({ path, recursive: String(recursive), ...(after && { after }) });
@@ -46,7 +46,10 @@ async function follow(path, { recursive = false, after = "", onChange }, signal)
         events(`api/watch?${query}`, stream.signal)
       )) {
         after = change.header?.zxid ?? after;
-        if (change.path && !signal.aborted) onChange(change);
+        if (signal.aborted) return;
+        noteZxid(change.zxid);
+        if (change.type) onChange(change);
+        onProgress?.(after);
       }
     } catch (error) {
       if (error instanceof Refusal && error.status >= 400 && error.status < 500 && error.status !== 429) throw error;
@@ -54,7 +57,7 @@ async function follow(path, { recursive = false, after = "", onChange }, signal)
       signal.removeEventListener("abort", stop);
       document.removeEventListener("visibilitychange", stopWhenHidden);
     }
-    if (!document.hidden) await pause(1000, signal);
+    if (!document.hidden) await pause(1000);
   }
 }
 
@@ -68,13 +71,7 @@ async function visible(signal) {
   }
 }
 
-/**
- * @param {number} ms
- * @param {AbortSignal} signal
- */
-function pause(ms, signal) {
-  return new Promise((resolve) => {
-    setTimeout(resolve, ms);
-    signal.addEventListener("abort", resolve, { once: true });
-  });
+/** @param {number} ms */
+function pause(ms) {
+  return new Promise((resolve) => setTimeout(resolve, ms));
 }

@@ -1,6 +1,6 @@
 import { h } from "preact";
 import { useState } from "preact/hooks";
-import { call, Refusal } from "../../base/api.js";
+import { readHere, Refusal } from "../../base/api.js";
 import { useLoaded } from "../../base/hooks.js";
 import { address } from "../../base/route.js";
 import { editing } from "../../base/self.js";
@@ -31,7 +31,7 @@ function AccessList({ path, aversion }) {
   const isEditing = useStore(editing);
   const [isOpen, setOpen] = useState(false);
   /** @type {import("../../base/hooks.js").Loaded<AclAnswer>} */
-  const { value, error, reload } = useLoaded(() => call("TreeService/GetAcl", { path }), [path, aversion]);
+  const { value, error, reload } = useLoaded(() => readHere("TreeService/GetAcl", { path }), [path, aversion]);
   const entries = value?.acl?.entries ?? [];
   return h(
     "section",
@@ -171,7 +171,7 @@ async function quotasAbove(path) {
 async function quotaOf(path) {
   try {
     /** @type {{ usage?: QuotaUsage }} */
-    const answer = await call("TreeService/GetQuota", { path });
+    const answer = await readHere("TreeService/GetQuota", { path });
     return answer.usage;
   } catch (error) {
     // An ancestor that the user may not read hides its quota, too.

@@ -1,6 +1,7 @@
 import { h } from "preact";
-import { useEffect, useRef, useState } from "preact/hooks";
-import { address } from "../../base/route.js";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { position } from "../../base/member.js";
+import { address, route } from "../../base/route.js";
 import { bytes, commandLine } from "../../base/text.js";
 import { watch } from "../../base/watch.js";
 import { Command, Moment, Notice, Problem } from "../../parts/small.js";
@@ -20,7 +21,7 @@ const happenings = {
   EVENT_TYPE_NODE_DELETED: "deleted",
   EVENT_TYPE_NODE_DATA_CHANGED: "data set",
   EVENT_TYPE_NODE_CHILDREN_CHANGED: "children changed",
-  EVENT_TYPE_RESYNC: "changes may be missing before this line",
+  EVENT_TYPE_RESYNC: "gap before this",
 };
 
 /**
@@ -31,28 +32,31 @@ const happenings = {
 export function ChangesTab({ path, node, reload }) {
   const [changes, setChanges] = useState(/** @type {Change[]} */ ([]));
   const [error, setError] = useState(/** @type {Error | undefined} */ (undefined));
-  const after = useRef(node.header?.zxid);
+  const after = useRef(route.value.query["after"] ?? node.header?.zxid);
   const news = useRef(/** @type {Change[]} */ ([]));
   const number = useRef(0);
 
-  useEffect(() => {
+  useLayoutEffect(() => {
+    position.set(after.current ?? "");
     const end = watch(path, {
       recursive: true,
       after: after.current,
       onChange: (change) => {
-        news.current.unshift({ ...change, number: ++number.current, seenAt: new Date().toISOString() });
+        news.current.push({ ...change, number: ++number.current, seenAt: new Date().toISOString() });
         if (change.path === path) reload();
       },
+      onProgress: (zxid) => position.set(zxid),
       onRefusal: setError,
     });
     // Not one by one: there may be thousands in a second.
     const timer = setInterval(() => {
-      const arrived = news.current;
+      const arrived = news.current.reverse();
       news.current = [];
       if (arrived.length) setChanges((former) => [...arrived, ...former].slice(0, CHANGES_MAX));
     }, 250);
     return () => {
       end();
+      position.set("");
       clearInterval(timer);
     };
   }, [path]);
@@ -61,6 +65,12 @@ export function ChangesTab({ path, node, reload }) {
     "div",
     { class: "tab full" },
     error && h(Problem, { error }),
+    changes.some(({ type }) => type === "EVENT_TYPE_RESYNC") &&
+      h(
+        Notice,
+        { kind: "warning" },
+        "Changes may be missing: the member did not keep all of them until this page asked.",
+      ),
     !error && !changes.length && h(Notice, null, `Waiting for changes at and below ${path}. They appear here at once.`),
     !!changes.length &&
       table({

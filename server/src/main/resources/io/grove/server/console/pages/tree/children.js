@@ -1,10 +1,10 @@
 import { h } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { call } from "../../base/api.js";
+import { readHere, Refusal } from "../../base/api.js";
 import { address } from "../../base/route.js";
 import { bytes, childOf, commandLine, count } from "../../base/text.js";
 import { choice } from "../../parts/choice.js";
-import { Command, Moment, Problem } from "../../parts/small.js";
+import { Command, Moment, Notice, Problem } from "../../parts/small.js";
 import { table } from "../../parts/table.js";
 import { kinds } from "./data.js";
 
@@ -33,6 +33,8 @@ export function ChildrenTab({ path, node }) {
     { class: "tab full" },
     choice({ label: "Which children", value: filter, values: filters, onChoose: setFilter }),
     error && h(Problem, { error }),
+    children.some(({ stat }) => !stat) &&
+      h(Notice, null, "You may not read all of these children, so only names are shown."),
     !children.length && !error && h("p", { class: "quiet" }, isLoading ? "Loading …" : "There are none."),
     !!children.length &&
       table({
@@ -57,16 +59,41 @@ function columnsFor(path) {
       cell: (/** @type {Child} */ { name }) => h("a", { href: address("tree", childOf(path, name)) }, name),
     },
     { name: "Changed", width: "time", cell: (/** @type {Child} */ { stat }) => h(Moment, { at: stat?.mtimeMs }) },
-    { name: "Version", isNumber: true, width: "short", cell: (/** @type {Child} */ { stat }) => count(stat?.version) },
-    { name: "Size", isNumber: true, width: "short", cell: (/** @type {Child} */ { stat }) => bytes(stat?.dataLength) },
+    {
+      name: "Version",
+      isNumber: true,
+      width: "short",
+      cell: (/** @type {Child} */ { stat }) => stat && count(stat.version),
+    },
+    {
+      name: "Size",
+      isNumber: true,
+      width: "short",
+      cell: (/** @type {Child} */ { stat }) => stat && bytes(stat.dataLength),
+    },
     {
       name: "Children",
       isNumber: true,
       width: "short",
-      cell: (/** @type {Child} */ { stat }) => count(stat?.numChildren),
+      cell: (/** @type {Child} */ { stat }) => stat && count(stat.numChildren),
     },
     { name: "Kind", width: "short", cell: (/** @type {Child} */ { stat }) => kinds[stat?.kind ?? ""] ?? "" },
   ];
+}
+
+/**
+ * @param {object} request
+ * @returns {Promise<{ children?: Child[], nextPageToken?: string }>}
+ */
+async function list(request) {
+  try {
+    return await readHere("TreeService/ListChildren", { ...request, withStat: true });
+  } catch (error) {
+    if (!(error instanceof Refusal) || error.reason !== "NO_AUTH") throw error;
+    /** @type {{ names?: string[], nextPageToken?: string }} */
+    const page = await readHere("TreeService/ListChildren", request);
+    return { ...page, children: (page.names ?? []).map((name) => ({ name })) };
+  }
 }
 
 /**
@@ -89,13 +116,11 @@ function useChildren(path, filter, pzxid) {
     /** @type {typeof state} */
     let next;
     try {
-      /** @type {{ children?: Child[], nextPageToken?: string }} */
-      const page = await call("TreeService/ListChildren", {
+      const page = await list({
         path,
         pageSize: PAGE,
         after: former.at(-1)?.name ?? "",
         filter: `CHILD_FILTER_${filter.toUpperCase()}`,
-        withStat: true,
       });
       next = { children: [...former, ...(page.children ?? [])], isComplete: !page.nextPageToken, isLoading: false };
     } catch (error) {

@@ -67,6 +67,7 @@ export class Folders {
   async reveal(path) {
     const names = path.split("/").filter(Boolean);
     let parent = "/";
+    this.open(parent);
     for (const name of names) {
       this.open(parent);
       let folder = this.#folderAt(parent);
@@ -142,7 +143,8 @@ export class Folders {
       const isChanged = former?.isChanged || (!!former?.stat && !!stat && former.stat.mzxid !== stat.mzxid);
       glances.set(path, { ...(stat && { stat }), isForbidden: !!result?.error, isChanged });
       const folder = this.#folders.get(path);
-      if (folder && !folder.isLoading && stat && (stat.pzxid ?? "") !== folder.pzxid) void this.#refresh(path, folder);
+      const isOld = stat && (folder?.error || (stat.pzxid ?? "") !== folder?.pzxid);
+      if (folder && !folder.isLoading && isOld) void this.#refresh(path, folder);
     }
     this.glances.set(glances);
   }

@@ -1,5 +1,5 @@
 import { h } from "preact";
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { get } from "../../base/api.js";
 import { fromBase64 } from "../../base/data.js";
 import { useLoaded } from "../../base/hooks.js";
@@ -26,7 +26,8 @@ const others = { before: "With the value before it", now: "With the present valu
  * @param {TabProperties} properties
  */
 export function HistoryTab({ path, node, reload }) {
-  const { value: past, error } = useLoaded(() => historyOf(path), [path, node.stat?.mzxid ?? "gone"]);
+  const { value: past, error, reload: again } = useLoaded(() => historyOf(path), [path]);
+  useEffect(again, [node.stat?.mzxid]);
   const { query } = useStore(route);
   if (error) return h(Problem, { error });
   if (!past) return h(Loading, { what: "the history" });
@@ -69,7 +70,7 @@ export function HistoryTab({ path, node, reload }) {
           h(Comparison, { key: value.zxid, path, node, value, before: past[at + 1], reload }),
         )
       : h("p", null, "The member keeps no value of this znode."),
-    h(Command, { command: commandLine("get", path, "--at-zxid", String(value?.zxid ?? 0)) }),
+    h(Command, { command: commandLine("get", path, ...(value && at > 0 ? ["--at-zxid", value.zxid] : [])) }),
   );
 }
 

@@ -1,10 +1,10 @@
 import { h } from "preact";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { useRepeated } from "../../base/hooks.js";
 import { useStore } from "../../base/store.js";
 import { count, parentOf } from "../../base/text.js";
 import { useRows } from "../../parts/rows.js";
-import { Problem } from "../../parts/small.js";
+import { sentence } from "../../parts/small.js";
 
 /** @import { Folders, Glance, Row } from "./folders.js" */
 
@@ -27,9 +27,10 @@ export function TreeList({ folders, path, onChoose }) {
   const { ref, onScroll, span } = useRows(rows.length, at, cursor);
   const visible = rows.slice(span.first, span.end);
 
-  useEffect(() => {
+  useLayoutEffect(() => {
     setCursor(path);
-    void folders.reveal(path).then(() => folders.seen(path));
+    void folders.reveal(path);
+    return () => folders.seen(path);
   }, [path]);
 
   useEffect(() => {
@@ -38,7 +39,8 @@ export function TreeList({ folders, path, onChoose }) {
     return () => clearTimeout(timer);
   }, [cursor]);
 
-  const paths = visible.flatMap((row) => (row.isMore ? [] : [row.path]));
+  // A parent says whether its children have changed, also when it is out of sight.
+  const paths = [...new Set(visible.flatMap((row) => [row.path, parentOf(row.path)]))];
   const look = () => void folders.glance(paths).catch(() => undefined); // The rows stay as they are.
   const unknown = paths.find((one) => !glances.has(one));
   useEffect(() => {
@@ -51,7 +53,7 @@ export function TreeList({ folders, path, onChoose }) {
   const more = visible.find((row) => row.isMore && !folders.folder(row.path)?.error);
   useEffect(() => {
     if (more) void folders.loadMore(more.path);
-  }, [more]);
+  }, [more, rows.length]);
 
   const move = useRef(/** @type {(key: string) => boolean} */ (() => false));
   move.current = (key) => {
@@ -112,7 +114,11 @@ function hasChildren(glance) {
  */
 function target(key, folders, rows, at, isFolder) {
   const path = rows[at]?.path ?? "/";
-  const near = (/** @type {number} */ by) => rows[Math.max(0, Math.min(at + by, rows.length - 1))]?.path;
+  const near = (/** @type {number} */ by) => {
+    let to = Math.max(0, Math.min(at + by, rows.length - 1));
+    while (rows[to]?.isMore) to += Math.sign(by);
+    return rows[to]?.path ?? path;
+  };
   switch (key) {
     case "ArrowDown":
       return near(1);
@@ -170,7 +176,7 @@ function Line({ folders, row, id, glance, isChosen, onChoose }) {
     },
     h("span", { class: `twist${isFolder ? (isOpen ? " open" : " closed") : ""}`, onClick: toggle }),
     h("span", { class: "name" }, row.name),
-    glance?.isChanged && h("span", { class: "badge news" }, "changed"),
+    glance?.isChanged && !isChosen && h("span", { class: "badge news" }, "changed"),
     glance?.isForbidden && h("span", { class: "badge" }, "no right"),
     glance?.stat?.kind === "NODE_KIND_EPHEMERAL" && h("span", { class: "badge" }, "ephemeral"),
     !!glance?.stat?.numChildren && h("span", { class: "quiet" }, count(glance.stat.numChildren)),
@@ -186,9 +192,9 @@ function More({ folders, row }) {
   const folder = folders.folder(row.path);
   return h(
     "div",
-    { class: "row", role: "none", style: { "--depth": row.depth } },
+    { class: "row", role: "treeitem", "aria-level": row.depth + 1, style: { "--depth": row.depth } },
     folder?.error
-      ? h(Problem, { error: folder.error, onRetry: () => void folders.loadMore(row.path) })
+      ? h("span", { class: "name quiet", title: folder.error.message }, sentence(folder.error.message))
       : h("span", { class: "quiet" }, `${count((folder?.total ?? 0) - (folder?.rows.length ?? 0) || "")} more …`),
   );
 }

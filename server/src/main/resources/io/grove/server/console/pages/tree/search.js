@@ -1,5 +1,5 @@
 import { h } from "preact";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { events } from "../../base/events.js";
 import { useKey } from "../../base/hooks.js";
 import { address, go } from "../../base/route.js";
@@ -26,7 +26,7 @@ export function SearchField({ route }) {
     field.current?.focus();
     field.current?.select();
   });
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (field.current) field.current.value = find;
   }, [find]);
 

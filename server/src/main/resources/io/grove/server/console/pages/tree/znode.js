@@ -1,13 +1,14 @@
 import { h } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { call, Refusal } from "../../base/api.js";
-import { useLoaded } from "../../base/hooks.js";
+import { readHere, Refusal } from "../../base/api.js";
+import { ensemble } from "../../base/ensemble.js";
+import { useLoaded, useRepeated } from "../../base/hooks.js";
 import { address } from "../../base/route.js";
 import { editing } from "../../base/self.js";
 import { useStore } from "../../base/store.js";
 import { childOf } from "../../base/text.js";
 import { watch } from "../../base/watch.js";
-import { Loading, Problem } from "../../parts/small.js";
+import { Loading, Notice, Problem } from "../../parts/small.js";
 import { AccessTab } from "./access.js";
 import { ChangesTab } from "./changes.js";
 import { ChildrenTab } from "./children.js";
@@ -37,14 +38,23 @@ const tabs = {
  */
 export function Znode({ route }) {
   const { path, query } = route;
-  const { value: node, error, reload } = useLoaded(() => read(path), [path]);
+  const { value: node, error, reload } = useLoaded(() => znodeAt(path), [path]);
+  useRepeated(reload, node?.isStale ? 3000 : undefined);
   const zxid = node?.header?.zxid;
   const isKnown = !!node || !!error;
   // The tab Changes has a stream of its own, which contains these changes, too.
   const isWatching = isKnown && query["tab"] !== "changes";
-  useEffect(() => (isWatching ? watch(path, { after: zxid, onChange: reload }) : undefined), [path, isWatching]);
+  useEffect(() => {
+    // A refusal has no zxid: the znode may have been created before the watch began.
+    let hasGap = !zxid;
+    const onProgress = () => {
+      if (hasGap) reload();
+      hasGap = false;
+    };
+    return isWatching ? watch(path, { after: zxid, onChange: reload, onProgress }) : undefined;
+  }, [path, isWatching]);
 
-  const tab = tabs[query["tab"] ?? "data"] ?? tabs["data"];
+  const tab = Object.entries(tabs).find(([name]) => name === query["tab"])?.[1] ?? tabs["data"];
   const isGone = error instanceof Refusal && error.reason === "NO_NODE";
   return h(
     "section",
@@ -58,14 +68,22 @@ export function Znode({ route }) {
           "a",
           {
             key: name,
-            href: address("tree", path, { ...query, tab: name === "data" ? "" : name }),
+            href: address("tree", path, { ...query, after: "", tab: name === "data" ? "" : name }),
             "aria-current": tabs[name] === tab ? "page" : undefined,
           },
           text,
         ),
       ),
+      h("a", { href: address("audit", path) }, "Who did what"),
     ),
-    error && h(Problem, { error }),
+    isGone
+      ? h(
+          Notice,
+          { kind: "warning" },
+          `There is no znode ${path}. `,
+          h("a", { href: address("audit", path) }, "Who deleted it?"),
+        )
+      : error && h(Problem, { error }),
     // What is gone still has a history.
     node && (!error || !isGone)
       ? h(/** @type {any} */ (tab).content, { path, node, reload })
@@ -76,21 +94,11 @@ export function Znode({ route }) {
 }
 
 /**
- * The newest state, or without a leader the one that this member has.
- *
  * @param {string} path
  * @returns {Promise<GetResponse & { isStale?: boolean }>}
  */
-async function read(path) {
-  try {
-    return await call("TreeService/Get", { path });
-  } catch (error) {
-    if (!(error instanceof Refusal) || error.reason !== "NO_LEADER") throw error;
-    const node = /** @type {GetResponse} */ (
-      await call("TreeService/Get", { path, read: { consistency: "CONSISTENCY_STALE" } })
-    );
-    return { ...node, isStale: true };
-  }
+function znodeAt(path) {
+  return readHere("TreeService/Get", { path });
 }
 
 /**
@@ -100,6 +108,7 @@ async function read(path) {
  */
 function Head({ path, node }) {
   const isEditing = useStore(editing);
+  const isOutage = useStore(ensemble).value?.findings?.some(({ severity }) => severity === "outage");
   const [dialog, setDialog] = useState("");
   const close = () => setDialog("");
   let parent = "/";
@@ -116,7 +125,7 @@ function Head({ path, node }) {
         return [at > 0 && "/", h("a", { key: parent, href: address("tree", parent) }, name)];
       }),
     ),
-    node?.isStale && h("span", { class: "badge news" }, "no leader: may be old"),
+    (node?.isStale || isOutage) && h("span", { class: "badge news" }, "no leader: may be old"),
     isEditing &&
       node &&
       h(
