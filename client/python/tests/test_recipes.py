@@ -62,7 +62,7 @@ async def test_cancelling_just_after_the_answer_leaves_no_contender(ensemble: En
     async with ensemble.client() as client:
         contender = asyncio.create_task(client.lock("/locks/e").__aenter__())
         await asyncio.sleep(0)
-        while not client._opened().window.is_empty:  # noqa: ASYNC110 - runs between the answer and its receiver
+        while client._opened().window.is_waited_for:  # noqa: ASYNC110 - runs between the answer and its receiver
             await asyncio.sleep(0)
         contender.cancel()
         await asyncio.wait({contender})
