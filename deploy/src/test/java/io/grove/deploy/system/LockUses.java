@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** When locks were held, in the order of all writes, and whether their holders have excluded each other. Thread-safe. */
+/** When locks were held, in the order of all writes, and whether their holders excluded each other. Thread-safe. */
 final class LockUses {
     /** A holder has written at both zxids; {@code places} holders were allowed meanwhile. */
     record Use(String path, int places, long token, long firstZxid, long lastZxid) {}
