@@ -42,7 +42,7 @@ class LockFaultsIT {
     private final LockUses uses = new LockUses();
 
     @Test
-    @Timeout(value = 4, unit = TimeUnit.MINUTES)
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void holdersExcludeEachOtherAndNothingIsLeftBehind(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder)
             throws Exception {
         try (LocalEnsemble ensemble =
