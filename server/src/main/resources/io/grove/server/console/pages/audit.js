@@ -55,7 +55,7 @@ export function AuditPage({ route }) {
     h(Command, {
       command: commandLine(
         "audit",
-        path,
+        ...(path === "/" ? [] : [path]),
         ...(since ? ["--since", since] : []),
         ...(until ? ["--until", until.toISOString()] : []),
         ...(user ? ["--user", user] : []),
