@@ -1,0 +1,41 @@
+import { grove, visit } from "./kit/setup.js";
+
+visit("when its member is killed, the page says so and continues at another without a gap", async (tab) => {
+  await grove.findLeader();
+  const victim = grove.members[2];
+  await grove.create("/live");
+  await grove.call("TreeService/Get", { path: "/live" }, { member: victim });
+  tab.base = victim.console;
+  await tab.go("members", "Open its console");
+  await tab.go("tree/live?tab=changes", "Waiting for changes");
+  await grove.create("/live/before");
+  await tab.see("/live/before");
+
+  // The other members seem silent until the page has missed a change.
+  let isMissed = false;
+  await tab.page.route("**/icon.svg", (route) => (isMissed ? route.continue() : route.abort()));
+  process.kill(victim.pid, "SIGKILL");
+  await tab.see(`Member ${victim.id} has not answered since`);
+  await grove.create("/live/meanwhile");
+  isMissed = true;
+
+  await tab.see(`Member ${victim.id} did not answer, so this page continues`, "/live/meanwhile");
+  await grove.create("/live/afterwards");
+  await tab.see("/live/afterwards");
+  await tab.role("link", "Members").click();
+  await tab.see(`No answer from ${victim.id}`, "When one more member fails", "grove members list");
+  await tab.isAccessible();
+  await tab.role("link", "Audit").click();
+  await tab.see("what was recorded there is missing");
+});
+
+visit("without a majority it says why, and still shows the tree", async (tab) => {
+  const [leader, last] = grove.members;
+  await grove.create("/kept/below", "still readable");
+  await grove.call("TreeService/Get", { path: "/kept/below" }, { member: last });
+  process.kill(leader.pid, "SIGKILL");
+  tab.base = last.console;
+  await tab.go("members", "Outage", "which is no majority");
+  await tab.go("tree/kept/below", "still readable", "may be old");
+  await tab.role("treeitem", "below").waitFor();
+});

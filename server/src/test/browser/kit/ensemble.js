@@ -1,0 +1,101 @@
+import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { createHash } from "node:crypto";
+import { once } from "node:events";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
+
+/** Of every user; `root` is the superuser. */
+export const PASSWORD = "secret";
+
+const base64 = (data) => Buffer.from(data).toString("base64");
+const digest = (user) => `${user}:${createHash("sha1").update(`${user}:${PASSWORD}`).digest("base64")}`;
+
+/** Long times, because the tests pass beside other work, too. */
+const SETTINGS = [
+  "election.timeout.min=5s",
+  "election.timeout.max=8s",
+  "request.timeout=60s",
+  "session.timeout.max=1h",
+  `super.digest=${digest("root")}`,
+];
+
+/** An access list that allows all to one user, or without a name to everyone. */
+export function listFor(user) {
+  const identity = user ? { scheme: "digest", id: digest(user) } : { scheme: "world", id: "anyone" };
+  const permissions = ["READ", "WRITE", "CREATE", "DELETE", "ADMIN"].map((name) => `PERMISSION_${name}`);
+  return { entries: [{ identity, permissions }] };
+}
+
+/** The processes of `grove up`, and a client of them. */
+export class Ensemble {
+  #up;
+  #folder;
+  /** As `grove up --json` describes them, the leader first. */
+  members = [];
+
+  async start(...options) {
+    this.#folder = mkdtempSync(join(tmpdir(), "grove-"));
+    const settings = SETTINGS.flatMap((setting) => ["--set", setting]);
+    const words = ["up", "--data", join(this.#folder, "data"), "--base-port", "0", "--json", ...settings, ...options];
+    // Members that live for minutes gain nothing by the second compiler.
+    const env = { GROVE_JAVA_OPTS: "-XX:TieredStopAtLevel=1", ...process.env };
+    this.#up = spawn(process.env.GROVE, words, { env, stdio: ["ignore", "pipe", "inherit"] });
+    process.once("exit", () => this.#up.kill());
+    for await (const line of createInterface(this.#up.stdout)) {
+      this.members = JSON.parse(line).members;
+      return this.findLeader();
+    }
+    throw new Error("the ensemble did not start");
+  }
+
+  async findLeader() {
+    const { leader } = await this.call("ClusterService/GetStatus", {});
+    this.members.sort((one, other) => (other.id === leader) - (one.id === leader));
+  }
+
+  async stop() {
+    if (this.#up.kill()) await once(this.#up, "exit");
+    rmSync(this.#folder, { recursive: true, force: true });
+  }
+
+  async call(method, request, { user = "root", member = this.members[0] } = {}) {
+    const answer = await fetch(`http://127.0.0.1:${member.client}/grove.v1.${method}`, {
+      method: "POST",
+      headers: { "Content-Type": "application/json", Authorization: `Basic ${base64(`${user}:${PASSWORD}`)}` },
+      body: JSON.stringify(request),
+    });
+    const body = await answer.json();
+    assert.ok(answer.ok, `${method}: ${body.message}`);
+    return body;
+  }
+
+  create(path, data = "", more = {}) {
+    return this.call("TreeService/Create", {
+      path,
+      data: base64(data),
+      createParents: "CREATE_PARENTS_PERSISTENT",
+      ...more,
+    });
+  }
+
+  set(path, data, caller) {
+    return this.call("TreeService/Set", { path, data: base64(data) }, caller);
+  }
+
+  async get(path) {
+    return Buffer.from((await this.call("TreeService/Get", { path })).data, "base64").toString();
+  }
+
+  /** A new client joins the line of a lock. Returns the id of its session. */
+  async contend(lock, clientName, labels = {}) {
+    const { session } = await this.call("SessionService/OpenSession", { clientName, labels, timeout: "3600s" });
+    await this.create(`${lock}/lock-`, `exclusive ${clientName}`, {
+      mode: "CREATE_MODE_EPHEMERAL_SEQUENTIAL",
+      owner: session,
+    });
+    return session.sessionId;
+  }
+}

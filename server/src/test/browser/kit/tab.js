@@ -1,0 +1,66 @@
+import assert from "node:assert/strict";
+import axe from "axe-core";
+import { PASSWORD } from "./ensemble.js";
+
+/** A tab of the browser with a console in it. All that looks for something waits for it. */
+export class Tab {
+  constructor(page, base) {
+    this.page = page;
+    this.base = base;
+  }
+
+  /** Goes to the part of an address after `#/`, and waits for texts. */
+  async go(route, ...texts) {
+    await this.page.goto(`${this.base}#/${route}`);
+    await this.see(...texts);
+  }
+
+  async see(...texts) {
+    for (const text of texts) await this.page.getByText(text).filter({ visible: true }).first().waitFor();
+  }
+
+  async lacks(text) {
+    assert.equal(await this.page.getByText(text).count(), 0, `the page shows ${text}`);
+  }
+
+  role(role, name) {
+    return this.page.getByRole(role, { name, exact: true });
+  }
+
+  async press(...buttons) {
+    for (const name of buttons) await this.role("button", name).click();
+  }
+
+  /** Presses the button that ends a dialog. */
+  async confirm(button) {
+    await this.press(button);
+    await this.role("dialog").waitFor({ state: "detached" });
+  }
+
+  async logIn(user) {
+    await this.press("Not logged in");
+    await this.role("textbox", "User").fill(user);
+    await this.page.getByLabel("Password").fill(PASSWORD);
+    await this.confirm("Log in");
+  }
+
+  /** axe-core finds nothing in light and dark, and at 200 % the page is not wider than the window. */
+  async isAccessible() {
+    const { page } = this;
+    // axe-core takes its time, and needs a page that is complete.
+    await page.waitForFunction(() => !document.querySelector(".loading, span.health, .row:not([id]), .chart:empty"));
+    if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(axe.source);
+    for (const [colorScheme, runOnly] of [["dark", ["color-contrast", "link-in-text-block"]], ["light"]]) {
+      await page.emulateMedia({ colorScheme });
+      const findings = await page.evaluate(async (runOnly) => {
+        const { violations } = await window.axe.run({ runOnly, preload: false, resultTypes: ["violations"] });
+        return violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html}`));
+      }, runOnly);
+      assert.deepEqual(findings, [], `${page.url()} in ${colorScheme}: ${findings.join("\n")}`);
+    }
+    const size = page.viewportSize();
+    await page.setViewportSize({ width: size.width / 2, height: size.height / 2 });
+    await page.waitForFunction(() => document.documentElement.scrollWidth <= innerWidth);
+    await page.setViewportSize(size);
+  }
+}

@@ -1,0 +1,78 @@
+import assert from "node:assert/strict";
+import { listFor } from "./kit/ensemble.js";
+import { proxyTo } from "./kit/proxy.js";
+import { grove, recorded, visit } from "./kit/setup.js";
+
+visit("what users wrote stays text in pages and addresses", async (tab) => {
+  const text = `<img src=x id=planted onerror=alert(1)> "'&amp; ?a=b#c %2F ü`;
+  const path = `/odd/${text}`;
+  const coded = encodeURIComponent(text);
+  await grove.create(path);
+  const session = await grove.contend(path, text, { [text]: text });
+  await grove.set(path, `data ${text}`, { user: text });
+  await recorded(path, "set");
+  await tab.go("tree/odd?tab=children");
+  await tab.role("link", text).click();
+  await tab.see(`grove get '${path.replace("'", "'\\''")}' --stat`);
+  for (const [route, shown] of [
+    [`tree/odd/${coded}`, `data ${text}`],
+    [`tree/odd/${coded}?tab=history`, `added: data ${text}`],
+    [`tree?find=${coded}`, `exclusive ${text}`],
+    [`locks/odd/${coded}`, `holds${text}`],
+    [`sessions?session=${session}`, `${text}=${text}`],
+    [`audit/odd/${coded}`, `${text} 127.0.0.1`],
+  ]) {
+    await tab.go(route, shown);
+    assert.equal(await tab.page.locator("#planted").count(), 0, route);
+  }
+});
+
+visit("a user without rights sees what he may, and a sentence for the rest", async (tab, context) => {
+  await grove.create("/rights/open", "treasure map");
+  await grove.create("/rights/closed", "treasure chest", { acl: listFor("ann") });
+  await grove.contend("/rights/closed/inner", "hidden-holder");
+  await grove.contend("/rights/open", "known-holder");
+  await grove.call("TreeService/SetAcl", { path: "/zookeeper", acl: listFor("ann") });
+  context.after(() => grove.call("TreeService/SetAcl", { path: "/zookeeper", acl: listFor() }));
+  await tab.go("tree/rights?tab=children", "only names are shown", /^closed$/);
+  await tab.go("sessions", "grove sessions", "You have no right");
+  await tab.go("tree?find=treasure", "treasure map", "1 match in");
+  await tab.go("audit", "grove audit", "You have no right");
+  await tab.go("locks", "known-holder");
+  await tab.lacks("hidden-holder");
+  await tab.go("tree/rights/closed", "You have no right", /^closed$/);
+  await tab.isAccessible();
+  await tab.logIn("ann");
+  await tab.see("treasure chest");
+  await tab.go("locks", "hidden-holder");
+});
+
+visit("a write is not sent again without the login that has ended", async (tab) => {
+  await grove.create("/ended", "original");
+  // The page of a search asks nothing by itself, so that the write is the first to notice.
+  await tab.go("tree/ended?find=ended");
+  await tab.logIn("ann");
+  await tab.press("Edit");
+  await tab.role("textbox").fill("by nobody");
+  await tab.press("Compare and save …");
+  await tab.page.context().clearCookies();
+  await tab.press("Save");
+  await tab.see("login of ann has ended");
+  assert.equal(await grove.get("/ended"), "original");
+});
+
+visit("it works below the path of a proxy, and loads nothing from elsewhere", async (tab, context) => {
+  const { base, strays } = await proxyTo(tab.base, context);
+  tab.page.on("request", (request) => request.url().startsWith(base) || strays.push(request.url()));
+  tab.base = base;
+  await grove.create("/proxied", "at first", { acl: listFor("ann") });
+  await tab.go("tree/proxied");
+  await tab.logIn("ann");
+  await tab.see("at first");
+  await grove.set("/proxied", "arrives live");
+  await tab.see("arrives live");
+  await tab.go("members", "Requests in a second");
+  const [{ path, httpOnly, sameSite }] = await tab.page.context().cookies();
+  assert.deepEqual([path, httpOnly, sameSite], ["/tools/grove/api", true, "Strict"]);
+  assert.deepEqual(strays, []);
+});
