@@ -837,5 +837,95 @@
         </plugins>
       </build>
     </profile>
+    <profile>
+      <!-- Sources, Javadoc and the list of parts, for deploy/release/build. -->
+      <id>release</id>
+      <properties>
+        <!-- CI takes fewer: the pages of the generated messages are a third of the work. -->
+        <javadoc.api.classes>*</javadoc.api.classes>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.cyclonedx</groupId>
+              <artifactId>cyclonedx-maven-plugin</artifactId>
+              <version>2.9.3</version>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+        <plugins>
+          <plugin>
+            <artifactId>maven-jar-plugin</artifactId>
+            <configuration>
+              <!-- Modules need each other's test jars also when their classes come from an earlier build. -->
+              <skip>false</skip>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <version>3.6.1</version>
+            <executions>
+              <execution>
+                <!-- After the compiler, which must not lint them. -->
+                <id>generated-sources</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>add-source</goal>
+                </goals>
+                <configuration>
+                  <sources>
+                    <source>${generated.protos}</source>
+                  </sources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-source-plugin</artifactId>
+            <version>3.4.0</version>
+            <executions>
+              <execution>
+                <id>sources</id>
+                <goals>
+                  <goal>jar-no-fork</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>3.12.0</version>
+            <executions>
+              <execution>
+                <id>javadoc</id>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+                <configuration>
+                  <!-- What users may build on. Modules with none of it get no Javadoc. -->
+                  <sourceFileIncludes>
+                    <include>io/grove/*.java</include>
+                    <include>io/grove/api/**/${javadoc.api.classes}.java</include>
+                    <include>io/grove/client/**/*.java</include>
+                    <include>io/grove/test/**/*.java</include>
+                  </sourceFileIncludes>
+                  <sourceFileExcludes>
+                    <exclude>**/internal/**</exclude>
+                  </sourceFileExcludes>
+                  <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+                  <detectOfflineLinks>false</detectOfflineLinks>
+                  <doclint>none</doclint>
+                  <notimestamp>true</notimestamp>
+                  <quiet>true</quiet>
+                  <use>false</use>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>

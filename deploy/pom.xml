@@ -182,6 +182,32 @@
 
   <profiles>
     <profile>
+      <!-- target/bom.json: the libraries of the distribution, for deploy/release/build. -->
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>parts</id>
+                <goals>
+                  <goal>makeBom</goal>
+                </goals>
+                <configuration>
+                  <projectType>application</projectType>
+                  <includeBomSerialNumber>false</includeBomSerialNumber>
+                  <includeProvidedScope>false</includeProvidedScope>
+                  <outputFormat>json</outputFormat>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- Failover beside ZooKeeper and etcd: docs/performance.md. -->
       <id>failover</id>
       <properties>
