@@ -1,0 +1,57 @@
+# shellcheck shell=bash disable=SC2034 # the variables are for the scripts that read this file
+# What the steps and the checks of a release share.
+set -euo pipefail
+umask 022
+export LC_ALL=C.UTF-8 TZ=UTC
+
+scripts="$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)"
+checkout="${scripts%/deploy/release}"
+version="$(sed -n 's:^  <version>\(.*\)</version>:\1:p' "$checkout/pom.xml")"
+name="grove-$version"
+# With a tilde, a snapshot is older than its release.
+debian_version="${version//-/\~}"
+package="grove_${debian_version}_all.deb"
+timestamp="$(sed -n 's:.*<project.build.outputTimestamp>\(.*\)<.*:\1:p' "$checkout/pom.xml")"
+SOURCE_DATE_EPOCH="$(date -d "$timestamp" +%s)"
+export SOURCE_DATE_EPOCH
+
+fail() {
+  echo "release: $1" >&2
+  exit "${2:-1}"
+}
+
+# Prints the comment at the top of the running script.
+usage() {
+  sed -n '2,/^$/s/^# \?//p' "$0"
+}
+
+require_programs() {
+  local program
+  for program in "$@"; do
+    command -v "$program" >/dev/null || fail "$program is not on the PATH; docs/releasing.md says what to install" 2
+  done
+}
+
+# timed TITLE COMMAND...
+timed() {
+  local began=$SECONDS
+  echo "release: $1 ..."
+  "${@:2}" || fail "$1 failed"
+  echo "release: $1 took $((SECONDS - began)) s"
+}
+
+# Shows what a command prints only if it fails.
+quietly() {
+  local output
+  output="$("$@" 2>&1)" || { echo "$output" >&2; return 1; }
+}
+
+# Writes a tar that depends on nothing but names, contents and modes. Takes the arguments of tar.
+pack() {
+  tar --create --format=gnu --sort=name --mtime="$timestamp" --owner=0 --group=0 --numeric-owner "$@"
+}
+
+# The files of the checkout that Git has or would add, separated by zero bytes.
+source_files() {
+  git -C "$checkout" ls-files -z --cached --others --exclude-standard
+}
