@@ -1,0 +1,88 @@
+# shellcheck shell=bash
+# What the checks share. Each runs in the empty folder $WORK, and finds the release in $OUT.
+
+# shellcheck source=../common.sh
+source "$(dirname "$0")/../common.sh"
+(($$ == 1)) || fail "run this through deploy/release/check, which gives it namespaces of its own" 2
+cd "$WORK" || exit
+trap 'echo "release: $0, line $LINENO: $BASH_COMMAND" >&2' ERR
+trap '(($? == 0)) || [[ ! -e "$WORK/member.log" ]] || tail -n 40 "$WORK/member.log" >&2' EXIT
+
+# Members run in a network of the check's own, where the default ports are free and nothing else can be reached.
+touch network
+unshare --net=network ip link set lo up
+isolated=(nsenter "--net=$WORK/network")
+
+# expect WHAT WANTED FOUND
+expect() {
+  [[ "$2" == "$3" ]] || fail "$1: wanted '$2', found '$3'"
+}
+
+# await WHAT COMMAND...: waits until the command succeeds, as long as the started process lives.
+await() {
+  local limit=$((SECONDS + 300))
+  until "${@:2}" >/dev/null 2>&1; do
+    kill -0 "$member" 2>/dev/null || fail "the process ended before $1"
+    ((SECONDS < limit)) || fail "five minutes passed before $1"
+    sleep 0.2
+  done
+}
+
+start() {
+  "$@" >>"$WORK/member.log" 2>&1 &
+  member=$!
+}
+
+# await_ready ADMIN_PORT
+await_ready() {
+  await "the member was ready" "${isolated[@]}" curl -fs --noproxy '*' -m 10 "http://127.0.0.1:$1/readyz"
+}
+
+stop() {
+  kill "$member"
+  wait "$member" || fail "SIGTERM ended the member with exit code $?"
+}
+
+# shellcheck disable=SC2034 # for the checks
+{
+  one_member=(member=m1 members=m1=localhost:4101:4102:4103)
+  patiently=(--servers localhost:4101 --timeout 120s --wait 120s)
+}
+
+# Mounts what programs need in a root folder.
+furnish() {
+  local device
+  mount -t proc proc "$1/proc"
+  mount -t tmpfs tmpfs "$1/tmp"
+  mount -t tmpfs tmpfs "$1/run"
+  mount -t tmpfs -o mode=755 tmpfs "$1/dev"
+  for device in null zero random urandom; do
+    touch "$1/dev/$device"
+    mount --bind "/dev/$device" "$1/dev/$device"
+  done
+  ln -s /proc/self/fd "$1/dev/fd"
+}
+
+# Puts the package into a folder as this.deb, and as next.deb with a higher version and other default settings.
+copy_packages() {
+  cp "$OUT/$package" "$1/this.deb"
+  dpkg-deb --raw-extract "$OUT/$package" next
+  sed -i '/^Version:/s/$/+1/' next/DEBIAN/control
+  echo '# A new comment.' >>next/etc/grove/grove.properties
+  quietly dpkg-deb -Znone --build next "$1/next.deb"
+}
+
+# Runs a program with the given class path against a member of the release.
+run_first_lock() {
+  javac -d . -cp "$1" "$scripts/checks/FirstLock.java"
+  tar -xf "$OUT/$name.tar.gz"
+  start "${isolated[@]}" "$name/bin/grove" server --data=data "${one_member[@]/#/--}"
+  await_ready 9290
+  "${isolated[@]}" java -cp ".:$1" FirstLock 127.0.0.1:4101 2>>member.log | grep '^locked'
+  stop
+}
+
+# Maven with an empty local repository.
+fresh_maven() {
+  MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" quietly mvn -B -q "-Dmaven.repo.local=$WORK/repository" "$@"
+}
