@@ -17,10 +17,10 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.util.CodeInjectionForTesting;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -260,9 +260,14 @@ class RatisSnapshotsTest {
             long term = group.awaitLeader().node.status().term();
             CountDownLatch installed = new CountDownLatch(1);
             CountDownLatch released = new CountDownLatch(1);
+            // The very first request after the snapshot is held: a member that has answered it has caught up.
+            AtomicBoolean isSent = new AtomicBoolean();
+            CodeInjectionForTesting.put(
+                    "RaftServerImpl.installSnapshot",
+                    (self, leader, args) -> lagging.equals(self.toString()) && isSent.getAndSet(true));
             CodeInjectionForTesting.put("RaftServerImpl.appendEntries", (self, leader, args) -> {
                 if (lagging.equals(self.toString())
-                        && isFilled(group.member(lagging))
+                        && isSent.get()
                         && args[0] instanceof TermIndex previous
                         && snapshots.contains(previous.getIndex())) {
                     installed.countDown();
@@ -282,14 +287,10 @@ class RatisSnapshotsTest {
                 long elections = group.awaitLeader().node.status().term() - term;
                 assertThat(back.restores.get()).isBetween(2, 2 + (int) elections);
             } finally {
+                CodeInjectionForTesting.remove("RaftServerImpl.installSnapshot");
                 CodeInjectionForTesting.remove("RaftServerImpl.appendEntries");
             }
         }
-    }
-
-    /** At start, and by the leader's snapshot. */
-    private static boolean isFilled(@Nullable TestMember member) {
-        return member != null && member.restores.get() >= 2;
     }
 
     private static boolean hasPassed(CountDownLatch latch) {

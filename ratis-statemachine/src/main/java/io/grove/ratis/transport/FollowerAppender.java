@@ -180,6 +180,12 @@ final class FollowerAppender extends LogAppenderBase {
         }
     }
 
+    /** Even the last few entries are purged when the newest snapshot contains them. */
+    private boolean hasCaughtUp() {
+        SnapshotInfo newest = getServer().getStateMachine().getLatestSnapshot();
+        return isNearEnd() && (newest == null || getFollower().getNextIndex() > newest.getIndex());
+    }
+
     private void releaseLog() {
         if (partner != null && isLogKept) {
             partner.releaseLogOf(getFollowerId());
@@ -333,7 +339,7 @@ final class FollowerAppender extends LogAppenderBase {
                 answered(awaited.request(), awaited.time(), RaftCall.APPEND_ENTRIES.answer(answer));
                 failures = 0;
                 due = null;
-                if (isNearEnd()) {
+                if (isLogKept && hasCaughtUp()) {
                     releaseLog();
                 }
             }
