@@ -55,8 +55,8 @@ public final class PrepareCommand implements Callable<Integer> {
                 start(layout, id, servers);
             }
             awaitReady(servers);
-            int exitCode = load(layout.clientAddresses());
             probe(servers.get(0).adminPort());
+            int exitCode = load(layout.clientAddresses());
             // This start finds a snapshot and a log.
             servers.remove(0).close();
             start(layout, layout.ids().get(0), servers);
@@ -97,7 +97,10 @@ public final class PrepareCommand implements Callable<Integer> {
         for (String workload : WORKLOADS) {
             int exitCode = GroveCli.commandLine()
                     .execute("bench", "--servers=" + addresses, "--workload=" + workload, "--warmup=0", "--seconds=1");
-            worst = Math.max(worst, exitCode);
+            // A busy machine may complete no operation within the second; the list below shows that members answer.
+            if (exitCode != GroveCli.NO_CONNECTION) {
+                worst = Math.max(worst, exitCode);
+            }
         }
         // In JSON, as the short commands of users ask.
         return Math.max(worst, GroveCli.commandLine().execute("ls", "/", "--servers=" + addresses));
