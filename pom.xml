@@ -841,7 +841,7 @@
       <!-- Sources, Javadoc and the list of parts, for deploy/release/build. -->
       <id>release</id>
       <properties>
-        <!-- CI takes fewer: the pages of the generated messages are a third of the work. -->
+        <!-- .ci/long/release takes fewer: the pages of the generated messages are a third of the work. -->
         <javadoc.api.classes>*</javadoc.api.classes>
       </properties>
       <build>
