@@ -9,6 +9,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -96,6 +97,7 @@ final class RatisServerParts implements AutoCloseable {
         snapshots = new RatisSnapshots(settings, collaborators.knownFeatureLevel(), guard.toRestore());
         server = build(settings, guard, collaborators);
         division = server.getDivision(groupId);
+        shortenWrites();
         patience = new StartPatience(server, division, settings.timing());
         contact = new LeaderContact(division, appends);
         log = new RatisLog(division, groupId, settings.storage().log().batchBytesMax());
@@ -139,6 +141,15 @@ final class RatisServerParts implements AutoCloseable {
             RatisMeters.unbind(memberInGroup());
             throw e;
         }
+    }
+
+    private void shortenWrites() {
+        DirectWrites direct = new DirectWrites(division);
+        Optional<InlineAnswers> answers = InlineAnswers.installedIn(division);
+        ((RatisStateMachine) division.getStateMachine()).beforeFlush(() -> {
+            direct.beforeFlush();
+            answers.ifPresent(InlineAnswers::logIsWrittenHere);
+        });
     }
 
     private void checkLeadership() {

@@ -51,6 +51,7 @@ import org.slf4j.LoggerFactory;
 final class RatisStateMachine extends BaseStateMachine implements SnapshotPartner {
     private static final Logger LOG = LoggerFactory.getLogger(RatisStateMachine.class);
     private static final CompletableFuture<Message> APPLIED = CompletableFuture.completedFuture(Message.EMPTY);
+    private static final CompletableFuture<Void> FLUSHED = CompletableFuture.completedFuture(null);
 
     private final RatisSnapshots snapshots;
     private final AppliedListener listener;
@@ -60,6 +61,7 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
     private final AtomicBoolean isLeaderMissed = new AtomicBoolean();
     private volatile MachineState state = MachineState.EMPTY;
     private volatile @Nullable RaftStorage storage;
+    private volatile Runnable beforeFlush = () -> {};
 
     RatisStateMachine(
             RatisSnapshots snapshots,
@@ -175,6 +177,18 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
     static Batch decode(LogEntryProto entry) throws FormatException {
         ByteString data = entry.getStateMachineLogEntry().getLogData();
         return LogCodec.decode(data.asReadOnlyByteBuffer());
+    }
+
+    /** Ratis calls this on the thread that writes the log, before each flush. */
+    @Override
+    public CompletableFuture<Void> flush(long index) {
+        beforeFlush.run();
+        return FLUSHED;
+    }
+
+    /** Sets what runs before each flush of the log, on its thread. */
+    void beforeFlush(Runnable step) {
+        beforeFlush = step;
     }
 
     @Override

@@ -110,7 +110,7 @@ final class CallServer {
         }
         entering.put(connection, Timestamp.currentTime());
         try {
-            thread("grove-raft-in", () -> serve(connection));
+            thread(SocketRpcType.RECEIVING_THREAD, () -> serve(connection));
         } catch (OutOfMemoryError noThread) {
             LOG.warn("event=connection_refused reason=\"{}\"", noThread.getMessage());
             entering.remove(connection);
