@@ -6,7 +6,6 @@ import io.grove.replication.PeerTls;
 import io.grpc.ManagedChannel;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -18,14 +17,14 @@ final class PeerChannels {
     private final long keepAliveMs;
     private final Function<MemberId, Member> directory;
     private final PeerTls tls;
-    private final Executor executor;
+    private final PeerLoop loop;
     private final Map<Member, ManagedChannel> channels = new ConcurrentHashMap<>();
 
-    PeerChannels(long keepAliveMs, Function<MemberId, Member> directory, PeerTls tls, Executor executor) {
+    PeerChannels(long keepAliveMs, Function<MemberId, Member> directory, PeerTls tls, PeerLoop loop) {
         this.keepAliveMs = keepAliveMs;
         this.directory = directory;
         this.tls = tls;
-        this.executor = executor;
+        this.loop = loop;
     }
 
     /**
@@ -39,8 +38,7 @@ final class PeerChannels {
     }
 
     private ManagedChannel open(Member member) {
-        return PeerResolver.connectionTo(member.peerAddress(), tls)
-                .executor(executor)
+        return loop.serve(PeerResolver.connectionTo(member.peerAddress(), tls))
                 .keepAliveTime(keepAliveMs, TimeUnit.MILLISECONDS)
                 .keepAliveTimeout(keepAliveMs, TimeUnit.MILLISECONDS)
                 .build();

@@ -14,7 +14,6 @@ import io.grove.server.pipeline.UnverifiedHeartbeat;
 import io.grove.server.time.Backoff;
 import io.grove.server.time.Scheduler;
 import io.grove.server.time.Ticker;
-import io.grove.server.time.Workers;
 import io.grove.tree.SessionId;
 import io.grpc.Status;
 import java.util.Collection;
@@ -35,7 +34,7 @@ public final class PeerForwarder implements PeerLink, PeerStream.Listener, AutoC
 
     private final GroveConfig config;
     private final Scheduler scheduler;
-    private final Workers executor = new Workers("grove-peer-out", 1);
+    private final PeerLoop executor = new PeerLoop();
     private final PeerChannels channels;
     private final Backoff backoff;
     private volatile @Nullable PeerInbox inbox;

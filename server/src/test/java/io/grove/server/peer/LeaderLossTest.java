@@ -10,7 +10,6 @@ import io.grove.server.config.ConfigLoader;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
 import io.grove.server.testing.SilentLog;
-import io.grove.server.time.Workers;
 import io.grove.testing.FreePorts;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -28,7 +27,7 @@ class LeaderLossTest {
             .collect(Collectors.joining(","));
     private final KnownSuccession own = new KnownSuccession();
     private final KnownSuccession other = new KnownSuccession();
-    private final Workers executor = new Workers("test-peer-out", 1);
+    private final PeerLoop executor = new PeerLoop();
     private PeerServer otherServer;
     private PeerChannels channels;
     private LeaderLoss loss;

@@ -1,0 +1,67 @@
+package io.grove.server.peer;
+
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
+import io.grpc.netty.shaded.io.netty.channel.epoll.EpollIoHandler;
+import io.grpc.netty.shaded.io.netty.channel.epoll.EpollSocketChannel;
+import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
+import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
+import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One thread that both encodes what goes to the leader and writes it to the connection: with a thread for each, a write
+ * at a follower would wait for one more to wake. Tasks run in their order and must not block. After the end they are
+ * dropped, because the caller may hold a lock.
+ */
+final class PeerLoop implements Executor, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerLoop.class);
+
+    /** Connections that are being closed have this long without a task before the thread ends. */
+    private static final long QUIET_MS = 50;
+
+    private static final long CLOSE_MS = 500;
+
+    private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(
+            1,
+            new DefaultThreadFactory("grove-peer-out", true),
+            Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+
+    /** Makes a connection and its calls use this thread. */
+    NettyChannelBuilder serve(NettyChannelBuilder connection) {
+        return connection
+                .eventLoopGroup(loop)
+                .channelType(Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class)
+                .executor(this);
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        try {
+            loop.execute(() -> run(task));
+        } catch (RejectedExecutionException ended) {
+            // The connections are gone, too.
+        }
+    }
+
+    private static void run(Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException | Error defect) {
+            LOG.error("event=defect thread={}", Thread.currentThread().getName(), defect);
+        }
+    }
+
+    /** Waiting tasks still run. */
+    @Override
+    public void close() {
+        Future<?> unused = loop.shutdownGracefully(QUIET_MS, CLOSE_MS, TimeUnit.MILLISECONDS);
+    }
+}
