@@ -72,7 +72,7 @@
     <spring-boot.version>4.2.0</spring-boot.version>
     <spring-integration.version>7.2.0</spring-integration.version>
     <uplot.version>1.6.30</uplot.version>
-    <zookeeper.version>3.9.5</zookeeper.version>
+    <zookeeper.version>3.9.6</zookeeper.version>
 
     <!-- Tests only: what ZooKeeper needs to run, or its annotations to compile against it, and does not bring. -->
     <dropwizard-metrics.version>4.1.12.1</dropwizard-metrics.version>

@@ -42,6 +42,11 @@ interface ComparedSystem extends AutoCloseable {
     /** How many members have a vote, as the system itself says. */
     int voters() throws Exception;
 
+    /** The command with which a person reads a key in a shell; empty where none is installed. */
+    default List<String> readCommand(String key) {
+        return List.of();
+    }
+
     /** A client that writes. */
     interface Writer extends AutoCloseable {
         /** Writes to a key of its own; returns when that is acknowledged, however often it has to try. */

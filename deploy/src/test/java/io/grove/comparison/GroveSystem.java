@@ -26,8 +26,10 @@ class GroveSystem implements ComparedSystem {
     static final String NAME = "Grove";
 
     final LocalEnsemble ensemble;
+    private final Launcher launcher;
 
     GroveSystem(Path folder, Launcher launcher, JvmTerms terms) throws Exception {
+        this.launcher = launcher;
         ensemble = LocalEnsemble.at(
                 EnsembleLayout.atFreePorts(folder, members().size()),
                 launcher,
@@ -125,6 +127,11 @@ class GroveSystem implements ComparedSystem {
     public LoadClient loadClient(String member) {
         return new GroveLoad(
                 Grove.connect(ClientConfig.of(List.of(ensemble.layout().clientAddress(member)))));
+    }
+
+    @Override
+    public List<String> readCommand(String key) {
+        return List.of(launcher.script().toString(), "get", key, "--servers=" + addresses());
     }
 
     @Override

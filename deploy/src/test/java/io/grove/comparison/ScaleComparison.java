@@ -4,6 +4,7 @@ import static io.grove.comparison.ComparedWorkload.VALUE;
 
 import io.grove.deploy.ensemble.Launcher;
 import io.grove.deploy.time.Deadline;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,6 +29,7 @@ final class ScaleComparison implements Callable<Integer> {
     private static final int ZNODES_PER_COMMIT = 100;
     private static final int ZNODES_PER_FOLDER = 1_000;
     private static final int WRITERS = 4;
+    private static final int COMMAND_RUNS = 11;
     private static final double MB = 1e6;
 
     @Option(names = "--grove", required = true)
@@ -82,6 +84,7 @@ final class ScaleComparison implements Callable<Integer> {
                 EqualTerms.require(system);
                 measureSessions(system);
                 measureZnodes(system);
+                measureCommand(system);
                 measureWrites(system);
                 measureRestart(system);
             }
@@ -209,6 +212,30 @@ final class ScaleComparison implements Callable<Integer> {
                 .filter(member -> !member.equals(leader))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /** The median of several runs, of which the first prepares the Java VM for the others. */
+    private void measureCommand(ComparedSystem system) throws Exception {
+        List<String> command = system.readCommand(folder(0));
+        if (command.isEmpty()) {
+            return;
+        }
+        List<Double> took = new ArrayList<>();
+        for (int i = 0; i < COMMAND_RUNS; i++) {
+            Deadline begun = Deadline.after(PATIENCE);
+            Process reading = new ProcessBuilder(command)
+                    .redirectOutput(Redirect.DISCARD)
+                    .redirectError(Redirect.INHERIT)
+                    .start();
+            if (reading.waitFor() != 0) {
+                throw new IllegalStateException(command + " has failed");
+            }
+            took.add(begun.elapsed().toMillis() / 1e3);
+        }
+        note(
+                system,
+                "a command in the shell reads a value, s",
+                Spread.of(took.stream()).median());
     }
 
     private void measureWrites(ComparedSystem system) throws Exception {

@@ -46,7 +46,7 @@ final class ThroughputComparison implements Callable<Integer> {
     private List<ComparedWorkload> workloads = List.of(ComparedWorkload.values());
 
     @Option(names = "--rounds")
-    private int rounds = 3;
+    private int rounds = 5;
 
     /** Duration of the round that does not count: Java VMs on two busy cores take minutes to compile their code. */
     @Option(names = "--first")
@@ -56,7 +56,7 @@ final class ThroughputComparison implements Callable<Integer> {
     private int warmupSeconds = 2;
 
     @Option(names = "--seconds")
-    private int seconds = 5;
+    private int seconds = 3;
 
     private final List<ComparedSystem> started = new CopyOnWriteArrayList<>();
     private final ComparisonTable table = new ComparisonTable();
