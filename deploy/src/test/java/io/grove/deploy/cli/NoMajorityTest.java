@@ -40,13 +40,14 @@ class NoMajorityTest {
         ensemble.close();
     }
 
+    /** Only commands that have to run out of time get a short limit: an answer may be late on a busy machine. */
     private int grove(String command) {
         return grove(command, servers);
     }
 
     private int grove(String command, String members) {
         CommandLine line = GroveCli.commandLine().setOut(new PrintWriter(out)).setErr(new PrintWriter(err));
-        return line.execute((command + " --timeout=1s --servers=" + members).split(" "));
+        return line.execute((command + " --servers=" + members).split(" "));
     }
 
     @Test
@@ -58,7 +59,7 @@ class NoMajorityTest {
 
     @Test
     void aFreshReadNamesTheMissingMajority() {
-        assertThat(grove("get /")).isEqualTo(3);
+        assertThat(grove("get / --timeout=1s")).isEqualTo(3);
         assertThat(err.toString())
                 .startsWith("grove: NO_LEADER: no majority: m1 (" + alone + ") answers, 127.0.0.1:")
                 .hasLineCount(1);
@@ -66,7 +67,7 @@ class NoMajorityTest {
 
     @Test
     void aWriteNamesTheMissingMajority() {
-        assertThat(grove("create /a --json")).isEqualTo(3);
+        assertThat(grove("create /a --json --timeout=1s")).isEqualTo(3);
         assertThat(err.toString())
                 .startsWith(
                         "{\"error\":\"NO_LEADER\",\"message\":\"no majority: m1 (" + alone + ") answers, 127.0.0.1:")

@@ -72,9 +72,9 @@ class QuickReaderTest {
         return config().withCredentials(List.of(Credential.digest("ann", "secret")));
     }
 
-    /** One that fails when it needs the library. */
+    /** One that fails when it needs the library, and does not turn to it because the machine is busy. */
     private static GroveReader quick(ClientConfig config) {
-        return QuickReader.of(config, left -> {
+        return QuickReader.of(config, config.requestTimeout(), left -> {
             throw new AssertionError("not answered");
         });
     }

@@ -40,17 +40,18 @@ import org.jspecify.annotations.Nullable;
  * library, which knows how to look for members: reads may be repeated. For one thread, which waits for each answer.
  */
 public final class QuickReader implements GroveReader {
-    /** How long the member may take; so the library keeps at least half of the time. */
     private static final Duration FIRST_MAX = Duration.ofSeconds(1);
 
     private final ClientConfig config;
+    private final Duration firstMax;
     private final Function<ClientConfig, GroveReader> library;
     private @Nullable HttpMember member;
     private @Nullable GroveReader reader;
     private long lastZxidSeen;
 
-    private QuickReader(ClientConfig config, Function<ClientConfig, GroveReader> library) {
+    private QuickReader(ClientConfig config, Duration firstMax, Function<ClientConfig, GroveReader> library) {
         this.config = config;
+        this.firstMax = firstMax;
         this.library = library;
     }
 
@@ -60,7 +61,16 @@ public final class QuickReader implements GroveReader {
      * @param library creates the reader of the library, for a configuration with the time that is left
      */
     public static GroveReader of(ClientConfig config, Function<ClientConfig, GroveReader> library) {
-        return config.tls() == null ? new QuickReader(config, library) : library.apply(config);
+        return of(config, FIRST_MAX, library);
+    }
+
+    /**
+     * The same with another limit than one second for the first member.
+     *
+     * @param firstMax how long that member may take; the library keeps at least half of the request timeout
+     */
+    public static GroveReader of(ClientConfig config, Duration firstMax, Function<ClientConfig, GroveReader> library) {
+        return config.tls() == null ? new QuickReader(config, firstMax, library) : library.apply(config);
     }
 
     @Override
@@ -124,7 +134,7 @@ public final class QuickReader implements GroveReader {
 
     private Duration attempt() {
         Duration half = config.requestTimeout().dividedBy(2);
-        return half.compareTo(FIRST_MAX) < 0 ? half : FIRST_MAX;
+        return half.compareTo(firstMax) < 0 ? half : firstMax;
     }
 
     private HttpMember.Answer ask(JsonRequest request, long deadlineNanos) throws IOException {
