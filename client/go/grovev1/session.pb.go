@@ -374,7 +374,12 @@ type Request struct {
 	//	*Request_ListQuotas
 	//	*Request_WhoAmI
 	//	*Request_Authenticate
-	Operation     isRequest_Operation `protobuf_oneof:"operation"`
+	Operation isRequest_Operation `protobuf_oneof:"operation"`
+	// The trace of which this request is a part, as in the header `traceparent` of W3C Trace Context. Empty: none. A
+	// value that is not valid is ignored.
+	Traceparent string `protobuf:"bytes,25,opt,name=traceparent,proto3" json:"traceparent,omitempty"`
+	// As in the header `tracestate`; it counts only together with `traceparent`.
+	Tracestate    string `protobuf:"bytes,26,opt,name=tracestate,proto3" json:"tracestate,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -626,6 +631,20 @@ func (x *Request) GetAuthenticate() *AuthenticateRequest {
 		}
 	}
 	return nil
+}
+
+func (x *Request) GetTraceparent() string {
+	if x != nil {
+		return x.Traceparent
+	}
+	return ""
+}
+
+func (x *Request) GetTracestate() string {
+	if x != nil {
+		return x.Tracestate
+	}
+	return ""
 }
 
 type isRequest_Operation interface {
@@ -2740,7 +2759,7 @@ const file_grove_v1_session_proto_rawDesc = "" +
 	"\x0elast_zxid_seen\x18\x02 \x01(\x03R\flastZxidSeen\"u\n" +
 	"\bRequests\x12-\n" +
 	"\brequests\x18\x01 \x03(\v2\x11.grove.v1.RequestR\brequests\x12:\n" +
-	"\x19acknowledged_write_number\x18\x02 \x01(\x03R\x17acknowledgedWriteNumber\"\xb9\n" +
+	"\x19acknowledged_write_number\x18\x02 \x01(\x03R\x17acknowledgedWriteNumber\"\xfb\n" +
 	"\n" +
 	"\aRequest\x12\x10\n" +
 	"\x03xid\x18\x01 \x01(\x03R\x03xid\x12!\n" +
@@ -2770,7 +2789,11 @@ const file_grove_v1_session_proto_rawDesc = "" +
 	"\vlist_quotas\x18\x16 \x01(\v2\x1b.grove.v1.ListQuotasRequestH\x00R\n" +
 	"listQuotas\x123\n" +
 	"\bwho_am_i\x18\x17 \x01(\v2\x17.grove.v1.WhoAmIRequestH\x00R\x06whoAmI\x12C\n" +
-	"\fauthenticate\x18\x18 \x01(\v2\x1d.grove.v1.AuthenticateRequestH\x00R\fauthenticateB\v\n" +
+	"\fauthenticate\x18\x18 \x01(\v2\x1d.grove.v1.AuthenticateRequestH\x00R\fauthenticate\x12 \n" +
+	"\vtraceparent\x18\x19 \x01(\tR\vtraceparent\x12\x1e\n" +
+	"\n" +
+	"tracestate\x18\x1a \x01(\tR\n" +
+	"tracestateB\v\n" +
 	"\toperation\"M\n" +
 	"\x13AuthenticateRequest\x12\x16\n" +
 	"\x06scheme\x18\x01 \x01(\tR\x06scheme\x12\x1e\n" +
