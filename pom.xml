@@ -59,6 +59,7 @@
     <netty-pkitesting.version>4.2.15.Final</netty-pkitesting.version>
     <!-- Without its JSpecify mode, which needs a newer javac than that of JDK 17. -->
     <nullaway.version>0.14.3</nullaway.version>
+    <opentelemetry.version>1.68.0</opentelemetry.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <pitest.version>1.30.2</pitest.version>
     <pitest-junit5-plugin.version>1.2.3</pitest-junit5-plugin.version>
@@ -136,6 +137,13 @@
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-bom</artifactId>
         <version>${micrometer.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.opentelemetry</groupId>
+        <artifactId>opentelemetry-bom</artifactId>
+        <version>${opentelemetry.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

@@ -44,6 +44,13 @@
     <dependency>
       <groupId>io.grove</groupId>
       <artifactId>grove-server</artifactId>
+      <exclusions>
+        <!-- They would mix with the OpenTelemetry of the program that is tested. -->
+        <exclusion>
+          <groupId>io.opentelemetry</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

@@ -52,6 +52,8 @@ import io.grove.server.time.SystemTicker;
 import io.grove.server.time.ThreadScheduler;
 import io.grove.server.time.Ticker;
 import io.grove.server.time.Workers;
+import io.grove.server.tracing.MemberSpans;
+import io.grove.server.tracing.Spans;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
@@ -97,6 +99,7 @@ public final class GroveServer implements AutoCloseable {
     private final Workers auditSearches = Workers.inBackground("grove-audit-search", 1);
     private final AuditLog auditLog;
     private final AuditedRequests auditedRequests;
+    private final @Nullable Spans spans;
     private final RatisNode log;
     private final PeerDigests peerDigests;
     private final DigestMarks marks = new DigestMarks();
@@ -173,6 +176,7 @@ public final class GroveServer implements AutoCloseable {
                 new DigestGrpcService(() -> log.groupId().toString(), marks, knownFeatureLevel),
                 new ConsoleGrpcService(
                         () -> grpcEndpoint().status(), request -> grpcEndpoint().auditRecords(request)));
+        spans = MemberSpans.of(config, ServerVersion.read(), meters);
         EndpointServices services = endpointServices(authenticator);
         tls = endpointTls(config.clientTls(), certificates);
         grpcEndpoint = new GrpcEndpoint(services, ServerVersion.read(), tls);
@@ -212,6 +216,7 @@ public final class GroveServer implements AutoCloseable {
                 members,
                 meters,
                 auditedRequests,
+                spans,
                 ticker,
                 scheduler);
     }
@@ -440,6 +445,9 @@ public final class GroveServer implements AutoCloseable {
         changing.close();
         backups.close();
         log.close();
+        if (spans != null) {
+            spans.close();
+        }
         auditLog.close();
         auditWriter.close();
         auditSearches.close();

@@ -119,6 +119,7 @@ public final class ConfigLoader {
             values.refuse(Settings.OUTBOXES_BYTES_MAX, "at least twice outbox.bytes.max");
         }
         TlsSettings.check(config, values);
+        TracingEndpoint.check(config, values);
     }
 
     private static void checkPorts(MemberAddress self, GroveConfig config, Values values) {

@@ -15,6 +15,7 @@ import static io.grove.server.config.ValueForms.words;
 import static io.grove.server.config.ValueForms.yesOrNo;
 import static java.util.Map.entry;
 
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -418,6 +419,17 @@ public final class Settings {
             315_360_000_000L,
             "Files that were not written to for this time are deleted."));
 
+    public static final Setting<Optional<URI>> TRACING_ENDPOINT = ROWS.add(TracingEndpoint.setting(
+            "tracing.endpoint",
+            "A collector that takes spans by OTLP over HTTP, such as `http://collector:4318`; without a path,"
+                    + " `/v1/traces`. Nothing: no [traces](tracing.md)."));
+    public static final Setting<Integer> TRACING_PERCENT = ROWS.add(count(
+            "tracing.percent",
+            "1",
+            0,
+            100,
+            "Share of the requests without a trace that begin one. For all others the client has decided."));
+
     /** Constants that only tests change: no row of the documentation, and no key that users could set. */
     public static final Setting<Integer> CHEAP_READ_MAX = count(
             "cheap.read.max",
@@ -451,7 +463,8 @@ public final class Settings {
             entry(TICK, "Timing"),
             entry(SNAPSHOT_ENTRIES, "Log, snapshots and disk"),
             entry(BACKUP_FOLDER, "Backups by schedule"),
-            entry(AUDIT_ENABLED, "Who did what"));
+            entry(AUDIT_ENABLED, "Who did what"),
+            entry(TRACING_ENDPOINT, "Traces"));
 
     private Settings() {}
 

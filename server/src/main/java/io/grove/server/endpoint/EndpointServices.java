@@ -10,8 +10,10 @@ import io.grove.server.security.Authenticator;
 import io.grove.server.state.DigestExchange;
 import io.grove.server.time.Scheduler;
 import io.grove.server.time.Ticker;
+import io.grove.server.tracing.Spans;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The parts of a member that the client endpoints use.
@@ -26,6 +28,7 @@ import java.util.function.Supplier;
  * @param members the membership, and changes of it
  * @param meters records the requests
  * @param audit records who did what
+ * @param spans begins the spans of requests; null when tracing is off
  * @param ticker the clock
  * @param scheduler the timer
  */
@@ -40,5 +43,6 @@ public record EndpointServices(
         MemberAdministration members,
         ServerMeters meters,
         AuditedRequests audit,
+        @Nullable Spans spans,
         Ticker ticker,
         Scheduler scheduler) {}

@@ -9,6 +9,7 @@ import io.grove.server.session.RefusalReason;
 import io.grove.server.session.Reply;
 import io.grove.server.session.Reply.Refusal;
 import io.grove.server.time.Ticker;
+import io.grove.server.tracing.RequestSpan;
 import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
 import java.util.HashMap;
@@ -31,7 +32,11 @@ public final class StreamTimes {
     private @Nullable Started handshake;
     private volatile SessionId session = SessionId.NONE;
 
-    private record Started(Operation operation, long nanos, String path) {}
+    private record Started(
+            Operation operation,
+            long nanos,
+            String path,
+            @Nullable RequestSpan span) {}
 
     /** Measures with these meters and this clock; the caller is the client of the stream. */
     public StreamTimes(ServerMeters meters, Ticker ticker, AuditedRequests audit, Caller caller) {
@@ -43,7 +48,7 @@ public final class StreamTimes {
 
     /** The first frame has arrived. */
     public synchronized void handshakeStarted(Operation operation) {
-        handshake = new Started(operation, ticker.nanos(), "");
+        handshake = new Started(operation, ticker.nanos(), "", null);
     }
 
     /** The first frame was answered: the stream is open. */
@@ -72,12 +77,29 @@ public final class StreamTimes {
 
     /** A request has arrived. */
     public void started(long xid, Operation operation, Request request) {
+        started(xid, operation, request, null);
+    }
+
+    /** The same with its span, which ends with the answer; null when it is not traced. */
+    public void started(long xid, Operation operation, Request request, @Nullable RequestSpan span) {
         String path = request.target();
+        if (span != null) {
+            span.about(path);
+        }
         long nanos = ticker.nanos();
         synchronized (this) {
-            startedByXid.put(xid, new Started(operation, nanos, RefusalLog.isOn() ? path : ""));
+            startedByXid.put(xid, new Started(operation, nanos, RefusalLog.isOn() ? path : "", span));
         }
         meters.load().add(session, operation, path, RequestWeight.of(request), nanos);
+    }
+
+    /** The stream has ended, so that no more answers are sent. */
+    public synchronized void disconnected() {
+        for (Started started : startedByXid.values()) {
+            if (started.span() != null) {
+                started.span().cancelled();
+            }
+        }
     }
 
     /** There is no capacity for a request now: it waits, and is not refused. */
@@ -119,6 +141,9 @@ public final class StreamTimes {
     private void record(@Nullable Started started, String result) {
         if (started != null) {
             meters.requestAnswered(started.operation(), result, ticker.nanos() - started.nanos());
+            if (started.span() != null) {
+                started.span().end(result);
+            }
         }
     }
 

@@ -119,6 +119,10 @@ public enum ServerMeter {
     BACKUP_INTERVAL("grove.backup.interval", "seconds", "The setting `backup.interval`, or `NaN`."),
     /** Records of who did what. */
     AUDIT_LOST("grove.audit.lost", Kind.COUNTER, "", "", "Records of [who did what](audit.md) that were lost."),
+    /** Spans. */
+    SPANS("grove.spans", Kind.COUNTER, "", "", "Spans of [traces](tracing.md) that have ended here."),
+    /** Spans that were exported. */
+    SPANS_EXPORTED("grove.spans.exported", Kind.COUNTER, "", "", "Those that the collector has accepted."),
     /** Readiness. */
     READY("grove.member.ready", "", "1 when `/readyz` says so, 0 otherwise."),
     /** Voters. */

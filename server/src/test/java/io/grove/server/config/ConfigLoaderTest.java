@@ -211,6 +211,25 @@ class ConfigLoaderTest {
                 .containsExactly(setting + " is not allowed; allowed: " + allowed + "; from: flag --" + key);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"c:4318", "grpc://c", "http://", "http://c d", "http://u@c", "http://c/?k=1", "http://c:70000"})
+    void refusesACollectorThatIsNoPlainUrl(String url) {
+        refusesAValueWithOneLineThatSaysWhatIsAllowed("tracing.endpoint=" + url, Settings.TRACING_ENDPOINT.allowed());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "http://c:4318, http://c:4318/v1/traces",
+        "https://[::1]/, https://[::1]/v1/traces",
+        "http://c/otlp/spans, http://c/otlp/spans"
+    })
+    void aCollectorWithoutAPathGetsTheUsualOne(String given, String url) throws ConfigException {
+        GroveConfig config = load(with("--tracing.endpoint=" + given), Map.of());
+
+        assertThat(config.get(Settings.TRACING_ENDPOINT).orElseThrow()).hasToString(url);
+    }
+
     @Test
     void refusesToVerifyClientsWithoutAnAuthority() {
         assertThat(problems(

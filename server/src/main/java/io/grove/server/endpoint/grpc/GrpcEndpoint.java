@@ -17,6 +17,7 @@ import io.grove.server.endpoint.grpc.json.ClientPortTls;
 import io.grove.server.endpoint.grpc.json.JsonCalls;
 import io.grove.server.time.ScheduledTask;
 import io.grove.server.time.Workers;
+import io.grove.server.tracing.Spans;
 import io.grove.tree.Caller;
 import io.grpc.Attributes;
 import io.grpc.BindableService;
@@ -33,6 +34,7 @@ import io.grpc.protobuf.services.ProtoReflectionService;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -79,8 +81,9 @@ public final class GrpcEndpoint implements AutoCloseable {
         this.services = services;
         GroveConfig config = services.config();
         Headers headers = new Headers(config.ensemble(), services.log());
-        this.calls =
-                new UnaryAnswers(services.meters(), services.ticker(), executor, config.get(Settings.REQUEST_TIMEOUT));
+        Spans spans = services.spans();
+        this.calls = new UnaryAnswers(
+                services.meters(), services.ticker(), executor, config.get(Settings.REQUEST_TIMEOUT), spans != null);
         this.watches = new WatchGrpcService(services, headers, executor);
         BackupCalls backups = new BackupCalls(services, headers, executor, backupWriter);
         cluster = new ClusterGrpcService(services, headers, version, backups, calls);
@@ -92,7 +95,11 @@ public final class GrpcEndpoint implements AutoCloseable {
                 LateParsing.of(cluster));
         callers = new Callers(services.authenticator(), services.audit());
         // The last one sees calls first, and so also those that the others refuse.
-        List<ServerInterceptor> interceptors = List.of(callers, new CrashGuard(), limits, new RefusedCalls());
+        List<ServerInterceptor> interceptors =
+                new ArrayList<>(List.of(callers, new CrashGuard(), limits, new RefusedCalls()));
+        if (spans != null) {
+            interceptors.add(new TracedCalls(spans));
+        }
         consoleCalls = json(config, own, interceptors, limits, "");
         JsonCalls json = json(config, own, interceptors, limits, config.get(Settings.HTTP_ORIGINS));
         NettyServerBuilder builder = builder(config, credentials(tls, json));

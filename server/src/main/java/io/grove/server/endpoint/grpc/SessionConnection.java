@@ -14,9 +14,12 @@ import io.grove.server.pipeline.OpenSessionParams;
 import io.grove.server.pipeline.SessionStream;
 import io.grove.server.session.OutboundFrame;
 import io.grove.server.session.Reply.Refusal;
+import io.grove.server.tracing.RequestSpan;
+import io.grove.server.tracing.Spans;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One session stream. gRPC's thread passes the frames in, in order; {@link SessionDrain} sends the outgoing ones. An
@@ -26,6 +29,7 @@ import java.util.concurrent.Executor;
 final class SessionConnection implements StreamObserver<ConnectRequest> {
     private final SessionStream stream;
     private final StreamTimes times;
+    private final @Nullable Spans spans;
     private boolean isHandshakeRead;
 
     SessionConnection(
@@ -33,6 +37,7 @@ final class SessionConnection implements StreamObserver<ConnectRequest> {
             Headers headers,
             Executor executor,
             ServerCallStreamObserver<ConnectResponse> call) {
+        spans = services.spans();
         times = new StreamTimes(services.meters(), services.ticker(), services.audit(), Callers.current());
         SessionDrain drain = new SessionDrain(services.config(), headers, call, times);
         SerialDrain serial = new SerialDrain(executor, drain::drain);
@@ -42,9 +47,14 @@ final class SessionConnection implements StreamObserver<ConnectRequest> {
                 .connect(Callers.current(), Runnable::run, serial::request, SessionDrain::encode);
         drain.connectTo(stream);
         call.setOnReadyHandler(serial::request);
-        call.setOnCancelHandler(stream::disconnected);
+        call.setOnCancelHandler(this::disconnected);
         // Called even when a bug has ended the call.
-        call.setOnCloseHandler(stream::disconnected);
+        call.setOnCloseHandler(this::disconnected);
+    }
+
+    private void disconnected() {
+        stream.disconnected();
+        times.disconnected();
     }
 
     @Override
@@ -111,7 +121,11 @@ final class SessionConnection implements StreamObserver<ConnectRequest> {
     private void request(Request request) {
         io.grove.server.pipeline.Request decoded = RequestMapping.request(request);
         if (!stream.outbox().isEnded()) {
-            times.started(request.getXid(), RequestMapping.operation(request), decoded);
+            Operation operation = RequestMapping.operation(request);
+            RequestSpan span = spans == null
+                    ? null
+                    : spans.begin(operation.label(), request.getTraceparent(), request.getTracestate());
+            times.started(request.getXid(), operation, decoded, span);
         }
         stream.submit(request.getXid(), request.getWriteNumber(), decoded);
     }
@@ -129,7 +143,7 @@ final class SessionConnection implements StreamObserver<ConnectRequest> {
 
     @Override
     public void onError(Throwable cause) {
-        stream.disconnected();
+        disconnected();
     }
 
     /**

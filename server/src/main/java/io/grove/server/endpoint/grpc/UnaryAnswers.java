@@ -35,6 +35,7 @@ final class UnaryAnswers {
     private final Ticker ticker;
     private final Executor executor;
     private final long timeoutMs;
+    private final boolean isTracing;
     private final Map<Long, CompletableFuture<Answer>> waiting = new ConcurrentHashMap<>();
     private final AtomicLong lastCall = new AtomicLong();
 
@@ -43,8 +44,10 @@ final class UnaryAnswers {
      *
      * @param executor sends the answers that are not immediate, because they complete under the state lock
      * @param timeoutMs time limit for a call without a deadline
+     * @param isTracing whether calls may have spans
      */
-    UnaryAnswers(ServerMeters meters, Ticker ticker, Executor executor, long timeoutMs) {
+    UnaryAnswers(ServerMeters meters, Ticker ticker, Executor executor, long timeoutMs, boolean isTracing) {
+        this.isTracing = isTracing;
         this.meters = meters;
         this.ticker = ticker;
         this.executor = executor;
@@ -60,6 +63,9 @@ final class UnaryAnswers {
     Request counted(Operation operation, Request request, Caller caller) {
         meters.load()
                 .add(ClientAddress.of(caller), operation, request.target(), RequestWeight.of(request), ticker.nanos());
+        if (isTracing) {
+            TracedCalls.about(request.target());
+        }
         return request;
     }
 

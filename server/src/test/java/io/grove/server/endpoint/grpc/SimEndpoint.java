@@ -92,10 +92,11 @@ final class SimEndpoint {
                 alone(member.log(), member.time(), member.time()),
                 METERS,
                 audit(CONFIG, member.core(), member.time()),
+                null,
                 member.time(),
                 member.time());
         Headers headers = new Headers(CONFIG.ensemble(), member.log());
-        UnaryAnswers calls = new UnaryAnswers(METERS, member.time(), member.time(), REQUEST_TIMEOUT_MS);
+        UnaryAnswers calls = new UnaryAnswers(METERS, member.time(), member.time(), REQUEST_TIMEOUT_MS, false);
         ScanCalls scans = new ScanCalls(
                 (page, caller) -> member.core().pipeline().submitUnary(page, caller, REQUEST_TIMEOUT_MS),
                 headers::of,

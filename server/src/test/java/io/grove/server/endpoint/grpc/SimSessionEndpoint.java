@@ -38,9 +38,10 @@ public final class SimSessionEndpoint {
                 SimEndpoint.alone(node.log(), clock, clock),
                 METERS,
                 SimEndpoint.audit(CONFIG, node.core(), clock),
+                null,
                 clock,
                 clock);
-        UnaryAnswers calls = new UnaryAnswers(METERS, clock, clock, REQUEST_TIMEOUT_MS);
+        UnaryAnswers calls = new UnaryAnswers(METERS, clock, clock, REQUEST_TIMEOUT_MS, false);
         service =
                 new SessionGrpcService(services, calls, new Headers(CONFIG.ensemble(), node.log()), clock, () -> clock);
     }

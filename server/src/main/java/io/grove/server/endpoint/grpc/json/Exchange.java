@@ -7,6 +7,7 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.channel.EventLoop;
+import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -16,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 final class Exchange implements HttpExchange {
     private static final Metadata.Key<String> AUTHORIZATION =
             Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
+    private static final List<Metadata.Key<String>> TRACE_CONTEXT = List.of(
+            Metadata.Key.of("traceparent", Metadata.ASCII_STRING_MARSHALLER),
+            Metadata.Key.of("tracestate", Metadata.ASCII_STRING_MARSHALLER));
 
     private final JsonCalls calls;
     private final HttpQuestion question;
@@ -47,6 +51,12 @@ final class Exchange implements HttpExchange {
 
     private void start(Attributes connection, EventLoop loop) {
         Metadata headers = headers(question.header("authorization"));
+        for (Metadata.Key<String> key : TRACE_CONTEXT) {
+            String value = question.header(key.name());
+            if (value != null) {
+                headers.put(key, value);
+            }
+        }
         limit = loop.schedule(
                 () -> answerWithoutCall(calls.late(question)), calls.limits().bodyMs(), TimeUnit.MILLISECONDS);
         context = context(loop);

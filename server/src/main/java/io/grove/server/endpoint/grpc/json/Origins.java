@@ -44,7 +44,8 @@ final class Origins {
                 headers.put("access-control-allow-methods", "POST");
                 headers.put(
                         "access-control-allow-headers",
-                        "authorization, content-type, connect-protocol-version, connect-timeout-ms");
+                        "authorization, content-type, connect-protocol-version, connect-timeout-ms, traceparent,"
+                                + " tracestate");
                 headers.put("access-control-max-age", "7200");
             }
         }

@@ -1,0 +1,37 @@
+package io.grove.server.config;
+
+import java.net.URI;
+import java.util.Optional;
+
+/** The URL to which a member sends its spans. */
+final class TracingEndpoint {
+    private static final int PORT_MAX = 65_535;
+    private static final String USUAL_PATH = "/v1/traces";
+
+    /** A resource, so that the question loads no class. */
+    private static final String EXPORTER = "/io/opentelemetry/exporter/otlp/http/trace/OtlpHttpSpanExporter.class";
+
+    private TracingEndpoint() {}
+
+    static Setting<Optional<URI>> setting(String key, String meaning) {
+        String allowed = "http or https URL without user, query and fragment, or nothing";
+        return new Setting<>(
+                key, "", allowed, text -> text.isEmpty() ? Optional.empty() : Optional.of(read(text)), meaning);
+    }
+
+    private static URI read(String text) {
+        URI url = URI.create(text);
+        boolean isPlain = text.matches("https?://[^@?#]+") && url.getHost() != null;
+        if (!isPlain || url.getPort() == 0 || url.getPort() > PORT_MAX) {
+            throw new IllegalArgumentException(text);
+        }
+        return url.getPath().length() > 1 ? url : url.resolve(USUAL_PATH);
+    }
+
+    /** The members inside the tests of users come without the libraries. */
+    static void check(GroveConfig config, Values values) {
+        if (config.get(Settings.TRACING_ENDPOINT).isPresent() && TracingEndpoint.class.getResource(EXPORTER) == null) {
+            values.refuse(Settings.TRACING_ENDPOINT, "nothing, for OpenTelemetry's exporter is not on the class path");
+        }
+    }
+}
