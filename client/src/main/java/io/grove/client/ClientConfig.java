@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param limits limits on requests without an answer
  * @param tls how to secure connections; null for plain text
  * @param identity labels, credentials, and the session to continue
+ * @param tracing makes calls parts of the program's traces; null for none
  */
 public record ClientConfig(
         List<MemberAddress> members,
@@ -26,7 +27,8 @@ public record ClientConfig(
         Duration requestTimeout,
         ClientLimits limits,
         @Nullable ClientTls tls,
-        ClientIdentity identity) {
+        ClientIdentity identity,
+        @Nullable Tracing tracing) {
 
     private static final int CLIENT_NAME_MAX = 200;
 
@@ -46,6 +48,18 @@ public record ClientConfig(
         if (requestTimeout.toMillis() < 1) {
             throw new IllegalArgumentException("requestTimeout " + requestTimeout + " is below 1 ms");
         }
+    }
+
+    /** A configuration without tracing. */
+    public ClientConfig(
+            List<MemberAddress> members,
+            Duration sessionTimeout,
+            String clientName,
+            Duration requestTimeout,
+            ClientLimits limits,
+            @Nullable ClientTls tls,
+            ClientIdentity identity) {
+        this(members, sessionTimeout, clientName, requestTimeout, limits, tls, identity, null);
     }
 
     /**
@@ -71,32 +85,37 @@ public record ClientConfig(
 
     /** The same with other members to begin with. */
     public ClientConfig withMembers(List<MemberAddress> others) {
-        return new ClientConfig(others, sessionTimeout, clientName, requestTimeout, limits, tls, identity);
+        return new ClientConfig(others, sessionTimeout, clientName, requestTimeout, limits, tls, identity, tracing);
     }
 
     /** The same with another requested session timeout. */
     public ClientConfig withSessionTimeout(Duration timeout) {
-        return new ClientConfig(members, timeout, clientName, requestTimeout, limits, tls, identity);
+        return new ClientConfig(members, timeout, clientName, requestTimeout, limits, tls, identity, tracing);
     }
 
     /** The same with another name. */
     public ClientConfig withClientName(String name) {
-        return new ClientConfig(members, sessionTimeout, name, requestTimeout, limits, tls, identity);
+        return new ClientConfig(members, sessionTimeout, name, requestTimeout, limits, tls, identity, tracing);
     }
 
     /** The same with another request timeout. */
     public ClientConfig withRequestTimeout(Duration timeout) {
-        return new ClientConfig(members, sessionTimeout, clientName, timeout, limits, tls, identity);
+        return new ClientConfig(members, sessionTimeout, clientName, timeout, limits, tls, identity, tracing);
     }
 
     /** The same with other limits. */
     public ClientConfig withLimits(ClientLimits other) {
-        return new ClientConfig(members, sessionTimeout, clientName, requestTimeout, other, tls, identity);
+        return new ClientConfig(members, sessionTimeout, clientName, requestTimeout, other, tls, identity, tracing);
     }
 
     /** The same with TLS connections. */
     public ClientConfig withTls(ClientTls how) {
-        return new ClientConfig(members, sessionTimeout, clientName, requestTimeout, limits, how, identity);
+        return new ClientConfig(members, sessionTimeout, clientName, requestTimeout, limits, how, identity, tracing);
+    }
+
+    /** The same with calls that are parts of the program's traces, in the client and in the members. */
+    public ClientConfig withTracing(Tracing how) {
+        return new ClientConfig(members, sessionTimeout, clientName, requestTimeout, limits, tls, identity, how);
     }
 
     /** The same with these human-readable facts, which the ensemble shows. */
@@ -118,6 +137,6 @@ public record ClientConfig(
     }
 
     private ClientConfig with(ClientIdentity other) {
-        return new ClientConfig(members, sessionTimeout, clientName, requestTimeout, limits, tls, other);
+        return new ClientConfig(members, sessionTimeout, clientName, requestTimeout, limits, tls, other, tracing);
     }
 }

@@ -125,6 +125,17 @@ class ArchitectureTest {
     }
 
     @Test
+    void onlyTwoPackagesKnowOpenTelemetry() {
+        check(noClasses()
+                .that()
+                .resideOutsideOfPackages("io.grove.client.otel", "io.grove.server.tracing")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("io.opentelemetry..", "io.grove.client.otel")
+                .because("programs and members without traces neither need nor load it"));
+    }
+
+    @Test
     void onlyAdaptersKnowGrpcAndThePublicProtocol() {
         check(noClasses()
                 .that()
@@ -198,6 +209,8 @@ class ArchitectureTest {
                 .withOptionalLayers(true)
                 .layer("ground")
                 .definedBy(server("collection", "config", "time", "metrics", "security"))
+                .layer("tracing")
+                .definedBy(server("tracing"))
                 .layer("watch")
                 .definedBy(server("watch"))
                 .layer("session")
@@ -228,6 +241,8 @@ class ArchitectureTest {
                 .mayOnlyBeAccessedByLayers("root", "console", "endpoints")
                 .whereLayer("pipeline")
                 .mayOnlyBeAccessedByLayers("root", "console", "endpoints", "members")
+                .whereLayer("tracing")
+                .mayOnlyBeAccessedByLayers("root", "endpoints")
                 .whereLayer("audit")
                 .mayOnlyBeAccessedByLayers("root", "console", "endpoints")
                 .whereLayer("read")
@@ -249,6 +264,7 @@ class ArchitectureTest {
                         "time",
                         "metrics",
                         "security",
+                        "tracing",
                         "watch",
                         "session",
                         "state",

@@ -28,8 +28,8 @@ final class Surface {
     /** Begins the line of a method that a user's own implementation has to have; there must never be a new one. */
     static final String IMPLEMENT = "implement ";
 
-    private static final List<String> PACKAGES =
-            List.of("io.grove", "io.grove.client", "io.grove.client.grpc", "io.grove.client.recipe");
+    private static final List<String> PACKAGES = List.of(
+            "io.grove", "io.grove.client", "io.grove.client.grpc", "io.grove.client.otel", "io.grove.client.recipe");
 
     /** The first column of a table row, and the second. */
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `([a-z0-9_.]+)` \\| ([^|]*) \\|(?: ([^|]*) \\|)?");

@@ -50,7 +50,7 @@ public final class Connections {
 
     /** A reader without a session. */
     public static GroveReader reader(ClientConfig config) {
-        return new UnaryReader(caller(config));
+        return new UnaryReader(caller(config), config.tracing());
     }
 
     /** A client for administration. */
@@ -63,7 +63,8 @@ public final class Connections {
         ThreadLoop loop = new ThreadLoop();
         Channels channels = secured.servedBy(loop::serve);
         UnaryCaller caller = new UnaryCaller(config, environment(loop, new GrpcDialer(loop, channels)), channels);
-        new MemberFollower(loop, MemberFollower.asking(new UnaryReader(caller), loop), caller::membersLearned).start();
+        new MemberFollower(loop, MemberFollower.asking(new UnaryReader(caller, null), loop), caller::membersLearned)
+                .start();
         return caller;
     }
 

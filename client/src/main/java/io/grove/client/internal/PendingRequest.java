@@ -66,7 +66,7 @@ final class PendingRequest<T> {
         this.mapping = mapping;
         this.watch = watch;
         this.lifetime = lifetime;
-        this.bytes = template.getSerializedSize();
+        this.bytes = template.getSerializedSize() + promise.trace().bytes();
         this.dataBytesMax = RequestMapping.dataBytesMax(template);
     }
 
@@ -112,7 +112,11 @@ final class PendingRequest<T> {
 
     /** The request as it is sent, each time. */
     Request numbered() {
-        return template.toBuilder().setXid(xid).setWriteNumber(writeNumber).build();
+        return promise.trace()
+                .addTo(template.toBuilder())
+                .setXid(xid)
+                .setWriteNumber(writeNumber)
+                .build();
     }
 
     boolean isWrite() {

@@ -12,15 +12,27 @@ import java.util.function.Supplier;
  */
 final class Promise<T> {
     private final CompletableFuture<T> future;
+    private final CallTrace trace;
 
     /** A future that this queue completes. */
     Promise(CallbackQueue queue) {
-        this(new CallbackFuture<>(queue));
+        this(queue, CallTrace.NONE);
+    }
+
+    /** The same for a call whose span ends before the program learns the outcome. */
+    Promise(CallbackQueue queue, CallTrace trace) {
+        this.future = new CallbackFuture<>(queue);
+        this.trace = trace;
     }
 
     /** Uses an existing future, which others may complete, too. */
     Promise(CompletableFuture<T> future) {
         this.future = future;
+        this.trace = CallTrace.NONE;
+    }
+
+    CallTrace trace() {
+        return trace;
     }
 
     CompletableFuture<T> future() {
@@ -31,22 +43,28 @@ final class Promise<T> {
     Runnable kept(Supplier<? extends T> value) {
         return () -> {
             try {
-                future.complete(value.get());
+                T made = value.get();
+                trace.end(null);
+                future.complete(made);
             } catch (RuntimeException | Error e) {
-                future.completeExceptionally(
-                        new GroveException(Reason.INTERNAL, "the member's answer makes no sense: " + e.getMessage()));
+                fail(new GroveException(Reason.INTERNAL, "the member's answer makes no sense: " + e.getMessage()));
             }
         };
     }
 
     /** The callback with a failure. */
     Runnable broken(GroveException error) {
-        return () -> future.completeExceptionally(error);
+        return () -> fail(error);
     }
 
     /** Fails immediately. Only for a call that has not returned yet, so that nothing can depend on its future. */
     CompletableFuture<T> refused(GroveException error) {
-        future.completeExceptionally(error);
+        fail(error);
         return future;
+    }
+
+    private void fail(GroveException error) {
+        trace.end(error.reason());
+        future.completeExceptionally(error);
     }
 }

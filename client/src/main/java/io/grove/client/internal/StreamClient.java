@@ -24,6 +24,7 @@ import io.grove.client.SessionInfo;
 import io.grove.client.SessionListener;
 import io.grove.client.SessionState;
 import io.grove.client.SetOptions;
+import io.grove.client.Tracing;
 import io.grove.client.TurnWatch;
 import io.grove.client.Watch;
 import io.grove.client.WatchListener;
@@ -55,6 +56,7 @@ final class StreamClient extends Reads implements GroveClient {
     private final SessionConnection connection;
     private final Duration requestTimeout;
     private final Lifetime lifetime;
+    private final @Nullable Tracing tracing;
 
     StreamClient(ClientConfig config, ClientRuntime runtime) {
         watches = new WatchRegistry();
@@ -62,6 +64,7 @@ final class StreamClient extends Reads implements GroveClient {
         connection = new SessionConnection(config, runtime, watches, status);
         requestTimeout = config.requestTimeout();
         lifetime = Lifetime.REQUEST_TIMEOUT;
+        tracing = config.tracing();
     }
 
     /** A view of the same client whose requests have this lifetime. */
@@ -71,6 +74,7 @@ final class StreamClient extends Reads implements GroveClient {
         connection = origin.connection;
         requestTimeout = origin.requestTimeout;
         this.lifetime = lifetime;
+        tracing = lifetime == Lifetime.LIBRARY ? null : origin.tracing;
     }
 
     void start() {
@@ -286,8 +290,9 @@ final class StreamClient extends Reads implements GroveClient {
             Function<Response, T> mapping) {
         PendingRequest<T> pending;
         try {
-            pending = new PendingRequest<>(
-                    request.get(), mapping, watch, lifetime, new Promise<>(connection.callbackQueue()));
+            Request asked = request.get();
+            Promise<T> promise = new Promise<>(connection.callbackQueue(), CallTrace.begin(tracing, asked, path));
+            pending = new PendingRequest<>(asked, mapping, watch, lifetime, promise);
         } catch (IllegalArgumentException e) {
             if (watch != null) {
                 watches.drop(watch);

@@ -67,7 +67,10 @@ final class UnaryAdmin implements GroveAdmin {
                 .setRead(ReadRequests.read(options.read()))
                 .build();
         return this.<ListSessionsResponse, Page<SessionDescription>>ask(
-                request.getSerializedSize(), (stub, out) -> stub.listSessions(request, out), ResponseMapping::sessions);
+                "list_sessions",
+                request.getSerializedSize(),
+                (stub, out) -> stub.listSessions(request, out),
+                ResponseMapping::sessions);
     }
 
     @Override
@@ -75,6 +78,7 @@ final class UnaryAdmin implements GroveAdmin {
         KillSessionRequest request =
                 KillSessionRequest.newBuilder().setSessionId(sessionId).build();
         return this.<KillSessionResponse, Long>ask(
+                "kill_session",
                 request.getSerializedSize(),
                 (stub, out) -> stub.killSession(request, out),
                 answer -> answer.getHeader().getWriteZxid());
@@ -88,6 +92,7 @@ final class UnaryAdmin implements GroveAdmin {
     @Override
     public CompletableFuture<UpgradeState> finishUpgrade() {
         return caller.<FinishUpgradeResponse, UpgradeState>ask(
+                CallTrace.begin(caller.tracing(), "finish_upgrade", null),
                 0,
                 (channel, limitNanos, answered, failed) -> UnaryCall.stub(
                                 ClusterServiceGrpc.newStub(channel), caller.loop(), limitNanos)
@@ -104,19 +109,22 @@ final class UnaryAdmin implements GroveAdmin {
     @Override
     public CompletableFuture<MemberLoad> load() {
         return this.<GetLoadResponse, MemberLoad>askCluster(
-                (stub, out) -> stub.getLoad(GetLoadRequest.getDefaultInstance(), out), MemberRequests::load);
+                "get_load",
+                (stub, out) -> stub.getLoad(GetLoadRequest.getDefaultInstance(), out),
+                MemberRequests::load);
     }
 
     @Override
     public CompletableFuture<AuditPage> auditRecords(AuditOptions options) {
         ListAuditRecordsRequest request = AuditMapping.request(options);
         return this.<ListAuditRecordsResponse, AuditPage>askCluster(
-                (stub, out) -> stub.listAuditRecords(request, out), AuditMapping::page);
+                "list_audit_records", (stub, out) -> stub.listAuditRecords(request, out), AuditMapping::page);
     }
 
     @Override
     public CompletableFuture<List<Identity>> whoAmI() {
         return this.<WhoAmIResponse, List<Identity>>ask(
+                "who_am_i",
                 0,
                 (stub, out) -> stub.whoAmI(WhoAmIRequest.getDefaultInstance(), out),
                 answer -> ReadAnswers.identities(answer.getIdentitiesList()));
@@ -125,7 +133,9 @@ final class UnaryAdmin implements GroveAdmin {
     @Override
     public CompletableFuture<List<MemberDescription>> members() {
         return this.<ListMembersResponse, List<MemberDescription>>askCluster(
-                (stub, out) -> stub.listMembers(ListMembersRequest.getDefaultInstance(), out), MemberRequests::list);
+                "list_members",
+                (stub, out) -> stub.listMembers(ListMembersRequest.getDefaultInstance(), out),
+                MemberRequests::list);
     }
 
     @Override
@@ -138,7 +148,9 @@ final class UnaryAdmin implements GroveAdmin {
                 .setForce(options.isForced())
                 .build();
         return this.<AddMemberResponse, List<MemberDescription>>askCluster(
-                (stub, out) -> stub.addMember(request, out), answer -> MemberRequests.list(answer.getMembersList()));
+                "add_member",
+                (stub, out) -> stub.addMember(request, out),
+                answer -> MemberRequests.list(answer.getMembersList()));
     }
 
     @Override
@@ -149,6 +161,7 @@ final class UnaryAdmin implements GroveAdmin {
                 .setForce(options.isForced())
                 .build();
         return this.<PromoteMemberResponse, List<MemberDescription>>askCluster(
+                "promote_member",
                 (stub, out) -> stub.promoteMember(request, out),
                 answer -> MemberRequests.list(answer.getMembersList()));
     }
@@ -160,7 +173,9 @@ final class UnaryAdmin implements GroveAdmin {
                 .setForce(options.isForced())
                 .build();
         return this.<RemoveMemberResponse, List<MemberDescription>>askCluster(
-                (stub, out) -> stub.removeMember(request, out), answer -> MemberRequests.list(answer.getMembersList()));
+                "remove_member",
+                (stub, out) -> stub.removeMember(request, out),
+                answer -> MemberRequests.list(answer.getMembersList()));
     }
 
     @Override
@@ -173,6 +188,7 @@ final class UnaryAdmin implements GroveAdmin {
                 .setForce(options.isForced())
                 .build();
         return this.<ReplaceMemberResponse, List<MemberDescription>>askCluster(
+                "replace_member",
                 (stub, out) -> stub.replaceMember(request, out),
                 answer -> MemberRequests.list(answer.getMembersList()));
     }
@@ -182,13 +198,18 @@ final class UnaryAdmin implements GroveAdmin {
         TransferLeadershipRequest request =
                 TransferLeadershipRequest.newBuilder().setId(id).build();
         return this.<TransferLeadershipResponse, String>askCluster(
-                (stub, out) -> stub.transferLeadership(request, out), TransferLeadershipResponse::getLeader);
+                "transfer_leadership",
+                (stub, out) -> stub.transferLeadership(request, out),
+                TransferLeadershipResponse::getLeader);
     }
 
     /** A membership change has no typical duration, so one member may use the whole time. */
     private <A, T> CompletableFuture<T> askCluster(
-            BiConsumer<ClusterServiceGrpc.ClusterServiceStub, StreamObserver<A>> call, Function<A, T> mapping) {
+            String operation,
+            BiConsumer<ClusterServiceGrpc.ClusterServiceStub, StreamObserver<A>> call,
+            Function<A, T> mapping) {
         return caller.<A, T>ask(
+                CallTrace.begin(caller.tracing(), operation, null),
                 0,
                 (channel, limitNanos, answered, failed) -> call.accept(
                         UnaryCall.stub(ClusterServiceGrpc.newStub(channel), caller.loop(), caller.timeoutNanos()),
@@ -197,10 +218,12 @@ final class UnaryAdmin implements GroveAdmin {
     }
 
     private <A, T> CompletableFuture<T> ask(
+            String operation,
             int bytes,
             BiConsumer<SessionServiceGrpc.SessionServiceStub, StreamObserver<A>> call,
             Function<A, T> mapping) {
         return caller.<A, T>ask(
+                CallTrace.begin(caller.tracing(), operation, null),
                 bytes,
                 (channel, limitNanos, answered, failed) -> call.accept(
                         UnaryCall.stub(SessionServiceGrpc.newStub(channel), caller.loop(), limitNanos),

@@ -28,7 +28,7 @@ final class UnaryBackup implements PulledStream.Owner<BackupRequest, BackupRespo
 
     UnaryBackup(UnaryCaller caller, boolean isStale, BackupTarget target) {
         this.caller = caller;
-        this.promise = new Promise<>(caller.callbackQueue());
+        this.promise = new Promise<>(caller.callbackQueue(), CallTrace.begin(caller.tracing(), "backup", null));
         this.request = BackupRequest.newBuilder().setStale(isStale).build();
         this.target = target;
         this.stream = new PulledStream<>(caller, this);
@@ -41,7 +41,9 @@ final class UnaryBackup implements PulledStream.Owner<BackupRequest, BackupRespo
 
     @Override
     public void begin(Channel channel, ClientResponseObserver<BackupRequest, BackupResponse> messages) {
-        ClusterServiceGrpc.newStub(channel).withExecutor(caller.loop()).backup(request, messages);
+        ClusterServiceGrpc.newStub(promise.trace().addTo(channel))
+                .withExecutor(caller.loop())
+                .backup(request, messages);
     }
 
     @Override

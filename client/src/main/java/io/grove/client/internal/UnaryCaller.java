@@ -4,6 +4,7 @@ import io.grove.client.ClientConfig;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
 import io.grove.client.MemberAddress;
+import io.grove.client.Tracing;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
@@ -17,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes unary calls to any member that answers. Only for calls that may be repeated: when a member cannot answer, the
@@ -87,6 +89,10 @@ final class UnaryCaller {
         return callbackQueue;
     }
 
+    @Nullable Tracing tracing() {
+        return config.tracing();
+    }
+
     /** Replaces the member list. On the loop. */
     void membersLearned(List<MemberAddress> members) {
         rotation.learned(members);
@@ -102,14 +108,14 @@ final class UnaryCaller {
      * @param bytes size of the request
      * @param answered creates the value for the program, on the callback thread
      */
-    <A, T> CompletableFuture<T> ask(int bytes, Call<A> call, Function<A, T> answered) {
-        Promise<T> promise = new Promise<>(callbackQueue);
+    <A, T> CompletableFuture<T> ask(CallTrace trace, int bytes, Call<A> call, Function<A, T> answered) {
+        Promise<T> promise = new Promise<>(callbackQueue, trace);
         if (!admission.tryEnter(bytes)) {
             return promise.refused(overloaded());
         }
         Question<A> question = new Question<>(
                 bytes,
-                call,
+                (channel, limitNanos, done, failed) -> call.begin(trace.addTo(channel), limitNanos, done, failed),
                 answer -> callbackQueue.post(promise.kept(() -> answered.apply(answer))),
                 error -> callbackQueue.post(promise.broken(error)));
         execute(question::begin, promise);

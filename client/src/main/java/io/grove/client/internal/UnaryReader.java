@@ -6,6 +6,7 @@ import io.grove.client.Consistency;
 import io.grove.client.ReadOptions;
 import io.grove.client.Scan;
 import io.grove.client.ScanOptions;
+import io.grove.client.Tracing;
 import io.grove.client.WatchMode;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -16,11 +17,13 @@ import org.jspecify.annotations.Nullable;
 /** Reads by unary calls, without a session, from any member that answers. Thread-safe. */
 final class UnaryReader extends Reads {
     private final UnaryCaller caller;
+    private final @Nullable Tracing tracing;
     private final IdleScans idleScans;
     private volatile long lastZxidSeen;
 
-    UnaryReader(UnaryCaller caller) {
+    UnaryReader(UnaryCaller caller, @Nullable Tracing tracing) {
         this.caller = caller;
+        this.tracing = tracing;
         this.idleScans = new IdleScans(caller.loop());
     }
 
@@ -54,6 +57,7 @@ final class UnaryReader extends Reads {
         }
         UnaryCall call = new UnaryCall(asked, caller.loop());
         return caller.<Response, T>ask(
+                CallTrace.begin(tracing, asked, path),
                 asked.getSerializedSize(),
                 (channel, limitNanos, answered, failed) -> call.begin(
                         channel,
@@ -69,7 +73,12 @@ final class UnaryReader extends Reads {
     @Override
     public Scan scan(String path, ScanOptions options, ReadOptions read) {
         return new UnaryScan(
-                caller, idleScans, path, () -> ReadRequests.scan(path, options, effective(read)), this::saw);
+                caller,
+                CallTrace.begin(tracing, "scan", path),
+                idleScans,
+                path,
+                () -> ReadRequests.scan(path, options, effective(read)),
+                this::saw);
     }
 
     /** Only the loop calls this method, so that reading and writing need not be atomic. */

@@ -23,6 +23,7 @@ final class UnaryScan implements Scan, PulledStream.Owner<ScanRequest, ScanRespo
     private final Supplier<ScanRequest> request;
     private final LongConsumer sawZxid;
     private final PulledStream<ScanRequest, ScanResponse> stream;
+    private final CallTrace trace;
     private ScanRequest asked = ScanRequest.getDefaultInstance();
     private @Nullable Promise<List<ScannedZnode>> waiting;
     private boolean begun;
@@ -32,13 +33,20 @@ final class UnaryScan implements Scan, PulledStream.Owner<ScanRequest, ScanRespo
 
     private @Nullable GroveException failure;
 
-    UnaryScan(UnaryCaller caller, IdleScans idle, String path, Supplier<ScanRequest> request, LongConsumer sawZxid) {
+    UnaryScan(
+            UnaryCaller caller,
+            CallTrace trace,
+            IdleScans idle,
+            String path,
+            Supplier<ScanRequest> request,
+            LongConsumer sawZxid) {
         this.caller = caller;
         this.idle = idle;
         this.path = path;
         this.request = request;
         this.sawZxid = sawZxid;
         this.stream = new PulledStream<>(caller, this);
+        this.trace = trace;
     }
 
     @Override
@@ -82,7 +90,9 @@ final class UnaryScan implements Scan, PulledStream.Owner<ScanRequest, ScanRespo
 
     @Override
     public void begin(Channel channel, ClientResponseObserver<ScanRequest, ScanResponse> messages) {
-        TreeServiceGrpc.newStub(channel).withExecutor(caller.loop()).scan(asked, messages);
+        TreeServiceGrpc.newStub(trace.addTo(channel))
+                .withExecutor(caller.loop())
+                .scan(asked, messages);
     }
 
     @Override
@@ -105,6 +115,7 @@ final class UnaryScan implements Scan, PulledStream.Owner<ScanRequest, ScanRespo
     public void ended(@Nullable GroveException why) {
         ended = true;
         failure = why;
+        trace.end(why == null || why.reason() == Reason.CLOSED ? null : why.reason());
         idle.remove(this);
         Promise<List<ScannedZnode>> promise = waiting;
         waiting = null;

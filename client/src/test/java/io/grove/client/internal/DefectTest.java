@@ -38,6 +38,7 @@ class DefectTest {
     void aCallWithoutASessionFails() {
         UnaryCaller caller = new UnaryCaller(ClientConfig.of("a:1"), runtime, new Channels(null));
         CompletableFuture<String> answer = caller.<String, String>ask(
+                CallTrace.NONE,
                 0,
                 (channel, limitNanos, answered, failed) -> {
                     throw new IllegalStateException("unforeseen");

@@ -33,6 +33,7 @@ class UnaryPausesTest {
                 ClientConfig.of("a:1").withRequestTimeout(Duration.ofSeconds(30)), runtime, new Channels(null));
 
         CompletableFuture<String> answer = caller.<String, String>ask(
+                CallTrace.NONE,
                 0,
                 (channel, limitNanos, answered, failed) -> {
                     attempts.incrementAndGet();

@@ -1,0 +1,5 @@
+/** Traces with OpenTelemetry, whose API the program has to bring. No other package of the client needs it. */
+@NullMarked
+package io.grove.client.otel;
+
+import org.jspecify.annotations.NullMarked;
