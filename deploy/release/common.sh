@@ -11,6 +11,7 @@ name="grove-$version"
 # With a tilde, a snapshot is older than its release.
 debian_version="${version//-/\~}"
 package="grove_${debian_version}_all.deb"
+usual_jdk=/usr/lib/jvm/temurin-25-jdk-amd64
 timestamp="$(sed -n 's:.*<project.build.outputTimestamp>\(.*\)<.*:\1:p' "$checkout/pom.xml")"
 SOURCE_DATE_EPOCH="$(date -d "$timestamp" +%s)"
 export SOURCE_DATE_EPOCH

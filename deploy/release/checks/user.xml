@@ -4,7 +4,7 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <!-- The project of a user, for the check `libraries`. -->
+  <!-- The project of a user, for the checks `libraries` and `clone`. -->
   <groupId>example</groupId>
   <artifactId>user</artifactId>
   <version>1</version>
@@ -63,6 +63,9 @@
           </snapshots>
         </repository>
       </repositories>
+    </profile>
+    <profile>
+      <id>with-bom</id>
       <dependencyManagement>
         <dependencies>
           <dependency>
