@@ -8,6 +8,7 @@ import io.grpc.NameResolverProvider;
 import io.grpc.Status;
 import io.grpc.StatusOr;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
@@ -21,6 +22,12 @@ import org.jspecify.annotations.Nullable;
  * names such as {@code stack_grove_1}, and addresses of IPv6.
  */
 final class PeerResolver extends NameResolver {
+    /**
+     * The old address of a member that has moved may be silent, and only a failure leads to the new one. Meanwhile a
+     * follower reaches no leader there, so this is much shorter than a session's timeout. One packet may be lost.
+     */
+    private static final int CONNECT_MS = 2_000;
+
     private final HostPort target;
     private final PeerTls.Mode mode;
     private final Args args;
@@ -43,7 +50,8 @@ final class PeerResolver extends NameResolver {
     @SuppressWarnings("deprecation") // Its successor is a registry that the whole process shares.
     static NettyChannelBuilder connectionTo(String address, PeerTls tls) {
         return NettyChannelBuilder.forTarget(Provider.SCHEME + ":///", PeerSecurity.credentials(tls))
-                .nameResolverFactory(new Provider(HostPort.parse(address), tls.mode()));
+                .nameResolverFactory(new Provider(HostPort.parse(address), tls.mode()))
+                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MS);
     }
 
     @Override
