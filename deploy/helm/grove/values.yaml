@@ -17,7 +17,8 @@ image:
 
 # Name of the ensemble in its data folders, which never changes. Empty: the name of the release.
 cluster: ""
-# Further settings of the members, such as session.timeout.max: 2m; docs/configuration.md has all of them.
+# Further settings of the members, such as session.timeout.max: 2m; docs/configuration.md has all of them. null takes
+# one back.
 settings: {}
 
 # Heap of a member, such as 512m or 2g: at most three quarters of its memory.
@@ -66,15 +67,15 @@ networkPolicy:
   clients: []
 
 tls:
-  # Whether clients and members use TLS, as the values below say in detail.
-  enabled: false
+  # Whether clients and members use TLS. Without an issuer and a secret, the chart makes a certificate for ten years.
+  enabled: true
   # Name of an issuer of cert-manager that signs the certificate. Its secrets need to have a ca.crt.
   issuer: ""
   # Its kind: Issuer or ClusterIssuer.
   issuerKind: Issuer
   # Instead of an issuer: name of a secret with tls.crt, tls.key and ca.crt. README.md says which names it needs.
   secret: ""
-  # Further host names for the certificate of the issuer, such as that of a load balancer.
+  # Further host names for the certificate of the chart or the issuer, such as that of a load balancer.
   hosts: []
   # Whether the client port speaks TLS, and then nothing else.
   clients: true
@@ -100,10 +101,8 @@ backup:
   accessMode: ReadWriteOnce
 
 restore:
-  # A new ensemble begins with this file of the claim below. Empty it once the ensemble runs.
-  file: ""
-  # Claim with that file, which all members have to be able to mount.
-  claim: ""
+  # CLAIM/FILE: a new ensemble begins with this backup. All members mount the claim. Empty it once the ensemble runs.
+  from: ""
 
 monitoring:
   # Whether to make a ServiceMonitor for the Prometheus operator.
@@ -116,6 +115,6 @@ monitoring:
   labels: {}
 
 # Whether the chart looks into the cluster and refuses what would fail there, such as a storage class that does not
-# exist. The user of helm needs the right to read secrets, pods and storage classes. false: you also change members by
-# hand.
+# exist. The user of helm needs the right to read secrets, pods, claims and storage classes. false: you also change
+# members by hand.
 checkCluster: true

@@ -9,13 +9,13 @@
   says: 'heap is "2": write it as 512m or 2g'
 - set: memory=lots
   says: 'memory is "lots": write it as 1Gi or 1536Mi'
-- set: tls.enabled=true
-  says: tls.enabled needs a certificate
-- set: tls.enabled=true,tls.issuer=a,tls.secret=b
+- set: tls.clientCertificates=required
+  says: tls.clientCertificates needs an authority that signs them
+- set: tls.issuer=a,tls.secret=b
   says: tls.issuer and tls.secret exclude each other
-- set: tls.enabled=true,tls.issuer=a,tls.clients=false,tls.members=plain
+- set: tls.issuer=a,tls.clients=false,tls.members=plain
   says: neither clients nor members would use TLS
-- set: tls.issuer=a
+- set: tls.enabled=false,tls.issuer=a
   says: but TLS is off
 - set: replicaCount=3
   says: "This chart has no value replicaCount, which is from another chart or version: use replicas"
@@ -25,11 +25,11 @@
   says: Use --reset-then-reuse-values
 - set: settings.data=/data
   says: settings has data, which the chart itself sets
-- set: restore.file=a.grove
-  says: restore.file and restore.claim belong together
-- set: restore.file=a.grove,restore.claim=b
+- set: restore.from=a.grove
+  says: it names a claim and a file in it
+- set: restore.from=b/a.grove
   upgrade: true
-  says: restore.file is only for a new release
+  says: restore.from is only for a new release
 - set: backup.schedule=daily
   says: backup.schedule is "daily"
 - release: grove-members

@@ -53,40 +53,24 @@ spec:
           labelSelector:
             matchLabels:
               app.kubernetes.io/name: grove
-      initContainers:
-        # The pod of a member that was removed and shall come back, as after 5, 3 and 5 replicas again, finds its old
-        # volume, on which no member starts. It has to join with an empty folder; the old one stays beside it.
-        - name: volume
+      containers:
+        - name: grove
           image: grove:0.1.0-SNAPSHOT
           imagePullPolicy: IfNotPresent
           command:
             - /bin/bash
             - -euc
             - |
-              cd /var/lib/grove
-              if grep -qsx state=removed data/grove.member; then
-                rm -rf data.removed
-                mv data data.removed
-                echo "this member was removed: it starts with an empty folder, and its old one is data.removed"
+              # No member starts on the folder of one that was removed, as after 5, 3 and 5 replicas again. It has to join with an
+              # empty folder. This is no init container, because a member may learn of its removal only when it runs again.
+              folder=/var/lib/grove/data
+              if grep -qsx state=removed "$folder/grove.member"; then
+                rm -rf "$folder.removed"
+                mv "$folder" "$folder.removed"
+                echo "this member was removed: it starts with an empty folder, and its old one is $folder.removed"
               fi
-          resources:
-            requests:
-              cpu: 250m
-              memory: 1Gi
-            limits:
-              memory: 1Gi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop: ["ALL"]
-          volumeMounts:
-            - name: data
-              mountPath: /var/lib/grove
-      containers:
-        - name: grove
-          image: grove:0.1.0-SNAPSHOT
-          imagePullPolicy: IfNotPresent
+              exec /opt/grove/bin/grove "$@"
+            - start
           args: ["server"]
           env:
             # The name of the pod is the id of the member; its volume and its DNS name go with it.
@@ -105,6 +89,9 @@ spec:
               value: /etc/grove/grove.properties
             - name: GROVE_HEAP
               value: 512m
+            # Each new pod has a new address, and is not ready as long as the leader remembers the old one.
+            - name: GROVE_JAVA_OPTS
+              value: "-Dsun.net.inetaddr.ttl=2 -Dsun.net.inetaddr.negative.ttl=2"
           ports:
             - name: client
               protocol: TCP

@@ -8,7 +8,7 @@
 {{- if gt (len $name) 45 -}}
   {{- fail (printf "The name %s is too long: Kubernetes adds to it, so use at most 45 characters." $name) -}}
 {{- end -}}
-{{- if regexMatch "-(members|backup|dashboard|tls|jobs)$" $name -}}
+{{- if regexMatch "-(members|backup|dashboard|tls|certificate|jobs)$" $name -}}
   {{- fail (printf "The release can't be called %s: this name could belong to a part of another release in this namespace. Choose one without that ending." $name) -}}
 {{- end -}}
 
@@ -31,11 +31,11 @@
 {{- end -}}
 {{- include "grove.checkTls" . -}}
 
-{{- if ne (empty $v.restore.file) (empty $v.restore.claim) -}}
-  {{- fail "restore.file and restore.claim belong together: the file in the claim is the backup to begin with. Set both or none." -}}
+{{- if and $v.restore.from (not (regexMatch "^[^/]+/.*[^/]$" $v.restore.from)) -}}
+  {{- fail (printf "restore.from is %q: it names a claim and a file in it, such as grove-backup/grove-20270131T030000Z.grove." $v.restore.from) -}}
 {{- end -}}
-{{- if and $v.restore.file .Release.IsUpgrade -}}
-  {{- fail "restore.file is only for a new release, and this one is installed already: a backup never replaces the data of members. Empty restore.file and restore.claim, or install another release with them." -}}
+{{- if and $v.restore.from .Release.IsUpgrade -}}
+  {{- fail "restore.from is only for a new release, and this one is installed already: a backup never replaces the data of members. Empty it, or install another release with it." -}}
 {{- end -}}
 {{- if and $v.backup.schedule (ne (len (splitList " " $v.backup.schedule)) 5) (not (hasPrefix "@" $v.backup.schedule)) -}}
   {{- fail (printf "backup.schedule is %q: it has five fields as in cron, such as \"0 3 * * *\" for each night at 3." $v.backup.schedule) -}}
@@ -45,8 +45,8 @@
 {{- define "grove.checkTls" -}}
 {{- $tls := .Values.tls -}}
 {{- if $tls.enabled -}}
-  {{- if and (not $tls.issuer) (not $tls.secret) -}}
-    {{- fail "tls.enabled needs a certificate: set tls.issuer to the name of an issuer of cert-manager, or tls.secret to the name of a secret with tls.crt, tls.key and ca.crt." -}}
+  {{- if and (not $tls.issuer) (not $tls.secret) (ne $tls.clientCertificates "none") -}}
+    {{- fail "tls.clientCertificates needs an authority that signs them, and the chart's own signs nothing more: set tls.issuer to the name of an issuer of cert-manager, or tls.secret to the name of a secret with tls.crt, tls.key and ca.crt." -}}
   {{- end -}}
   {{- if and $tls.issuer $tls.secret -}}
     {{- fail "tls.issuer and tls.secret exclude each other: the certificate comes from one of them. Empty the other." -}}

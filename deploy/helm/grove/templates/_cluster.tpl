@@ -16,7 +16,7 @@ show no cluster to the chart: then these checks find nothing to refuse.
 {{- end -}}
 {{- end }}
 
-{{/* Storage class and secrets exist. */}}
+{{/* Storage class, secrets and claims exist. */}}
 {{- define "grove.checkReferences" -}}
 {{- with .Values.storage.class -}}
   {{- $classes := list -}}
@@ -27,8 +27,23 @@ show no cluster to the chart: then these checks find nothing to refuse.
     {{- fail (printf "storage.class is %s, but the cluster has no such storage class. It has: %s." . (join ", " $classes)) -}}
   {{- end -}}
 {{- end -}}
-{{- /* A namespace that helm is about to create has no secrets yet. */ -}}
-{{- if lookup "v1" "ServiceAccount" .Release.Namespace "default" -}}
+{{- $claims := dict "restore.from" (include "grove.restoreClaim" .) "backup.claim" (ternary .Values.backup.claim "" (not (empty .Values.backup.schedule))) -}}
+{{- $seesCluster := lookup "v1" "ServiceAccount" .Release.Namespace "default" -}}
+{{- if and (not $seesCluster) (or .Values.superuser.secret .Values.tls.secret .Values.image.pullSecrets (compact (values $claims))) -}}
+  {{- /* Helm may be about to create the namespace. Only then this needs the right to read another one. */ -}}
+  {{- $seesCluster = lookup "v1" "Namespace" "" "kube-system" -}}
+{{- end -}}
+{{- if $seesCluster -}}
+  {{- range $value, $name := $claims -}}
+    {{- if $name -}}
+      {{- if not (lookup "v1" "PersistentVolumeClaim" $.Release.Namespace $name) -}}
+        {{- fail (printf "%s names the claim %s, but namespace %s has no such claim." $value $name $.Release.Namespace) -}}
+      {{- end -}}
+    {{- end -}}
+  {{- end -}}
+  {{- range .Values.image.pullSecrets -}}
+    {{- include "grove.checkSecret" (list $ "image.pullSecrets" .) -}}
+  {{- end -}}
   {{- include "grove.checkSecret" (list . "superuser.secret" .Values.superuser.secret "GROVE_SUPER_DIGEST") -}}
   {{- if .Values.tls.enabled -}}
     {{- include "grove.checkSecret" (list . "tls.secret" .Values.tls.secret "tls.crt" "tls.key" "ca.crt") -}}
@@ -65,7 +80,7 @@ show no cluster to the chart: then these checks find nothing to refuse.
 {{- end -}}
 {{- end }}
 
-{{/* A pod may only go when its member has left: such a member has ended with exit code 6. */}}
+{{/* A pod may only go when its member has left: such a member has ended with exit code 6, and is not ready since. */}}
 {{- define "grove.checkFewerMembers" -}}
 {{- $root := index . 0 -}}
 {{- $name := $root.Release.Name -}}
@@ -81,32 +96,49 @@ show no cluster to the chart: then these checks find nothing to refuse.
       {{- with (. | default dict).terminated -}}{{- $code = .exitCode | toString -}}{{- end -}}
     {{- end -}}
   {{- end -}}
-  {{- if ne $code "6" -}}{{- $left = append $left $member -}}{{- end -}}
+  {{- if or (ne $code "6") (not (include "grove.isUnready" (list $root $i))) -}}{{- $left = append $left $member -}}{{- end -}}
 {{- end -}}
 {{- if $left -}}
   {{- $commands := list -}}
   {{- range $left -}}
     {{- $commands = append $commands (printf "kubectl exec -n %s %s-0 -- grove members remove %s" $root.Release.Namespace $name .) -}}
   {{- end -}}
-  {{- fail (printf "replicas is %d, but %s may still belong to the ensemble of %d: members have to leave before their pods do. Run this, wait until the pods have ended, and try again:\n  %s\nIf `grove members list` does not show them, lower the number first: kubectl scale -n %s statefulset %s --replicas=%d" $wanted (join " and " $left) $now (join "\n  " $commands) $root.Release.Namespace $name $wanted) -}}
+  {{- fail (printf "replicas is %d, but %s may still belong to the ensemble of %d: members have to leave before their pods do. Run this, wait until the pods have restarted, and try again:\n  %s\nIf `grove members list` does not show them, lower the number first: kubectl scale -n %s statefulset %s --replicas=%d" $wanted (join " and " $left) $now (join "\n  " $commands) $root.Release.Namespace $name $wanted) -}}
 {{- end -}}
 {{- end }}
 
-{{/* Members that speak TLS only and members that speak none do not reach each other. */}}
+{{/*
+Members are updated one by one, and have to reach each other meanwhile. The job that lets members leave has the new
+values, and has to reach members with the old ones.
+*/}}
 {{- define "grove.checkTlsSteps" -}}
 {{- $root := index . 0 -}}
+{{- $set := index . 1 -}}
 {{- $tls := $root.Values.tls -}}
-{{- $wanted := ternary $tls.members "plain" $tls.enabled -}}
-{{- range (index . 1).spec.template.spec.volumes -}}
-  {{- if eq .name "config" -}}
-    {{- $settings := lookup "v1" "ConfigMap" $root.Release.Namespace .configMap.name -}}
-    {{- if $settings -}}
-      {{- $line := regexFind "(?m)^peer\\.tls\\.mode=[a-z]+" (get $settings.data "grove.properties") -}}
-      {{- $now := trimPrefix "peer.tls.mode=" $line | default "plain" | replace "off" "plain" -}}
-      {{- if or (and (eq $now "plain") (eq $wanted "required")) (and (eq $now "required") (eq $wanted "plain")) -}}
-        {{- fail (printf "TLS between members can't go from %s to %s in one step, because members are updated one by one. Set tls.enabled to true and tls.members to accept, wait until all pods are updated and ready, and then set what you want." $now $wanted) -}}
-      {{- end -}}
-    {{- end -}}
+{{- $settings := dig "metadata" "annotations" "grove.io/settings" "" $set.spec.template -}}
+{{- $secret := "" -}}
+{{- range $set.spec.template.spec.volumes -}}
+  {{- if eq .name "tls" -}}
+    {{- $secret = dig "secret" "secretName" "" . -}}
+  {{- else if and (eq .name "config") (not $settings) -}}
+    {{- /* As the plain manifests have them. */ -}}
+    {{- $settings = lookup "v1" "ConfigMap" $root.Release.Namespace .configMap.name | dig "data" "grove.properties" "" -}}
+  {{- end -}}
+{{- end -}}
+{{- if $settings -}}
+  {{- $now := regexFind "(?m)^peer\\.tls\\.mode=[a-z]+" $settings | trimPrefix "peer.tls.mode=" | default "plain" | replace "off" "plain" -}}
+  {{- $wanted := ternary $tls.members "plain" $tls.enabled -}}
+  {{- if or (and (eq $now "plain") (eq $wanted "required")) (and (eq $now "required") (eq $wanted "plain")) -}}
+    {{- fail (printf "TLS between members can't go from %s to %s in one step, because members are updated one by one. Set tls.enabled to true and tls.members to accept, wait until all pods are updated and ready, and then set what you want. Or leave it as it is, with %s." $now $wanted (ternary "tls.enabled=false" "tls.enabled=true" (eq $now "plain"))) -}}
+  {{- end -}}
+  {{- $next := include "grove.tlsSecret" $root -}}
+  {{- $own := printf "%s-certificate" $root.Release.Name -}}
+  {{- if and (ne $now "plain") (ne $wanted "plain") (ne $secret $next) (has $own (list $secret $next)) -}}
+    {{- fail (printf "The certificate can't change from the secret %s to %s while members use it, because they would not trust each other. First set tls.members to accept, and then to plain, each in an upgrade of its own." $secret $next) -}}
+  {{- end -}}
+  {{- $before := ternary $secret "" (regexMatch "(?m)^client\\.tls\\.certificate\\.file=" $settings) -}}
+  {{- if and $root.Values.changeMembers (lt (int $root.Values.replicas) (int $set.spec.replicas)) (ne $before (ternary $next "" $tls.clients)) -}}
+    {{- fail "One upgrade can't both lower replicas and change TLS for clients, because the job that lets members leave would not reach them. Make two upgrades." -}}
   {{- end -}}
 {{- end -}}
 {{- end }}

@@ -1,10 +1,11 @@
 {{/*
 A pod that runs a script with `grove`: call with the root, a dict of name, script, env and, for backups, claim, and the
-number of members to connect to.
+number of members to connect to. With none, it needs nothing else of the release.
 */}}
 {{- define "grove.commandPod" -}}
 {{- $root := index . 0 -}}
 {{- $job := index . 1 -}}
+{{- $servers := index . 2 -}}
 {{- with $root -}}
 metadata:
   labels:
@@ -44,13 +45,15 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.namespace
-        - name: GROVE_SERVERS
-          value: {{ include "grove.servers" (list . (index $ 2)) }}
         - name: GROVE_HEAP
           value: {{ .Values.heap }}
         {{- toYaml $job.env | nindent 8 }}
+        {{- if $servers }}
+        - name: GROVE_SERVERS
+          value: {{ include "grove.servers" (list . $servers) }}
         {{- with include "grove.clientTls" . }}
         {{- . | nindent 8 }}
+        {{- end }}
         {{- end }}
       {{- with .Values.superuser.secret }}
       envFrom:
@@ -72,7 +75,7 @@ spec:
         - name: backup
           mountPath: /backup
         {{- end }}
-        {{- if .Values.tls.enabled }}
+        {{- if and $servers (include "grove.clientTls" .) }}
         - name: tls
           mountPath: /etc/grove-tls
           readOnly: true
@@ -86,7 +89,7 @@ spec:
       persistentVolumeClaim:
         claimName: {{ . }}
     {{- end }}
-    {{- if .Values.tls.enabled }}
+    {{- if and $servers (include "grove.clientTls" .) }}
     - name: tls
       secret:
         secretName: {{ include "grove.tlsSecret" . }}

@@ -13,6 +13,17 @@
 {{ dig "spec" "replicas" .Values.replicas $set | int }}
 {{- end }}
 
+{{/* Not empty when the StatefulSet exists, and the pod of a member is missing or not ready: call with the root and the number. */}}
+{{- define "grove.isUnready" -}}
+{{- $root := index . 0 -}}
+{{- if $root.Values.checkCluster -}}
+{{- if lookup "apps/v1" "StatefulSet" $root.Release.Namespace $root.Release.Name -}}
+{{- $pod := lookup "v1" "Pod" $root.Release.Namespace (printf "%s-%d" $root.Release.Name (index . 1)) -}}
+{{- if not (dig "status" "containerStatuses" (list dict) $pod | first).ready }}yes{{ end -}}
+{{- end -}}
+{{- end -}}
+{{- end }}
+
 {{/* A member as in the setting members: call with the root and the number. */}}
 {{- define "grove.memberAddress" -}}
 {{ (index . 0).Release.Name }}-{{ index . 1 }}={{ include "grove.member" . }}:4101:4102:4103
@@ -44,12 +55,21 @@
 {{/* The secret with the certificate; empty without TLS. */}}
 {{- define "grove.tlsSecret" -}}
 {{- if .Values.tls.enabled -}}
-{{ .Values.tls.secret | default (printf "%s-tls" .Release.Name) }}
+{{ .Values.tls.secret | default (printf "%s-%s" .Release.Name (ternary "certificate" "tls" (empty .Values.tls.issuer))) }}
 {{- end -}}
 {{- end }}
 
 {{- define "grove.backupClaim" -}}
 {{ .Values.backup.claim | default (printf "%s-backup" .Release.Name) }}
+{{- end }}
+
+{{/* The two parts of restore.from; empty without it. */}}
+{{- define "grove.restoreClaim" -}}
+{{ regexFind "^[^/]*" .Values.restore.from }}
+{{- end }}
+
+{{- define "grove.restoreFile" -}}
+{{ regexReplaceAll "^[^/]*/" .Values.restore.from "" }}
 {{- end }}
 
 {{/* What the security context of each container is. */}}
@@ -92,7 +112,7 @@ cluster={{ .Values.cluster | default .Release.Name }}
 data=/var/lib/grove/data
 listen.host=0.0.0.0
 admin.port=9290
-{{- if not (hasKey .Values.settings "replace.lost.members") }}
+{{- if kindIs "invalid" (index .Values.settings "replace.lost.members") }}
 # A member whose volume was lost is filled by the others, and gets its vote back.
 replace.lost.members=true
 {{- end }}
@@ -115,10 +135,12 @@ peer.tls.key.file=/etc/grove-tls/tls.key
 peer.tls.trust.file=/etc/grove-tls/ca.crt
 {{- end }}
 {{- end }}
-{{- if .Values.restore.file }}
-restore.file=/restore/{{ .Values.restore.file }}
+{{- if .Values.restore.from }}
+restore.file=/restore/{{ include "grove.restoreFile" . }}
 {{- end }}
 {{- range $key, $value := .Values.settings }}
-{{ $key }}={{ if kindIs "float64" $value }}{{ int64 $value }}{{ else }}{{ $value }}{{ end }}
+{{- if not (kindIs "invalid" $value) }}
+{{ $key }}={{ if and (kindIs "float64" $value) (eq (float64 $value) (floor $value)) }}{{ int64 $value }}{{ else }}{{ $value }}{{ end }}
+{{- end }}
 {{- end }}
 {{- end }}

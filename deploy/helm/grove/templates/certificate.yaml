@@ -1,6 +1,9 @@
-{{- if and .Values.tls.enabled .Values.tls.issuer }}
 {{- $members := printf "%s-members.%s.svc" .Release.Name .Release.Namespace }}
 {{- $service := printf "%s.%s" .Release.Name .Release.Namespace }}
+{{- $names := list (printf "*.%s" $members) (printf "*.%s.cluster.local" $members) .Release.Name $service }}
+{{- $names = concat $names (list (printf "%s.svc" $service) (printf "%s.svc.cluster.local" $service) "localhost") .Values.tls.hosts }}
+{{- $secret := include "grove.tlsSecret" . }}
+{{- if and .Values.tls.enabled .Values.tls.issuer }}
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:
@@ -8,7 +11,7 @@ metadata:
   labels:
     app.kubernetes.io/name: {{ .Release.Name }}
 spec:
-  secretName: {{ include "grove.tlsSecret" . }}
+  secretName: {{ $secret }}
   issuerRef:
     name: {{ .Values.tls.issuer }}
     kind: {{ .Values.tls.issuerKind }}
@@ -19,14 +22,30 @@ spec:
     encoding: PKCS8
     rotationPolicy: Always
   dnsNames:
-    - "*.{{ $members }}"
-    - "*.{{ $members }}.cluster.local"
-    - {{ .Release.Name }}
-    - {{ $service }}
-    - {{ $service }}.svc
-    - {{ $service }}.svc.cluster.local
-    - localhost
-    {{- range .Values.tls.hosts }}
-    - {{ . | quote }}
-    {{- end }}
+    {{- toYaml $names | nindent 4 }}
+{{- else if and .Values.tls.enabled (not .Values.tls.secret) }}
+{{- $hosts := join "," .Values.tls.hosts }}
+{{- $old := lookup "v1" "Secret" .Release.Namespace $secret | default dict }}
+{{- $data := $old.data }}
+{{- if not $data }}
+  {{- /* The key of the authority is kept nowhere, so nobody can sign another certificate. */}}
+  {{- $authority := genCA (printf "authority of %s" .Release.Name) 3650 }}
+  {{- $made := genSignedCert .Release.Name nil $names 3650 $authority }}
+  {{- $data = dict "ca.crt" (b64enc $authority.Cert) "tls.crt" (b64enc $made.Cert) "tls.key" (b64enc $made.Key) }}
+{{- else if ne $hosts (dig "metadata" "annotations" "grove.io/hosts" "" $old) }}
+  {{- fail (printf "tls.hosts has changed, but the certificate in the secret %s is made only once. Leave the value, or take another certificate as README.md says under TLS." $secret) }}
+{{- end }}
+apiVersion: v1
+kind: Secret
+metadata:
+  name: {{ $secret }}
+  labels:
+    app.kubernetes.io/name: {{ .Release.Name }}
+  annotations:
+    grove.io/hosts: {{ quote $hosts }}
+type: kubernetes.io/tls
+# Where the chart sees no cluster, it makes another authority each time. That must not replace the one in use.
+immutable: true
+data:
+  {{- toYaml $data | nindent 2 }}
 {{- end }}

@@ -1,28 +1,34 @@
 {{- $now := include "grove.replicasNow" . | int }}
 {{- $wanted := int .Values.replicas }}
 {{- $few := min $now $wanted | int }}
-{{- $changed := list }}
-{{- if and .Values.changeMembers (gt $wanted $now) }}
-{{- range $i := untilStep $now $wanted 1 }}
-{{- $changed = append $changed (include "grove.memberAddress" (list $ $i)) }}
+{{- $joining := list }}
+{{- range $i := untilStep 1 $wanted 1 }}
+  {{- /* An upgrade ends the job of the one before, so this one takes over the pods that may still wait to be let in. */}}
+  {{- if or (ge $i $now) (include "grove.isUnready" (list $ $i)) }}
+    {{- $joining = append $joining (include "grove.memberAddress" (list $ $i)) }}
+  {{- end }}
 {{- end }}
+{{- if and .Values.changeMembers $joining }}
 # Lets new members in as soon as their pods run. No hook: `helm upgrade --wait` would wait for these pods first.
 apiVersion: batch/v1
 kind: Job
 metadata:
-  # A job can't be changed, so each change of replicas has its own.
+  # A job can't be changed, so each upgrade has its own.
   name: {{ .Release.Name }}-join-{{ .Release.Revision }}
   labels:
     app.kubernetes.io/name: {{ .Release.Name }}-jobs
 spec:
   activeDeadlineSeconds: 3600
   template:
-    {{- $job := dict "name" "join" "script" "join.sh" "env" (list (dict "name" "MEMBERS" "value" (join " " $changed))) }}
+    {{- $job := dict "name" "join" "script" "join.sh" "env" (list (dict "name" "MEMBERS" "value" (join " " $joining))) }}
     {{- include "grove.commandPod" (list . $job $few) | nindent 4 }}
-{{- else if and .Values.changeMembers (lt $wanted $now) }}
-{{- range $i := untilStep (sub $now 1 | int) (sub $wanted 1 | int) -1 }}
-{{- $changed = append $changed (printf "%s-%d" $.Release.Name $i) }}
 {{- end }}
+{{- if and .Values.changeMembers (lt $wanted $now) }}
+{{- $leaving := list }}
+{{- range $i := untilStep (sub $now 1 | int) (sub $wanted 1 | int) -1 }}
+{{- $leaving = append $leaving (printf "%s-%d" $.Release.Name $i) }}
+{{- end }}
+---
 # Members leave before their pods do. When one can't, the upgrade ends here and has changed nothing else.
 apiVersion: batch/v1
 kind: Job
@@ -38,6 +44,6 @@ spec:
   backoffLimit: 2
   activeDeadlineSeconds: 240
   template:
-    {{- $job := dict "name" "leave" "script" "leave.sh" "env" (list (dict "name" "MEMBERS" "value" (join " " $changed))) }}
+    {{- $job := dict "name" "leave" "script" "leave.sh" "env" (list (dict "name" "MEMBERS" "value" (join " " $leaving))) }}
     {{- include "grove.commandPod" (list . $job $few) | nindent 4 }}
 {{- end }}

@@ -25,7 +25,9 @@ spec:
         {{- toYaml . | nindent 8 }}
         {{- end }}
       annotations:
-        checksum/settings: {{ include "grove.settings" . | sha256sum }}
+        # Part of the pod, and no ConfigMap: a pod that an update has not reached restarts with the settings that it had.
+        grove.io/settings: |
+          {{- include "grove.settings" . | nindent 10 }}
         prometheus.io/scrape: "true"
         prometheus.io/port: "9290"
         prometheus.io/path: /metrics
@@ -81,37 +83,16 @@ spec:
           labelSelector:
             matchLabels:
               app.kubernetes.io/name: {{ .Release.Name }}
-      initContainers:
-        # The pod of a member that was removed and shall come back, as after 5, 3 and 5 replicas again, finds its old
-        # volume, on which no member starts. It has to join with an empty folder; the old one stays beside it.
-        - name: volume
+      containers:
+        - name: grove
           image: {{ include "grove.image" . }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           command:
             - /bin/bash
             - -euc
             - |
-              cd /var/lib/grove
-              if grep -qsx state=removed data/grove.member; then
-                rm -rf data.removed
-                mv data data.removed
-                echo "this member was removed: it starts with an empty folder, and its old one is data.removed"
-              fi
-          resources:
-            requests:
-              cpu: {{ .Values.cpu }}
-              memory: {{ .Values.memory }}
-            limits:
-              memory: {{ .Values.memory }}
-          securityContext:
-            {{- include "grove.securityContext" . | nindent 12 }}
-          volumeMounts:
-            - name: data
-              mountPath: /var/lib/grove
-      containers:
-        - name: grove
-          image: {{ include "grove.image" . }}
-          imagePullPolicy: {{ .Values.image.pullPolicy }}
+              {{- .Files.Get "scripts/start.sh" | trimSuffix "\n" | nindent 14 }}
+            - start
           args: ["server"]
           env:
             # The name of the pod is the id of the member; its volume and its DNS name go with it.
@@ -130,10 +111,9 @@ spec:
               value: /etc/grove/grove.properties
             - name: GROVE_HEAP
               value: {{ .Values.heap }}
-            {{- with .Values.javaOptions }}
+            # Each new pod has a new address, and is not ready as long as the leader remembers the old one.
             - name: GROVE_JAVA_OPTS
-              value: {{ . | quote }}
-            {{- end }}
+              value: {{ print "-Dsun.net.inetaddr.ttl=2 -Dsun.net.inetaddr.negative.ttl=2 " .Values.javaOptions | trim | quote }}
             {{- with include "grove.clientTls" . }}
             # For commands in this container, such as `grove status`. The certificate names no address.
             - name: GROVE_SERVERS
@@ -202,7 +182,7 @@ spec:
           volumeMounts:
             - name: data
               mountPath: /var/lib/grove
-            - name: config
+            - name: settings
               mountPath: /etc/grove
               readOnly: true
             - name: tmp
@@ -212,15 +192,18 @@ spec:
               mountPath: /etc/grove-tls
               readOnly: true
             {{- end }}
-            {{- if .Values.restore.file }}
+            {{- if .Values.restore.from }}
             - name: restore
               mountPath: /restore
               readOnly: true
             {{- end }}
       volumes:
-        - name: config
-          configMap:
-            name: {{ .Release.Name }}
+        - name: settings
+          downwardAPI:
+            items:
+              - path: grove.properties
+                fieldRef:
+                  fieldPath: metadata.annotations['grove.io/settings']
         - name: tmp
           emptyDir:
             sizeLimit: 256Mi
@@ -229,10 +212,10 @@ spec:
           secret:
             secretName: {{ include "grove.tlsSecret" . }}
         {{- end }}
-        {{- if .Values.restore.file }}
+        {{- if .Values.restore.from }}
         - name: restore
           persistentVolumeClaim:
-            claimName: {{ .Values.restore.claim }}
+            claimName: {{ include "grove.restoreClaim" . }}
         {{- end }}
   volumeClaimTemplates:
     - metadata:

@@ -4,8 +4,7 @@ tls:
   enabled: true
   secret: certificate
 restore:
-  file: latest.grove
-  claim: backups
+  from: backups/latest.grove
 backup:
   schedule: "@daily"
   claim: backups

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -180,13 +181,11 @@ class ManifestsTest {
         assertThat(manifests.container().getVolumeMounts())
                 .extracting(VolumeMount::getName)
                 .containsExactlyInAnyOrderElementsOf(volumes);
+        String map = manifests.settings().map(it -> it.getMetadata().getName()).orElse("grove");
         assertThat(manifests.pod().getVolumes())
                 .filteredOn(volume -> volume.getConfigMap() != null)
                 .extracting(volume -> volume.getConfigMap().getName())
-                .containsExactly(manifests
-                        .settings()
-                        .map(map -> map.getMetadata().getName())
-                        .orElse("grove"));
+                .isEqualTo(settingsInPod(manifests).isPresent() ? List.of() : List.of(map));
     }
 
     @ParameterizedTest
@@ -244,7 +243,14 @@ class ManifestsTest {
                 .settings()
                 .map(ConfigMap::getData)
                 .map(data -> data.get("grove.properties"))
+                .or(() -> settingsInPod(manifests))
                 .orElseGet(() -> Manifests.text(BASE.resolve("grove.properties")));
+    }
+
+    /** Where the chart has them. */
+    private static Optional<String> settingsInPod(Manifests manifests) {
+        var pod = manifests.the(StatefulSet.class).getSpec().getTemplate();
+        return Optional.ofNullable(pod.getMetadata().getAnnotations().get("grove.io/settings"));
     }
 
     /** What Kubernetes would set for a pod in namespace {@code here}. */

@@ -1,0 +1,9 @@
+# No member starts on the folder of one that was removed, as after 5, 3 and 5 replicas again. It has to join with an
+# empty folder. This is no init container, because a member may learn of its removal only when it runs again.
+folder=/var/lib/grove/data
+if grep -qsx state=removed "$folder/grove.member"; then
+  rm -rf "$folder.removed"
+  mv "$folder" "$folder.removed"
+  echo "this member was removed: it starts with an empty folder, and its old one is $folder.removed"
+fi
+exec /opt/grove/bin/grove "$@"

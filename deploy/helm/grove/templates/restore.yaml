@@ -1,0 +1,20 @@
+{{- if .Values.restore.from }}
+# Reads the backup first. When it is missing or damaged, the installation ends here and has made nothing else.
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: {{ .Release.Name }}-verify
+  labels:
+    app.kubernetes.io/name: {{ .Release.Name }}-jobs
+  annotations:
+    helm.sh/hook: pre-install
+    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+    helm.sh/hook-output-log-policy: hook-failed
+spec:
+  backoffLimit: 0
+  activeDeadlineSeconds: 3600
+  template:
+    {{- $file := dict "name" "BACKUP_FILE" "value" (printf "/backup/%s" (include "grove.restoreFile" .)) }}
+    {{- $job := dict "name" "verify" "script" "verify.sh" "claim" (include "grove.restoreClaim" .) "env" (list $file) }}
+    {{- include "grove.commandPod" (list . $job 0) | nindent 4 }}
+{{- end }}
