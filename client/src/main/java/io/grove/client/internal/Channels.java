@@ -18,7 +18,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.security.cert.CertificateException;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +31,7 @@ final class Channels {
     private static final int FRAME_BYTES_MAX = 64 << 20;
 
     private final @Nullable ClientTls tls;
-    private final UnaryOperator<NettyChannelBuilder> threads;
+    private final Function<NettyChannelBuilder, ManagedChannel> threads;
     private volatile @Nullable Secured lastGood;
 
     /**
@@ -48,26 +48,28 @@ final class Channels {
      * @throws GroveException TLS_FAILED when the files cannot be used
      */
     Channels(@Nullable ClientTls tls) {
-        this(tls, tls == null ? null : new Secured(versions(tls), read(tls)), UnaryOperator.identity());
+        this(tls, tls == null ? null : new Secured(versions(tls), read(tls)), NettyChannelBuilder::build);
     }
 
-    private Channels(@Nullable ClientTls tls, @Nullable Secured lastGood, UnaryOperator<NettyChannelBuilder> threads) {
+    private Channels(
+            @Nullable ClientTls tls,
+            @Nullable Secured lastGood,
+            Function<NettyChannelBuilder, ManagedChannel> threads) {
         this.tls = tls;
         this.lastGood = lastGood;
         this.threads = threads;
     }
 
-    /** The same with the threads that this function sets. */
-    Channels servedBy(UnaryOperator<NettyChannelBuilder> others) {
+    /** The same with the threads of the function that builds them. */
+    Channels servedBy(Function<NettyChannelBuilder, ManagedChannel> others) {
         return new Channels(tls, lastGood, others);
     }
 
     /** A connection, which opens when it is first used. */
     ManagedChannel to(MemberAddress member) {
-        NettyChannelBuilder builder =
-                threads.apply(HostResolver.connectionTo(member)).maxInboundMessageSize(FRAME_BYTES_MAX);
+        NettyChannelBuilder builder = HostResolver.connectionTo(member).maxInboundMessageSize(FRAME_BYTES_MAX);
         SslContext secured = present();
-        return (secured == null ? builder.usePlaintext() : builder.sslContext(secured)).build();
+        return threads.apply(secured == null ? builder.usePlaintext() : builder.sslContext(secured));
     }
 
     /**

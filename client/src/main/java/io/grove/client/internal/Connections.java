@@ -40,7 +40,7 @@ public final class Connections {
     private static GroveClient client(ClientConfig config, BiFunction<Loop, Dialer, Dialer> way) {
         Channels channels = new Channels(config.tls());
         ThreadLoop loop = new ThreadLoop();
-        GrpcDialer dialer = new GrpcDialer(loop, channels.servedBy(loop::serve));
+        GrpcDialer dialer = new GrpcDialer(loop, channels.servedBy(loop::open));
         ClientRuntime runtime = environment(loop, way.apply(loop, dialer));
         StreamClient client = new StreamClient(config, runtime);
         client.start();
@@ -61,7 +61,7 @@ public final class Connections {
     private static UnaryCaller caller(ClientConfig config) {
         Channels secured = new Channels(config.tls());
         ThreadLoop loop = new ThreadLoop();
-        Channels channels = secured.servedBy(loop::serve);
+        Channels channels = secured.servedBy(loop::open);
         UnaryCaller caller = new UnaryCaller(config, environment(loop, new GrpcDialer(loop, channels)), channels);
         new MemberFollower(loop, MemberFollower.asking(new UnaryReader(caller, null), loop), caller::membersLearned)
                 .start();

@@ -1,10 +1,13 @@
 package io.grove.client.internal;
 
+import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.EventLoop;
 import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollSocketChannel;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -19,16 +22,22 @@ import org.slf4j.LoggerFactory;
  */
 final class ThreadLoop implements Loop {
     private static final Logger LOG = LoggerFactory.getLogger(ThreadLoop.class);
+    private static final long CHECK_MS = 10;
 
     private final EventLoop thread = SharedThreads.OF_PROCESS.takeLoop();
     private final AtomicBoolean isStopped = new AtomicBoolean();
+    private final Set<ManagedChannel> channels = ConcurrentHashMap.newKeySet();
     private volatile Consumer<Throwable> defects = defect -> {};
 
-    /** Makes a connection use this thread. */
-    NettyChannelBuilder serve(NettyChannelBuilder builder) {
-        return builder.executor(this)
+    /** A connection that uses this thread, and ends with the loop at the latest. */
+    ManagedChannel open(NettyChannelBuilder builder) {
+        ManagedChannel channel = builder.executor(this)
                 .eventLoopGroup(thread)
-                .channelType(Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class);
+                .channelType(Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class)
+                .build();
+        channels.removeIf(ManagedChannel::isTerminated);
+        channels.add(channel);
+        return channel;
     }
 
     @Override
@@ -68,7 +77,20 @@ final class ThreadLoop implements Loop {
     @Override
     public void stop() {
         if (isStopped.compareAndSet(false, true)) {
+            leaveAfterChannels();
+        }
+    }
+
+    /**
+     * Another thread of gRPC may still be about to connect, and would log a panic if this one had ended. gRPC reports
+     * the end of a channel only to callers that block.
+     */
+    private void leaveAfterChannels() {
+        channels.removeIf(channel -> channel.shutdownNow().isTerminated());
+        if (channels.isEmpty()) {
             SharedThreads.OF_PROCESS.leaveLoop();
+        } else {
+            Future<?> unused = thread.schedule(this::leaveAfterChannels, CHECK_MS, TimeUnit.MILLISECONDS);
         }
     }
 

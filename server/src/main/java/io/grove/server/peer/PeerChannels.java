@@ -44,7 +44,11 @@ final class PeerChannels {
                 .build();
     }
 
+    /** Closes the connections after the tasks that wait for their thread, and then ends that thread. */
     void close() {
-        channels.values().forEach(ManagedChannel::shutdownNow);
+        loop.closeWhen(() -> {
+            channels.values().forEach(ManagedChannel::shutdownNow);
+            return channels.values().stream().allMatch(ManagedChannel::isTerminated);
+        });
     }
 }

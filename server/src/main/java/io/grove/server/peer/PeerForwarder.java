@@ -196,7 +196,6 @@ public final class PeerForwarder implements PeerLink, PeerStream.Listener, AutoC
         if (loss != null) {
             loss.close();
         }
-        executor.execute(channels::close);
-        executor.close();
+        channels.close();
     }
 }

@@ -13,6 +13,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,12 +22,10 @@ import org.slf4j.LoggerFactory;
  * at a follower would wait for one more to wake. Tasks run in their order and must not block. After the end they are
  * dropped, because the caller may hold a lock.
  */
-final class PeerLoop implements Executor, AutoCloseable {
+final class PeerLoop implements Executor {
     private static final Logger LOG = LoggerFactory.getLogger(PeerLoop.class);
 
-    /** Connections that are being closed have this long without a task before the thread ends. */
-    private static final long QUIET_MS = 50;
-
+    private static final long CHECK_MS = 10;
     private static final long CLOSE_MS = 500;
 
     private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(
@@ -59,9 +58,17 @@ final class PeerLoop implements Executor, AutoCloseable {
         }
     }
 
-    /** Waiting tasks still run. */
-    @Override
-    public void close() {
-        Future<?> unused = loop.shutdownGracefully(QUIET_MS, CLOSE_MS, TimeUnit.MILLISECONDS);
+    /**
+     * Ends the thread after the waiting tasks, as soon as no connection needs it. Another thread of gRPC may still be
+     * about to connect, and would log a panic without this one.
+     *
+     * @param isUnused asked on this thread, repeatedly
+     */
+    void closeWhen(BooleanSupplier isUnused) {
+        execute(() -> {
+            Future<?> unused = isUnused.getAsBoolean()
+                    ? loop.shutdownGracefully(0, CLOSE_MS, TimeUnit.MILLISECONDS)
+                    : loop.schedule(() -> closeWhen(isUnused), CHECK_MS, TimeUnit.MILLISECONDS);
+        });
     }
 }

@@ -27,7 +27,6 @@ class LeaderLossTest {
             .collect(Collectors.joining(","));
     private final KnownSuccession own = new KnownSuccession();
     private final KnownSuccession other = new KnownSuccession();
-    private final PeerLoop executor = new PeerLoop();
     private PeerServer otherServer;
     private PeerChannels channels;
     private LeaderLoss loss;
@@ -57,7 +56,7 @@ class LeaderLossTest {
                 config.get(Settings.KEEP_ALIVE),
                 id -> config.ensemble().address(id).member(),
                 PeerTls.OFF,
-                executor);
+                new PeerLoop());
         loss = new LeaderLoss(config.ensemble(), own, channels);
     }
 
@@ -76,7 +75,6 @@ class LeaderLossTest {
         loss.close();
         channels.close();
         otherServer.close();
-        executor.close();
     }
 
     @Test
