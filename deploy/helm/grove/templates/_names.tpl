@@ -134,7 +134,7 @@ peer.tls.certificate.file=/etc/grove-tls/tls.crt
 peer.tls.key.file=/etc/grove-tls/tls.key
 peer.tls.trust.file=/etc/grove-tls/ca.crt
 {{- if not (or (get .Values.settings "election.timeout.min") (get .Values.settings "election.timeout.max")) }}
-# An election needs new handshakes, and gives them up when its time is over. On a busy node they take long.
+# An election needs new handshakes. On a busy node they take so long that it would have to be repeated.
 election.timeout.min=1s
 election.timeout.max=2s
 {{- end }}

@@ -1,5 +1,6 @@
 package io.grove.ratis.transport;
 
+import io.grove.replication.PeerTls;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -35,7 +36,7 @@ final class SocketTransport implements RaftServerRpc {
     private final Dialer dialer;
     private final Map<RaftPeerId, PeerAddress> addresses = new ConcurrentHashMap<>();
     private final Map<RaftPeerId, Set<Closeable>> connections = new ConcurrentHashMap<>();
-    private final SpareLinks spares = new SpareLinks();
+    private final SpareLinks spares;
 
     SocketTransport(RpcType type, RaftServer server, TransportSettings settings) {
         this(type, new GuardedServer(server, new Admissions(settings.admission())), settings);
@@ -52,6 +53,8 @@ final class SocketTransport implements RaftServerRpc {
         this.server = server;
         this.calls = new CallServer(answers, settings);
         this.dialer = new Dialer(settings.security(), settings.requestTimeoutMs());
+        // Until the next election has begun, for the limit of a request is no shorter than an election timeout.
+        this.spares = new SpareLinks(2L * settings.requestTimeoutMs());
     }
 
     @Override
@@ -96,10 +99,14 @@ final class SocketTransport implements RaftServerRpc {
     }
 
     private Link open(RaftPeerId peer) throws IOException {
-        Link spare = spares.take(peer);
-        if (spare != null) {
-            return spare;
+        if (settings.security().mode() != PeerTls.Mode.OFF) {
+            return spares.takeOrAwait(peer, () -> dial(peer));
         }
+        Link spare = spares.take(peer);
+        return spare == null ? dial(peer) : spare;
+    }
+
+    private Link dial(RaftPeerId peer) throws IOException {
         PeerAddress address = addresses.get(peer);
         if (address == null) {
             throw new IOException("the address of " + peer + " is not known");

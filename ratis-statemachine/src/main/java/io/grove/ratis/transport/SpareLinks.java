@@ -1,8 +1,12 @@
 package io.grove.ratis.transport;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
@@ -10,17 +14,27 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps a connection to each member for a moment after its request was answered. A candidate sends two requests in a
  * row, and as a leader opens a connection for entries: with TLS, each new connection would delay the election by a
- * handshake. Thread-safe.
+ * handshake. For the same reason it keeps a connection whose handshake has outlasted an election. Thread-safe.
  */
 final class SpareLinks {
-    /** An older connection may have been dropped on its way, which shows only after a timeout. */
-    private static final long AGE_MAX_MS = 1_000;
-
+    private final long ageMaxMs;
     private final Map<RaftPeerId, Spare> spares = new ConcurrentHashMap<>();
+    private final Map<RaftPeerId, CompletableFuture<Void>> beingOpened = new ConcurrentHashMap<>();
+    private volatile boolean isClosed;
+
+    /** Opens a connection, within a time limit. */
+    interface Opening {
+        Link open() throws IOException;
+    }
+
+    /** @param ageMaxMs an older connection may have been dropped on its way, which shows only after a timeout */
+    SpareLinks(long ageMaxMs) {
+        this.ageMaxMs = ageMaxMs;
+    }
 
     private record Spare(Link link, Timestamp since) {
-        boolean isUsable() {
-            return since.elapsedTimeMs() <= AGE_MAX_MS && link.isQuiet();
+        boolean isUsable(long ageMaxMs) {
+            return since.elapsedTimeMs() <= ageMaxMs && link.isQuiet();
         }
 
         void close() {
@@ -38,19 +52,72 @@ final class SpareLinks {
         if (before != null) {
             before.close();
         }
+        if (isClosed) {
+            close();
+        }
     }
 
     /** The kept connection, which belongs to the caller from now on; null if there is none that can be used. */
     @Nullable Link take(RaftPeerId peer) {
         Spare spare = spares.remove(peer);
-        if (spare == null || spare.isUsable()) {
+        if (spare == null || spare.isUsable(ageMaxMs)) {
             return spare == null ? null : spare.link();
         }
         spare.close();
         return null;
     }
 
+    /**
+     * The kept connection, or a new one. An interrupt ends the wait but not the opening, whose connection the next
+     * caller gets: Ratis interrupts its requests when the time of an election is over, and on a machine so busy that a
+     * handshake takes longer no member would ever be elected.
+     */
+    Link takeOrAwait(RaftPeerId peer, Opening opening) throws IOException {
+        Link spare = take(peer);
+        if (spare != null) {
+            return spare;
+        }
+        try {
+            opened(peer, opening).get();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the connection to " + peer + " is not open yet");
+        } catch (ExecutionException e) {
+            throw new IOException(String.valueOf(e.getCause()), e.getCause());
+        }
+        spare = take(peer);
+        // Another caller may have been first.
+        return spare == null ? opening.open() : spare;
+    }
+
+    /** Completes when a connection is kept; one at a time is opened to each member. */
+    private CompletableFuture<Void> opened(RaftPeerId peer, Opening opening) {
+        return beingOpened.compute(peer, (id, earlier) -> {
+            if (earlier != null && !earlier.isDone()) {
+                return earlier;
+            }
+            return spares.containsKey(id)
+                    ? CompletableFuture.completedFuture(null)
+                    : CompletableFuture.runAsync(() -> openAndKeep(id, opening), SpareLinks::onNewThread);
+        });
+    }
+
+    private void openAndKeep(RaftPeerId peer, Opening opening) {
+        try {
+            keep(peer, opening.open());
+        } catch (IOException e) {
+            throw new CompletionException(e);
+        }
+    }
+
+    private static void onNewThread(Runnable task) {
+        Thread thread = new Thread(task, "grove-raft-connect");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
     void close() {
+        isClosed = true;
         spares.keySet().forEach(peer -> {
             Spare spare = spares.remove(peer);
             if (spare != null) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grove.replication.PeerTls;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
@@ -115,7 +116,7 @@ class TransportTest {
     /** A candidate asks twice, and then sends entries: one handshake, not three. */
     @Test
     void aConnectionIsUsedAgain() throws Exception {
-        SpareLinks spares = new SpareLinks();
+        SpareLinks spares = new SpareLinks(Long.MAX_VALUE);
         RaftPeerId peer = RaftPeerId.valueOf("m2");
         PeerConnection first = connect();
         first.ask(RaftCall.REQUEST_VOTE, REQUEST, TIMEOUT_MS);
@@ -131,6 +132,25 @@ class TransportTest {
         assertThat(spares.take(peer)).isNull();
         spares.keep(peer, first.link());
         assertThat(spares.take(peer)).as("a closed one").isNull();
+    }
+
+    @Test
+    void aConnectionThatOutlastsAnElectionServesTheNextOne() throws Exception {
+        SpareLinks spares = new SpareLinks(Long.MAX_VALUE);
+        RaftPeerId peer = RaftPeerId.valueOf("m2");
+        CompletableFuture<Link> handshake = new CompletableFuture<>();
+        Link link = connect().link();
+
+        Thread.currentThread().interrupt();
+        assertThatThrownBy(() -> spares.takeOrAwait(peer, handshake::join)).isInstanceOf(InterruptedIOException.class);
+        assertThat(Thread.interrupted()).isTrue();
+        handshake.complete(link);
+
+        try (Link next = spares.takeOrAwait(peer, () -> {
+            throw new IOException("a second handshake");
+        })) {
+            assertThat(next).isSameAs(link);
+        }
     }
 
     private EntryStream stream() throws Exception {
