@@ -38,7 +38,7 @@ export class Pending {
     readonly failed: (why: GroveError) => void,
     readonly isOfStream = false,
   ) {
-    this.request = { xid: 0n, writeNumber: 0n, operation };
+    this.request = { xid: 0n, writeNumber: 0n, operation, traceparent: "", tracestate: "" };
     this.isWrite = WRITES.has(operation.$case);
     this.size = Request.encode(this.request).finish().length; // Also refuses here what cannot be encoded.
   }
