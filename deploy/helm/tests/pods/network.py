@@ -30,7 +30,7 @@ class Link:
         run(*self.enter, "ip", "-batch", "-", given=f"{steps}route add default via {NODE}\n")
 
     def cut(self) -> None:
-        """Lose all packets from now on: no connection is told that it has ended."""
+        """Lose all packets from now on: no connection is closed or reset."""
         run("ip", "link", "set", self._port, "nomaster")
 
     def is_connected_with(self, other: "Link") -> bool:
