@@ -1,6 +1,7 @@
 package io.grove.ratis;
 
 import java.io.IOException;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Executors;
@@ -9,6 +10,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.util.Timestamp;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,7 +24,7 @@ import org.slf4j.LoggerFactory;
 final class DiskWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);
     private static final long PROBE_MS_MAX = 1_000;
-    private static final long LOOK_MS_MAX = 200;
+    private static final long LOOK_MS_MAX = 500;
     private static final long CLOSE_MS = 2_000;
     /**
      * The member stops when this fraction of the smallest allowed free space is left: enough for what Ratis fills with
@@ -52,6 +54,7 @@ final class DiskWatch implements AutoCloseable {
 
     // Used by the probing thread only.
     private boolean isSpaceReported;
+    private @Nullable FileStore store;
 
     /** How the disk watch acts on the member. */
     interface Member {
@@ -99,7 +102,7 @@ final class DiskWatch implements AutoCloseable {
         isProbing = true;
         try {
             member.memory().write(folder);
-            freeBytes = Files.getFileStore(folder).getUsableSpace();
+            freeBytes = store().getUsableSpace();
             checkSpace();
         } catch (IOException e) {
             if (isOutOfDescriptors(e)) {
@@ -113,6 +116,14 @@ final class DiskWatch implements AutoCloseable {
             probes.incrementAndGet();
             isProbing = false;
         }
+    }
+
+    /** To find it, the JDK reads the list of all mounts. */
+    private FileStore store() throws IOException {
+        if (store == null) {
+            store = Files.getFileStore(folder);
+        }
+        return store;
     }
 
     /** The JDK reports this only in the message. */

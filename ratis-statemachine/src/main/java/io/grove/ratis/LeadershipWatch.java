@@ -56,6 +56,14 @@ final class LeadershipWatch implements AutoCloseable {
         }
     }
 
+    /** The same for a caller without locks that asks often: it wakes the thread only for a change. */
+    void checkIfChanged() {
+        DivisionInfo info = division;
+        if (info != null && !read(info).equals(current)) {
+            check();
+        }
+    }
+
     private void checkNow() {
         DivisionInfo info = division;
         if (info == null) {

@@ -50,6 +50,7 @@ final class RatisServerParts implements AutoCloseable {
     private static final long CLOSE_STEP_MS = 20;
 
     private static final long LOCK_HELD_MS = 60_000;
+    private static final long LOCK_PROBE_MS = 5_000;
 
     private final RaftPeerId self;
     private final RaftGroupId groupId;
@@ -71,7 +72,13 @@ final class RatisServerParts implements AutoCloseable {
     private final List<RaftPeer> named;
     private final RatisMembership membership;
     private final ObjLongConsumer<Membership> membershipSeen;
+
+    // A thread each: chores may wait for the disk or a connection, and the probe for Ratis's lock. The threads of one
+    // pool would also wake each other at every run.
     private final ScheduledExecutorService chores;
+    private final ScheduledExecutorService checks;
+    private final ScheduledExecutorService lockProbe;
+
     private final ClientId adminId = ClientId.randomId();
     private final AtomicLong adminCallId = new AtomicLong();
     private @Nullable RatisGauges gauges;
@@ -111,8 +118,14 @@ final class RatisServerParts implements AutoCloseable {
         memory = new MemberDisk(division, membership, snapshots, settings.timing(), before);
         disk = new DiskWatch(settings.storage().disk(), settings.storage().folder(), memory, collaborators.failStop());
         lock = new LockWatch(division, (int) (LOCK_HELD_MS / CHORES_MS), disk::stalledMs, collaborators.failStop());
-        chores = Executors.newScheduledThreadPool(3, work -> {
-            Thread thread = new Thread(work, "grove-raft-chores-" + self);
+        chores = thread("grove-raft-chores-" + self);
+        checks = thread("grove-raft-checks-" + self);
+        lockProbe = thread("grove-raft-lock-" + self);
+    }
+
+    private static ScheduledExecutorService thread(String name) {
+        return Executors.newSingleThreadScheduledExecutor(work -> {
+            Thread thread = new Thread(work, name);
             thread.setDaemon(true);
             return thread;
         });
@@ -176,24 +189,26 @@ final class RatisServerParts implements AutoCloseable {
         leadership.connect(division.getInfo());
         gauges = new RatisGauges(meters, division, snapshots, log, watchdog, disk);
         disk.start();
-        // Separate from the chores, because some of them wait for a connection to close, or for the disk.
-        checkContact();
-        repeat(() -> {
+        awaitContact();
+        repeat(checks, CHORES_MS, () -> {
+            chore(contact::check);
             chore(lock::check);
             chore(patience::tick);
         });
-        repeat(lock::pass);
-        repeat(this::chores);
+        repeat(lockProbe, LOCK_PROBE_MS, lock::pass);
+        repeat(chores, CHORES_MS, this::chores);
     }
 
-    private void checkContact() {
+    /** Checks often, until the first contact. */
+    private void awaitContact() {
         chore(contact::check);
-        ScheduledFuture<?> unused = chores.schedule(
-                this::checkContact, contact.staleMs() < 0 ? FIRST_CONTACT_MS : CHORES_MS, TimeUnit.MILLISECONDS);
+        if (contact.staleMs() < 0) {
+            ScheduledFuture<?> unused = checks.schedule(this::awaitContact, FIRST_CONTACT_MS, TimeUnit.MILLISECONDS);
+        }
     }
 
-    private void repeat(Runnable work) {
-        ScheduledFuture<?> unused = chores.scheduleWithFixedDelay(work, CHORES_MS, CHORES_MS, TimeUnit.MILLISECONDS);
+    private static void repeat(ScheduledExecutorService thread, long periodMs, Runnable work) {
+        ScheduledFuture<?> unused = thread.scheduleWithFixedDelay(work, periodMs, periodMs, TimeUnit.MILLISECONDS);
     }
 
     /**
@@ -209,7 +224,7 @@ final class RatisServerParts implements AutoCloseable {
 
     private void chores() {
         chore(this::commitWhatWasKnown);
-        chore(leadership::check);
+        chore(leadership::checkIfChanged);
         chore(watchdog::tick);
         chore(() -> membershipSeen.accept(
                 membership.current(), membership.admissions().getOrDefault(RaftPeers.id(self), 0L)));
@@ -299,6 +314,8 @@ final class RatisServerParts implements AutoCloseable {
     @Override
     public void close() {
         chores.shutdownNow();
+        checks.shutdownNow();
+        lockProbe.shutdownNow();
         disk.close();
         snapshots.close();
         closeServer();
