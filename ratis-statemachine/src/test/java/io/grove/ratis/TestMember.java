@@ -38,6 +38,7 @@ final class TestMember implements AppliedListener {
     volatile MachineState state = MachineState.EMPTY;
     final AtomicInteger restores = new AtomicInteger();
     volatile RuntimeException bug;
+    volatile boolean hasClients = true;
     boolean recordsPaths = true;
     Consumer<MachineState> witness = state -> {};
 
@@ -75,6 +76,11 @@ final class TestMember implements AppliedListener {
         created.clear();
         state = restored;
         restores.incrementAndGet();
+    }
+
+    @Override
+    public boolean isAwaited() {
+        return hasClients;
     }
 
     boolean leads() {

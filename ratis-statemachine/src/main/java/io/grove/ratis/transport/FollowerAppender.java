@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The follower receives the commit index immediately. Plain Ratis lets an idle follower wait for the next heartbeat,
  * or writes a second, forced log entry for each commit; a client of a follower gets its answer from that follower's
- * apply, so it would wait as long.
+ * apply, so it would wait as long. Only a follower without clients gets it later, see {@link Deferrals}.
  */
 final class FollowerAppender extends LogAppenderBase {
     private static final Logger LOG = LoggerFactory.getLogger(FollowerAppender.class);
@@ -59,6 +59,7 @@ final class FollowerAppender extends LogAppenderBase {
     private final @Nullable SnapshotPartner partner;
     private final int electionTimeoutMinMs;
     private final AtomicLong callId = new AtomicLong();
+    private final Deferrals deferrals = new Deferrals();
 
     /** The owner of this lock may send. Only the follower's own thread waits for it. */
     private final ReentrantLock turn = new ReentrantLock();
@@ -164,6 +165,7 @@ final class FollowerAppender extends LogAppenderBase {
         return due == null
                 && committed > announcedIndex
                 && committed > getFollower().getCommitIndex()
+                && !deferrals.holdsCommit()
                 && !hasAppendEntries();
     }
 
@@ -202,7 +204,7 @@ final class FollowerAppender extends LogAppenderBase {
             } else if (shouldSendAppendEntries()) {
                 send(open);
             } else {
-                open.await(getHeartbeatWaitTimeMs());
+                rest(open);
             }
         } catch (RaftLogIOException e) {
             throw e;
@@ -212,6 +214,15 @@ final class FollowerAppender extends LogAppenderBase {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
+    }
+
+    private void rest(EntryStream open) throws IOException {
+        long leftMs = deferrals.leftMs();
+        if (leftMs == 0 && deferrals.hasMatch()) {
+            reportMatch();
+        }
+        long beatMs = getHeartbeatWaitTimeMs();
+        open.await(leftMs > 0 ? Math.min(leftMs, beatMs) : beatMs);
     }
 
     private void retryLater(IOException failure) throws InterruptedException {
@@ -367,8 +378,10 @@ final class FollowerAppender extends LogAppenderBase {
         switch (reply.getResult()) {
             case SUCCESS -> {
                 announced(request);
-                getLeaderState().onFollowerCommitIndex(follower, reply.getFollowerCommit());
+                // Not through the leader's state, which would compute majorities for requests that Grove never makes.
+                follower.updateCommitIndex(reply.getFollowerCommit());
                 if (count > 0) {
+                    deferrals.acknowledged(Patience.isMarked(reply));
                     follower.updateNextIndex(reply.getMatchIndex() + 1);
                     matches(reply.getMatchIndex());
                 }
@@ -386,9 +399,30 @@ final class FollowerAppender extends LogAppenderBase {
     }
 
     private void matches(long index) {
-        if (getFollower().updateMatchIndex(index)) {
-            getLeaderState().onFollowerSuccessAppendEntries(getFollower());
+        if (!getFollower().updateMatchIndex(index)) {
+            return;
         }
+        // Ratis has to see each step of a member that is being added.
+        if (mayCommit(index) || getServer().getRaftConf().getPeer(getFollowerId()) == null) {
+            reportMatch();
+        } else {
+            deferrals.setMatchDeferred(true);
+        }
+    }
+
+    /**
+     * Whether Ratis may commit more when it counts again. It commits only what the leader has forced, and counts by
+     * itself after each force. So this is exact if the follower's index was set before.
+     */
+    private boolean mayCommit(long index) {
+        RaftLog log = getRaftLog();
+        return Math.min(index, log.getFlushIndex()) > log.getLastCommittedIndex();
+    }
+
+    /** Wakes the thread that counts. A transfer of leadership waits for this, too, so it is never left out. */
+    private void reportMatch() {
+        deferrals.setMatchDeferred(false);
+        getLeaderState().onFollowerSuccessAppendEntries(getFollower());
     }
 
     /**

@@ -224,10 +224,14 @@ final class GuardedServer implements RaftServerProtocol, RaftServerAsynchronousP
             if (request.getEntriesCount() > 0 && division.getRaftLog().getFlushIndex() < reply.getMatchIndex()) {
                 throw new IOException("entry " + reply.getMatchIndex() + " is not on the disk yet");
             }
-            return reply;
+            return request.getEntriesCount() > 0 && !isCommitAwaited(division) ? Patience.marked(reply) : reply;
         } catch (IOException e) {
             throw new CompletionException(e);
         }
+    }
+
+    private static boolean isCommitAwaited(RaftServer.Division division) {
+        return !(division.getStateMachine() instanceof CommitDemand demand) || demand.isCommitAwaited();
     }
 
     private static AppendEntriesReplyProto notLeader(AppendEntriesReplyProto reply, long term) {
