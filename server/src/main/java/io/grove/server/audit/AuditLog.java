@@ -39,6 +39,7 @@ public final class AuditLog implements AutoCloseable {
     private static final int BATCH = 500;
     private static final long BATCH_CHARS = 256 << 10;
     private static final long WRITE_MS = 100;
+    private static final long CHECK_MS = 1_000;
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long PRUNE_NANOS = TimeUnit.MINUTES.toNanos(10);
     private static final long CLOSE_MS = 1_000;
@@ -53,6 +54,8 @@ public final class AuditLog implements AutoCloseable {
     private final Executor writer;
     private final Executor searches;
     private final AtomicBoolean isBusy = new AtomicBoolean();
+    private final AtomicBoolean isPlanned = new AtomicBoolean();
+    private volatile @Nullable Scheduler timer;
 
     // Used by the writer's thread only.
     private @Nullable AuditRecord newest;
@@ -119,7 +122,9 @@ public final class AuditLog implements AutoCloseable {
     /** Begins to write. */
     public void start(Scheduler scheduler) {
         if (isEnabled) {
-            scheduler.repeat(this::writeLater, WRITE_MS);
+            timer = scheduler;
+            scheduler.repeat(this::writeLater, CHECK_MS);
+            plan();
         }
     }
 
@@ -127,6 +132,20 @@ public final class AuditLog implements AutoCloseable {
     public void add(AuditRecord record) {
         if (isEnabled) {
             queue.add(record);
+            plan();
+        }
+    }
+
+    /** Only records start this timer, so that it does not wake an idle member. */
+    private void plan() {
+        Scheduler started = timer;
+        if (started != null && !isPlanned.get() && isPlanned.compareAndSet(false, true)) {
+            started.schedule(
+                    () -> {
+                        isPlanned.set(false);
+                        writeLater();
+                    },
+                    WRITE_MS);
         }
     }
 
@@ -150,6 +169,9 @@ public final class AuditLog implements AutoCloseable {
                     }
                 } finally {
                     isBusy.set(false);
+                    if (!queue.isEmpty()) {
+                        plan();
+                    }
                 }
             });
         }

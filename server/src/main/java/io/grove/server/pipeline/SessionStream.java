@@ -13,6 +13,7 @@ import io.grove.server.session.Reply;
 import io.grove.server.session.SecretHash;
 import io.grove.server.session.SessionConnection;
 import io.grove.server.session.SessionOutbox;
+import io.grove.server.time.ScheduledTask;
 import io.grove.session.Session;
 import io.grove.tree.Caller;
 import java.util.ArrayDeque;
@@ -39,6 +40,8 @@ public final class SessionStream {
 
     /** Time of that request. */
     private long handshakeNanos;
+
+    private ScheduledTask handshakeLimit = () -> {};
 
     private boolean isEnded;
     private @Nullable SessionConnection connection;
@@ -108,7 +111,7 @@ public final class SessionStream {
             handshake = write;
             parts.internal().submit(write);
             if (requests == null && !isEnded) {
-                parts.scheduler()
+                handshakeLimit = parts.scheduler()
                         .schedule(
                                 () -> parts.state().locked(() -> giveUp(write)),
                                 parts.config().get(Settings.REQUEST_TIMEOUT));
@@ -153,6 +156,7 @@ public final class SessionStream {
     /** The session was opened or attached: from now on its events come here. */
     private void attached(Applied applied, byte @Nullable [] secret, long lastZxidSeen) {
         handshake = null;
+        handshakeLimit.cancel();
         if (isEnded) {
             return;
         }

@@ -14,9 +14,9 @@ public interface Scheduler {
     ScheduledTask schedule(Runnable task, long delayMs);
 
     /**
-     * Runs a task periodically, the first time after one period. Missed runs are not repeated.
+     * Runs a task periodically, the first time after about one period. Missed runs are not repeated.
      *
-     * @param periodMs milliseconds from the end of one run to the start of the next, at least 1
+     * @param periodMs milliseconds from one run to the next, at least 1
      */
     ScheduledTask repeat(Runnable task, long periodMs);
 }

@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 
 /** A {@link Scheduler} with one thread. */
 public final class ThreadScheduler implements Scheduler, AutoCloseable {
+    private final Ticker ticker = new SystemTicker();
     private final ScheduledThreadPoolExecutor executor;
 
     /** Starts the thread. */
@@ -21,8 +22,12 @@ public final class ThreadScheduler implements Scheduler, AutoCloseable {
 
     @Override
     public ScheduledTask schedule(Runnable task, long delayMs) {
+        return after(guarded(task), TimeUnit.MILLISECONDS.toNanos(delayMs));
+    }
+
+    private ScheduledTask after(Runnable task, long delayNanos) {
         try {
-            return cancelling(executor.schedule(guarded(task), delayMs, TimeUnit.MILLISECONDS));
+            return cancelling(executor.schedule(task, delayNanos, TimeUnit.NANOSECONDS));
         } catch (RejectedExecutionException stopped) {
             return () -> {};
         }
@@ -30,12 +35,45 @@ public final class ThreadScheduler implements Scheduler, AutoCloseable {
 
     @Override
     public ScheduledTask repeat(Runnable task, long periodMs) {
-        try {
-            return cancelling(
-                    executor.scheduleWithFixedDelay(guarded(task), periodMs, periodMs, TimeUnit.MILLISECONDS));
-        } catch (RejectedExecutionException stopped) {
-            return () -> {};
+        Repeated repeated = new Repeated(guarded(task), TimeUnit.MILLISECONDS.toNanos(periodMs));
+        repeated.plan();
+        return repeated;
+    }
+
+    /** Runs at multiples of its period, so that tasks with the same period wake the thread once for all. */
+    private final class Repeated implements ScheduledTask {
+        private final Runnable task;
+        private final long periodNanos;
+        private volatile boolean isCancelled;
+        private volatile ScheduledTask next = () -> {};
+
+        Repeated(Runnable task, long periodNanos) {
+            this.task = task;
+            this.periodNanos = periodNanos;
         }
+
+        void plan() {
+            next = after(this::run, nanosToNextRun(ticker.nanos(), periodNanos));
+        }
+
+        private void run() {
+            if (!isCancelled) {
+                task.run();
+                plan();
+            }
+        }
+
+        @Override
+        public void cancel() {
+            isCancelled = true;
+            next.cancel();
+        }
+    }
+
+    /** The time until the first multiple of the period that is at least half a period away. */
+    static long nanosToNextRun(long nowNanos, long periodNanos) {
+        long left = periodNanos - Math.floorMod(nowNanos, periodNanos);
+        return left < periodNanos / 2 ? left + periodNanos : left;
     }
 
     private static ScheduledTask cancelling(Future<?> future) {
