@@ -108,6 +108,7 @@ public final class MemberCore {
         batcher = new ProposalBatcher(
                 clock,
                 ports.batcher(),
+                ports.scheduler(),
                 config.get(Settings.BATCH_COMMANDS_MAX),
                 QUEUE_FACTOR * (config.get(Settings.REQUESTS_IN_FLIGHT_MAX) + writesInFlightMax));
         forwarder = new Forwarder(
@@ -139,8 +140,14 @@ public final class MemberCore {
                 clock, ZNODES_PER_SWEEP, config.get(Settings.CONTAINER_EMPTY_MAX), this::proposeForEnsemble);
         softQuotas = new SoftQuotas(ports.ticker());
         publisher = new ConfigPublisher(members, this::proposeForEnsemble);
-        pipeline = new RequestPipeline(parts());
+        pipeline = newPipeline();
         state.observe(new ApplyFanout(writes, registry, List.of(internal, sessionless), expirer, reaper, clock));
+    }
+
+    private RequestPipeline newPipeline() {
+        Audience audience = new Audience(registry, watches, ports.ticker());
+        state.awaitedIf(audience::isPresent);
+        return new RequestPipeline(parts(), audience);
     }
 
     private PipelineParts parts() {

@@ -5,6 +5,8 @@ import io.grove.command.CommandEnvelope;
 import io.grove.replication.ReplicatedLog;
 import io.grove.server.collection.FairQueue;
 import io.grove.server.time.LogClock;
+import io.grove.server.time.ScheduledTask;
+import io.grove.server.time.Scheduler;
 import io.grove.tree.SessionId;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -23,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * load, and all busy clients share the cost of an entry, which hardly depends on its size, while a single client never
  * waits for others. Sessions take turns ({@link FairQueue}), so that one with continuous writes does not delay the
  * others. These include the sessions of the members, which open and attach client sessions and propose barriers for
- * reads.
+ * reads. While commands come in pairs, the first waits a moment for the second ({@link Pairing}).
  *
  * <p>The order of the log is the order of the calls to {@link ReplicatedLog#propose}, so only the executor's thread
  * makes them. An entry that fails may or may not have been logged: its commands are dropped, and their senders are
@@ -45,6 +47,7 @@ public final class ProposalBatcher {
 
     private final LogClock clock;
     private final Executor executor;
+    private final @Nullable Scheduler scheduler;
     private final int commandsMax;
     private final int queueMax;
 
@@ -56,8 +59,35 @@ public final class ProposalBatcher {
     /** Number of times it stepped down: earlier entries in flight no longer count. */
     private int reigns;
 
+    private final Pairing pairing = new Pairing();
+    /** The wait of the only command in the queue for a second one. */
+    private @Nullable Wait wait;
+    /** Whether the last command found the log idle, and neither another nor its own end has come since. */
+    private boolean isAlone;
+
+    /** Ends a wait, unless it is over. */
+    private final class Wait implements Runnable {
+        private ScheduledTask timer = () -> {};
+
+        @Override
+        public void run() {
+            boolean schedule;
+            synchronized (ProposalBatcher.this) {
+                if (wait == this) {
+                    wait = null;
+                    isAlone = false;
+                    pairing.missed();
+                }
+                schedule = needsSchedule();
+            }
+            if (schedule) {
+                execute(ProposalBatcher.this::pump);
+            }
+        }
+    }
+
     /**
-     * A batcher that does not lead.
+     * A batcher that does not lead, and lets no command wait for a second one.
      *
      * @param clock stamps the entries
      * @param executor one thread, in order
@@ -65,7 +95,13 @@ public final class ProposalBatcher {
      * @param queueMax commands that may wait
      */
     public ProposalBatcher(LogClock clock, Executor executor, int commandsMax, int queueMax) {
+        this(clock, executor, null, commandsMax, queueMax);
+    }
+
+    /** The same with a timer, so that commands may wait for a second one. */
+    ProposalBatcher(LogClock clock, Executor executor, @Nullable Scheduler scheduler, int commandsMax, int queueMax) {
         this.clock = clock;
+        this.scheduler = scheduler;
         this.executor = executor;
         this.commandsMax = commandsMax;
         this.queueMax = queueMax;
@@ -84,6 +120,8 @@ public final class ProposalBatcher {
             reigns++;
             inFlight = 0;
             commandsInFlight = 0;
+            isAlone = false;
+            endWait();
             queue.drain().forEach(queued -> losers.add(queued.onLost()));
         }
         losers.forEach(Runnable::run);
@@ -101,6 +139,7 @@ public final class ProposalBatcher {
             if (log == null || queue.size() + commands.size() > queueMax) {
                 return false;
             }
+            pair(commands.size());
             for (CommandEnvelope command : commands) {
                 queue.add(command.sessionId(), new Queued(command, onLost, command.encodedBytesMax()));
             }
@@ -112,18 +151,36 @@ public final class ProposalBatcher {
         return true;
     }
 
+    /** This number of commands is about to be added. */
+    private void pair(int arriving) {
+        if (wait != null || queue.size() + commandsInFlight == 1) {
+            pairing.hit();
+        }
+        isAlone = arriving == 1 && queue.isEmpty() && commandsInFlight == 0;
+        endWait();
+        if (isAlone && scheduler != null && commandsMax > 1 && pairing.isWorthWaiting()) {
+            Wait begun = new Wait();
+            begun.timer = scheduler.schedule(begun, Pairing.WAIT_MS);
+            wait = begun;
+        }
+    }
+
+    private void endWait() {
+        if (wait != null) {
+            wait.timer.cancel();
+            wait = null;
+        }
+    }
+
     private boolean needsSchedule() {
         boolean schedule = !isScheduled && isDue();
         isScheduled |= schedule;
         return schedule;
     }
 
-    /**
-     * A single command is proposed immediately: waiting for a second one would make locks cheaper but single writers
-     * slower.
-     */
     private boolean isDue() {
         return !queue.isEmpty()
+                && wait == null
                 && queue.size() >= Math.min(commandsInFlight, commandsMax)
                 && inFlight < BATCHES_IN_FLIGHT_MAX
                 && commandsInFlight < FULL_BATCHES_IN_FLIGHT_MAX * commandsMax;
@@ -199,6 +256,10 @@ public final class ProposalBatcher {
             if (reign == reigns) {
                 inFlight--;
                 commandsInFlight -= group.size();
+                if (isAlone) {
+                    isAlone = false;
+                    pairing.missed();
+                }
             }
             schedule = needsSchedule();
         }

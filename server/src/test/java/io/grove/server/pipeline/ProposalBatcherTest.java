@@ -27,7 +27,8 @@ class ProposalBatcherTest {
 
     private final SimTime time = new SimTime();
     private final HeldLog log = new HeldLog();
-    private final ProposalBatcher batcher = new ProposalBatcher(new LogClock(time), time, COMMANDS_MAX, QUEUE_MAX);
+    private final ProposalBatcher batcher =
+            new ProposalBatcher(new LogClock(time), time, time, COMMANDS_MAX, QUEUE_MAX);
     private int losses;
 
     @Test
@@ -35,6 +36,69 @@ class ProposalBatcherTest {
         batcher.lead(log);
         submit(1);
         assertThat(log.numbers()).containsExactly(List.of(1L));
+    }
+
+    @Test
+    void aSingleWriterNeverWaits() {
+        batcher.lead(log);
+        for (int n = 1; n <= 50; n++) {
+            submit(n);
+            assertThat(log.batches).hasSize(n);
+            log.complete(n - 1);
+        }
+    }
+
+    @Test
+    void commandsThatComeInPairsShareAnEntry() {
+        learnPairs();
+
+        submit(101);
+        assertThat(batcher.queueSize()).isEqualTo(1);
+        submit(102);
+
+        assertThat(log.numbers()).last().isEqualTo(List.of(101L, 102L));
+    }
+
+    @Test
+    void aCommandWithoutASecondOneGoesAloneAndSoonNoneWaits() {
+        learnPairs();
+        int waits = 0;
+
+        for (long n = 101; n <= 120; n++) {
+            submit(n);
+            waits += batcher.queueSize();
+            time.advance(Pairing.WAIT_MS);
+            assertThat(log.numbers()).last().isEqualTo(List.of(n));
+            log.complete(log.batches.size() - 1);
+        }
+
+        assertThat(waits).isEqualTo(3);
+    }
+
+    @Test
+    void steppingDownEndsAWait() {
+        learnPairs();
+        submit(101);
+
+        batcher.stepDown();
+        assertThat(losses).isEqualTo(1);
+
+        batcher.lead(log);
+        submit(101);
+        time.advance(Pairing.WAIT_MS);
+        assertThat(log.numbers()).last().isEqualTo(List.of(101L));
+    }
+
+    private void learnPairs() {
+        batcher.lead(log);
+        int completed = 0;
+        for (long n = 1; n <= 40; n += 2) {
+            submit(n);
+            submit(n + 1);
+            while (completed < log.batches.size()) {
+                log.complete(completed++);
+            }
+        }
     }
 
     @Test

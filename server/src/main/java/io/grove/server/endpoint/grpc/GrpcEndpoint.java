@@ -169,6 +169,8 @@ public final class GrpcEndpoint implements AutoCloseable {
                 config.ensemble().selfAddress().clientPort());
         return NettyServerBuilder.forAddress(address, credentials)
                 .directExecutor()
+                // A fixed window saves the pings with which gRPC measures each new connection.
+                .flowControlWindow(NettyServerBuilder.DEFAULT_FLOW_CONTROL_WINDOW)
                 .maxInboundMessageSize(messageBytesMax(config))
                 // Connections without calls are not limited, see ClientLimits. Clients open new ones when they need
                 // them.
