@@ -6,6 +6,7 @@ import io.grove.client.GroveException.Reason;
 import io.grove.client.MemberAddress;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
+import io.grpc.netty.shaded.io.grpc.netty.InternalNettyChannelBuilder;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
@@ -29,6 +30,9 @@ import org.slf4j.LoggerFactory;
 final class Channels {
     private static final Logger LOG = LoggerFactory.getLogger(Channels.class);
     private static final int FRAME_BYTES_MAX = 64 << 20;
+
+    /** A fixed window saves the pings with which gRPC measures each new connection. */
+    private static final int WINDOW_BYTES = NettyChannelBuilder.DEFAULT_FLOW_CONTROL_WINDOW;
 
     private final @Nullable ClientTls tls;
     private final Function<NettyChannelBuilder, ManagedChannel> threads;
@@ -67,7 +71,12 @@ final class Channels {
 
     /** A connection, which opens when it is first used. */
     ManagedChannel to(MemberAddress member) {
-        NettyChannelBuilder builder = HostResolver.connectionTo(member).maxInboundMessageSize(FRAME_BYTES_MAX);
+        NettyChannelBuilder builder = HostResolver.connectionTo(member)
+                .maxInboundMessageSize(FRAME_BYTES_MAX)
+                .flowControlWindow(WINDOW_BYTES);
+        // For each connection gRPC would search all jars for OpenCensus.
+        InternalNettyChannelBuilder.setStatsEnabled(builder, false);
+        InternalNettyChannelBuilder.setTracingEnabled(builder, false);
         SslContext secured = present();
         return threads.apply(secured == null ? builder.usePlaintext() : builder.sslContext(secured));
     }

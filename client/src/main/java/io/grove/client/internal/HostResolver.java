@@ -7,6 +7,7 @@ import io.grpc.NameResolverProvider;
 import io.grpc.Status;
 import io.grpc.StatusOr;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -36,6 +37,10 @@ final class HostResolver extends NameResolver {
     /** A connection to be set up further. */
     @SuppressWarnings("deprecation") // Its successor is a registry that the whole process shares.
     static NettyChannelBuilder connectionTo(MemberAddress member) {
+        if (NetUtil.isValidIpV4Address(member.host())) {
+            // There is nothing to look up, so gRPC need not wake another thread for it.
+            return NettyChannelBuilder.forAddress(member.host(), member.port()).offloadExecutor(Runnable::run);
+        }
         try {
             return NettyChannelBuilder.forAddress(member.host(), member.port());
         } catch (IllegalArgumentException notForUris) {

@@ -106,6 +106,12 @@ final class Lease {
         return nowNanos - receivedNanos >= timeoutNanos / 3 * 2;
     }
 
+    /** The time until a heartbeat is due, unless frames are sent or received before; 0 without contact. */
+    long calmNanos(long nowNanos) {
+        long longest = Math.max(nowNanos - sentNanos, nowNanos - receivedNanos);
+        return outOfContactSinceNanos == null ? Math.max(0, timeoutNanos / 3 - longest) : 0;
+    }
+
     long timeoutNanos() {
         return timeoutNanos;
     }

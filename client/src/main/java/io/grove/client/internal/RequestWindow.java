@@ -243,6 +243,11 @@ final class RequestWindow {
         return all;
     }
 
+    /** Whether no request waits or is in flight. */
+    boolean isEmpty() {
+        return inFlight.isEmpty() && outgoing.isEmpty();
+    }
+
     /** Whether the program waits for an answer. */
     boolean isWaitedFor() {
         return Stream.concat(inFlight.values().stream(), outgoing.stream())

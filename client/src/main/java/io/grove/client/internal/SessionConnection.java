@@ -50,6 +50,7 @@ final class SessionConnection implements StreamAttempt.Owner {
     private final SessionStatus status;
     private final MemberRotation rotation;
     private final Lease lease;
+    private final Ticks ticks;
     private final Admission admission;
     private final WatchRegistry watches;
     private final CredentialStore credentials;
@@ -58,7 +59,7 @@ final class SessionConnection implements StreamAttempt.Owner {
     private final ItemIntake intake;
     private final Arrivals arrivals;
     private final Closing closing = new Closing();
-    private final DeliveryWindow inDelivery = new DeliveryWindow();
+    private final DeliveryWindow inDelivery;
     private final TriedMembers tried = new TriedMembers();
     private final FirstConnection opened;
     private final Promise<@Nullable Void> closed;
@@ -72,15 +73,14 @@ final class SessionConnection implements StreamAttempt.Owner {
     /** Number of consecutive TLS failures. When all members in a row have failed like this, waiting would not help. */
     private int tlsFailures;
 
-    private long lastTickNanos;
     private boolean closeSent;
-    private long lastProgressNanos;
 
     SessionConnection(ClientConfig config, ClientRuntime runtime, WatchRegistry watches, SessionStatus status) {
         this.config = config;
         this.runtime = runtime;
         this.loop = runtime.loop();
         this.callbackQueue = new CallbackQueue(runtime.callbacks());
+        this.inDelivery = new DeliveryWindow(loop, callbackQueue, this::takeMore);
         this.closed = new Promise<>(callbackQueue);
         this.opened = new FirstConnection(loop, callbackQueue, config.requestTimeout(), tried);
         this.life = new SessionLife(runtime.observer());
@@ -88,6 +88,7 @@ final class SessionConnection implements StreamAttempt.Owner {
         this.watches = watches;
         this.rotation = new MemberRotation(config.members(), runtime.random());
         this.lease = new Lease(config.sessionTimeout().toNanos());
+        this.ticks = new Ticks(loop, lease, this::tick);
         this.admission = new Admission(config.limits());
         this.arrivals = new Arrivals(config, loop, admission, watches, status, callbackQueue, this::takeArrivals);
         this.credentials = new CredentialStore(config.identity().credentials());
@@ -104,9 +105,7 @@ final class SessionConnection implements StreamAttempt.Owner {
     void start() {
         loop.execute(() -> {
             step(Event.START);
-            lastTickNanos = loop.nowNanos();
-            lastProgressNanos = lastTickNanos;
-            tickAfter(lastTickNanos);
+            ticks.start();
         });
     }
 
@@ -184,6 +183,7 @@ final class SessionConnection implements StreamAttempt.Owner {
 
     private void step(Event event) {
         LOG.debug("event=session_step client={} state={} step={}", config.clientName(), life.state(), event);
+        ticks.resume();
         switch (life.take(event)) {
             case DIAL -> dial();
             case BACK_OFF -> backOff();
@@ -305,6 +305,7 @@ final class SessionConnection implements StreamAttempt.Owner {
 
     private void takeArrivals() {
         arrivals.begin();
+        ticks.resume();
         if (status.isOver()) {
             callbackQueue.post(arrivals.fail());
             return;
@@ -348,36 +349,25 @@ final class SessionConnection implements StreamAttempt.Owner {
         callbackQueue.post(request.failure(error));
     }
 
-    /**
-     * All clients of a process check their timers together, at multiples of their period. So the heartbeats that are
-     * due within one period leave together, and wake this process and the members once for many.
-     */
-    private void tickAfter(long nowNanos) {
-        long period = lease.tickMs();
-        loop.after(period - Math.floorMod(TimeUnit.NANOSECONDS.toMillis(nowNanos), period), this::tick);
-    }
-
     private void tick() {
         if (status.isOver()) {
             return;
         }
         long now = loop.nowNanos();
-        boolean wasStalled =
-                now - lastTickNanos > lease.timeoutNanos() / 6 + TimeUnit.MILLISECONDS.toNanos(lease.tickMs());
-        lastTickNanos = now;
-        tickAfter(now);
+        boolean wasStalled = ticks.lateNanos() > lease.timeoutNanos() / 6;
+        inDelivery.giveRoom();
         String detail = life.state() == State.CONNECTED ? "" : "; " + tried;
         window.giveUpLate(now, detail, this::giveUp);
         if (wasStalled) {
             lease.forgive(now); // This process was paused; process the received frames before judging the member.
         }
-        if (now - lastProgressNanos >= lease.timeoutNanos() / 3) {
-            lastProgressNanos = now;
+        if (ticks.takeProgress(now)) {
             callbackQueue.post(watches.progress());
         }
         if (attempt != null && (life.state() == State.CONNECTED || life.state() == State.CLOSING)) {
             attempt.tick(now, rotation.size() > 1 && life.state() == State.CONNECTED);
         }
+        ticks.next(life.state() == State.CONNECTED && window.isEmpty() && inDelivery.isAmple());
     }
 
     private long closeTimeoutMs() {
@@ -401,7 +391,10 @@ final class SessionConnection implements StreamAttempt.Owner {
     public void items(Items items) {
         List<Runnable> calls = new ArrayList<>(items.getItemsCount());
         GroveException problem = intake.take(items, calls);
-        callbackQueue.post(calls, () -> loop.execute(this::delivered));
+        inDelivery.deliver(calls);
+        if (!inDelivery.isAmple()) {
+            ticks.resume();
+        }
         if (problem == null) {
             pump();
         } else {
@@ -409,8 +402,8 @@ final class SessionConnection implements StreamAttempt.Owner {
         }
     }
 
-    private void delivered() {
-        if (inDelivery.delivered() && attempt != null) {
+    private void takeMore() {
+        if (attempt != null) {
             attempt.takeMore();
         }
     }
@@ -483,6 +476,11 @@ final class SessionConnection implements StreamAttempt.Owner {
         }
         callbackQueue.post(refused.failure(refusal));
         return false;
+    }
+
+    @Override
+    public void contactChanged() {
+        ticks.resume();
     }
 
     @Override

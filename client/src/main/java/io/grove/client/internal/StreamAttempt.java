@@ -62,6 +62,9 @@ final class StreamAttempt implements Dialer.Listener {
         /** The stream has ended, or is useless; the owner has to drop it. */
         void ended(StreamEnd end);
 
+        /** The member has lost or regained contact with the ensemble. */
+        void contactChanged();
+
         /** The stream can send frames. */
         void room();
 
@@ -168,8 +171,10 @@ final class StreamAttempt implements Dialer.Listener {
                 }
                 owner.complete(frame.getHeartbeatAck().getZxid());
             }
-            case CONTACT_CHANGED ->
+            case CONTACT_CHANGED -> {
                 lease.contactChanged(frame.getContactChanged().getInContact(), now);
+                owner.contactChanged();
+            }
             case CLOSED -> owner.closed();
             case ITEMS, FRAME_NOT_SET -> {} // A frame of a later version.
         }

@@ -251,6 +251,7 @@ class LimitsTest {
         test.releaseCallbacks();
         writes.forEach(test::await);
         assertThat(test.ensemble.appliedWrites()).hasSize(50);
+        test.loop.advance(TestClient.TIMEOUT_MS); // A tick gives the last room back.
         assertThat(test.dialer.last().allowed).isEqualTo(DeliveryWindow.FRAMES_MAX);
     }
 
