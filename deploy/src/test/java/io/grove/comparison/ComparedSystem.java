@@ -56,20 +56,6 @@ interface ComparedSystem extends AutoCloseable {
         void close();
     }
 
-    /** Stops the processes of all members where they are: they take nothing from another system that is measured. */
-    default void pause() throws Exception {
-        for (String member : members()) {
-            process(member).pause();
-        }
-    }
-
-    /** Resumes all members. */
-    default void resume() throws Exception {
-        for (String member : members()) {
-            process(member).resume();
-        }
-    }
-
     /** CPU time that the process of each member has used. */
     default Map<String, Duration> cpu() {
         return members().stream()

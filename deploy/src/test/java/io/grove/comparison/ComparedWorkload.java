@@ -18,8 +18,6 @@ enum ComparedWorkload {
     GET(8, 32, LoadClient::get),
     /** Reads of the newest. */
     GET_LINEARIZABLE(8, 32, LoadClient::getLinearizable),
-    /** New keys. */
-    CREATE(8, 32, ComparedWorkload::create),
     /** Nine reads to one write. */
     MIXED(8, 32, (client, key) -> mixed(client, key, 90)),
     /** As many reads as writes. */
@@ -35,7 +33,9 @@ enum ComparedWorkload {
     /** Events of one key for 1,000 watches of few clients. */
     WATCH_10(10, 100, FanOut::new),
     /** Events of one key for 1,000 watches of as many clients. */
-    WATCH_1000(1000, 1, FanOut::new);
+    WATCH_1000(1000, 1, FanOut::new),
+    /** New keys. This comes last, because they stay. */
+    CREATE(8, 32, ComparedWorkload::create);
 
     static final byte[] VALUE = new byte[100];
 

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +18,22 @@ class ComparisonTest {
     void spreadKnowsTheMiddle() {
         assertThat(Spread.of(Stream.of(3.0, 1.0, 2.0))).isEqualTo(new Spread(1, 2, 3));
         assertThat(Spread.of(Stream.of(4.0, 1.0))).isEqualTo(new Spread(1, 2.5, 4));
+    }
+
+    @Test
+    void stolenTimeIsAShareOfAll() {
+        StolenTime before = StolenTime.parse("cpu  100 0 50 800 0 0 0 50 7 7");
+
+        assertThat(StolenTime.parse("cpu  150 0 60 820 0 0 0 70 9 9").since(before))
+                .contains(" 20 % ");
+    }
+
+    @Test
+    void compilersThatHaveEndedOrBegunAreCounted() {
+        Compilers before = new Compilers(Map.of(Path.of("ended"), 500L, Path.of("stays"), 100L));
+        Compilers after = new Compilers(Map.of(Path.of("stays"), 130L, Path.of("new"), 5L));
+
+        assertThat(after.since(before)).hasNanos(35);
     }
 
     @Test

@@ -69,6 +69,7 @@ final class ScaleComparison implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         Path folder = Files.createTempDirectory("grove-scale");
+        StolenTime before = StolenTime.now();
         JvmTerms terms = new JvmTerms(heap, snapshotEntries);
         for (String name : systems) {
             try (ComparedSystem system =
@@ -89,7 +90,7 @@ final class ScaleComparison implements Callable<Integer> {
                 measureRestart(system);
             }
         }
-        String result = terms() + "\n\n" + table.markdown();
+        String result = terms() + "\n" + StolenTime.now().since(before) + "\n\n" + table.markdown();
         System.out.println(result);
         if (!isPrintOnly) {
             GeneratedSection.write(page, "scale", result);

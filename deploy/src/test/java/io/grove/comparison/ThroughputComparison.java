@@ -19,16 +19,18 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * The same loads on each system, in rounds: all systems measure a workload before the next one begins. Each ensemble is
- * started once and runs through all rounds, so that its JVMs have compiled their code; the others are paused meanwhile.
- * The first round does not count. {@code deploy/bench/compare --help} explains the options.
+ * The same loads on each system: a workload runs until each is warm, and is then measured in rounds. Each ensemble
+ * is started once. The others stay idle meanwhile: a pause would end in an election, after which Java members compile
+ * their code again for their new roles. {@code deploy/bench/compare --help} explains the options.
  */
 @Command(name = "compare")
 final class ThroughputComparison implements Callable<Integer> {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    /** Members that stood still choose another leader, and claim to be ready until they notice. */
-    private static final Duration SETTLING = Duration.ofSeconds(2);
+    /** A system is warm when compilers have used less than this share of a core for a while. */
+    private static final int COMPILING_PERCENT_MAX = 5;
+
+    private static final Duration QUIET = Duration.ofSeconds(4);
 
     @Option(names = "--grove", required = true)
     private Path launcher;
@@ -46,17 +48,17 @@ final class ThroughputComparison implements Callable<Integer> {
     private List<ComparedWorkload> workloads = List.of(ComparedWorkload.values());
 
     @Option(names = "--rounds")
-    private int rounds = 5;
+    private int rounds = 7;
 
-    /** Duration of the round that does not count: Java VMs on two busy cores take minutes to compile their code. */
+    /** Longest warm-up for a workload: Java VMs on two busy cores take minutes to compile their code. */
     @Option(names = "--first")
-    private int firstSeconds = 15;
+    private int firstSeconds = 120;
 
     @Option(names = "--warmup")
-    private int warmupSeconds = 2;
+    private int warmupSeconds = 1;
 
     @Option(names = "--seconds")
-    private int seconds = 3;
+    private int seconds = 2;
 
     private final List<ComparedSystem> started = new CopyOnWriteArrayList<>();
     private final ComparisonTable table = new ComparisonTable();
@@ -69,27 +71,27 @@ final class ThroughputComparison implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         Path folder = Files.createTempDirectory("grove-comparison");
-        // A process that is paused would outlive an interrupt.
+        // Members must not outlive this process when it is asked to terminate.
         Runtime.getRuntime().addShutdownHook(new Thread(this::killAll));
-        int ofRound = workloads.size() * systems.size();
-        int pauses = (rounds + 1) * (warmupSeconds + 3);
-        say("%d measurements, about %d minutes"
-                .formatted((rounds + 1) * ofRound, 1 + ofRound * (firstSeconds + rounds * seconds + pauses) / 60));
+        StolenTime before = StolenTime.now();
         say("first what the machine can do");
         String limits = MachineLimits.markdown(folder);
         try {
             for (String name : systems) {
                 start(ComparedSystem.named(name, folder.resolve(name), new Launcher(launcher)));
             }
-            for (int round = 0; round <= rounds; round++) {
-                for (ComparedWorkload workload : workloads) {
+            for (ComparedWorkload workload : workloads) {
+                for (ComparedSystem system : started) {
+                    warm(system, workload);
+                }
+                for (int round = 1; round <= rounds; round++) {
                     measure(round, workload);
                 }
             }
         } finally {
             killAll();
         }
-        String result = table.markdown(terms()) + "\n" + limits;
+        String result = table.markdown(terms() + " " + StolenTime.now().since(before)) + "\n" + limits;
         System.out.println(result);
         if (!isPrintOnly) {
             GeneratedSection.write(page, "comparison", result);
@@ -98,16 +100,14 @@ final class ThroughputComparison implements Callable<Integer> {
     }
 
     private String terms() {
-        return ("%d cores, %s, Java %s. Medians of %d rounds, each %d s after %d s of warm-up, "
-                        + "after a round of %d s each that is not counted.")
+        return "%d cores, %s, Java %s. Medians of %d rounds of %d s, each after %d s with new clients."
                 .formatted(
                         Runtime.getRuntime().availableProcessors(),
                         System.getProperty("os.name"),
                         System.getProperty("java.version"),
                         rounds,
                         seconds,
-                        warmupSeconds,
-                        firstSeconds);
+                        warmupSeconds);
     }
 
     private void start(ComparedSystem system) throws Exception {
@@ -115,7 +115,6 @@ final class ThroughputComparison implements Callable<Integer> {
         started.add(system);
         system.awaitReady(Deadline.after(PATIENCE));
         EqualTerms.require(system);
-        system.pause();
         say(system.name() + " is ready");
     }
 
@@ -123,26 +122,56 @@ final class ThroughputComparison implements Callable<Integer> {
     private void measure(int round, ComparedWorkload workload) throws Exception {
         for (int i = 0; i < started.size(); i++) {
             ComparedSystem system = started.get((round + i) % started.size());
-            system.resume();
-            Deadline.after(SETTLING).pause(SETTLING);
-            system.awaitReady(Deadline.after(PATIENCE));
-            BenchResult result = measure(system, workload, round == 0 ? firstSeconds : seconds);
-            system.pause();
-            if (round > 0) {
-                table.add(workload, system.name(), result);
-            }
+            BenchResult result = loaded(
+                    system,
+                    workload,
+                    loop -> loop.measure(
+                            Duration.ofSeconds(warmupSeconds), Duration.ofSeconds(seconds), system::cpu, rate -> {}));
+            table.add(workload, system.name(), result);
             say("round %d of %d, %s, %s: %,.0f op/s, %d failed"
                     .formatted(round, rounds, workload, system.name(), result.rate(), result.failures()));
         }
     }
 
-    private BenchResult measure(ComparedSystem system, ComparedWorkload workload, int lasting) throws Exception {
+    private void warm(ComparedSystem system, ComparedWorkload workload) throws Exception {
+        Deadline limit = Deadline.after(Duration.ofSeconds(firstSeconds));
+        boolean isWarm = loaded(system, workload, loop -> awaitCompilers(system, limit));
+        say("%s, %s: %s after %d s"
+                .formatted(
+                        workload,
+                        system.name(),
+                        isWarm ? "warm" : "still compiling",
+                        limit.elapsed().toSeconds()));
+    }
+
+    /** Whether the compilers of the members and of this process came to rest in time. */
+    private static boolean awaitCompilers(ComparedSystem system, Deadline limit) throws Exception {
+        List<Long> pids = new ArrayList<>(List.of(ProcessHandle.current().pid()));
+        ComparedSystem.members()
+                .forEach(member -> pids.add(system.process(member).pid()));
+        while (!limit.isOver()) {
+            Compilers before = Compilers.of(pids);
+            Deadline.after(QUIET).pause(QUIET);
+            if (100 * Compilers.of(pids).since(before).toMillis() < COMPILING_PERCENT_MAX * QUIET.toMillis()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** What is done while a load runs. */
+    private interface Meanwhile<T> {
+        T run(ClosedLoop loop) throws Exception;
+    }
+
+    private static <T> T loaded(ComparedSystem system, ComparedWorkload workload, Meanwhile<T> meanwhile)
+            throws Exception {
+        system.awaitReady(Deadline.after(PATIENCE));
         ClosedLoop loop = new ClosedLoop();
         List<LoadClient> clients = connect(system, workload);
         try {
             operations(clients, workload).forEach(loop::keep);
-            return loop.measure(
-                    Duration.ofSeconds(warmupSeconds), Duration.ofSeconds(lasting), system::cpu, progress -> {});
+            return meanwhile.run(loop);
         } finally {
             loop.end();
             LoadClient.closeAll(clients);

@@ -1,0 +1,30 @@
+package io.grove.comparison;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+
+/** The time for which the host of a virtual machine has withheld its processors, and all their time, in ticks. */
+record StolenTime(long stolen, long all) {
+    private static final int STOLEN_COLUMN = 7;
+
+    static StolenTime now() throws IOException {
+        return parse(Files.readAllLines(Path.of("/proc/stat")).get(0));
+    }
+
+    static StolenTime parse(String line) {
+        long[] ticks = Arrays.stream(line.split(" +", -1))
+                .skip(1)
+                .limit(STOLEN_COLUMN + 1)
+                .mapToLong(Long::parseLong)
+                .toArray();
+        return new StolenTime(ticks[STOLEN_COLUMN], Arrays.stream(ticks).sum());
+    }
+
+    /** A sentence for the terms of a measurement that began then. */
+    String since(StolenTime earlier) {
+        return "The host withheld %d %% of the processors' time."
+                .formatted(Math.round(100.0 * (stolen - earlier.stolen) / (all - earlier.all)));
+    }
+}
