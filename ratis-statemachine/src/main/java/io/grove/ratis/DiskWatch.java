@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -76,17 +75,9 @@ final class DiskWatch implements AutoCloseable {
         this.folder = folder;
         this.member = member;
         this.failStop = failStop;
-        this.prober = thread("grove-disk-probe");
-        this.checker = thread("grove-disk-watch");
+        this.prober = Timers.named("grove-disk-probe");
+        this.checker = Timers.named("grove-disk-watch");
         this.checkMs = Math.min(LOOK_MS_MAX, settings.stallMaxMs() / 4);
-    }
-
-    private static ScheduledExecutorService thread(String name) {
-        return Executors.newSingleThreadScheduledExecutor(work -> {
-            Thread thread = new Thread(work, name);
-            thread.setDaemon(true);
-            return thread;
-        });
     }
 
     void start() {

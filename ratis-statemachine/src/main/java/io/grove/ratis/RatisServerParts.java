@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -118,17 +117,9 @@ final class RatisServerParts implements AutoCloseable {
         memory = new MemberDisk(division, membership, snapshots, settings.timing(), before);
         disk = new DiskWatch(settings.storage().disk(), settings.storage().folder(), memory, collaborators.failStop());
         lock = new LockWatch(division, (int) (LOCK_HELD_MS / CHORES_MS), disk::stalledMs, collaborators.failStop());
-        chores = thread("grove-raft-chores-" + self);
-        checks = thread("grove-raft-checks-" + self);
-        lockProbe = thread("grove-raft-lock-" + self);
-    }
-
-    private static ScheduledExecutorService thread(String name) {
-        return Executors.newSingleThreadScheduledExecutor(work -> {
-            Thread thread = new Thread(work, name);
-            thread.setDaemon(true);
-            return thread;
-        });
+        chores = Timers.named("grove-raft-chores-" + self);
+        checks = Timers.named("grove-raft-checks-" + self);
+        lockProbe = Timers.named("grove-raft-lock-" + self);
     }
 
     private RaftServer build(RatisSettings settings, StorageGuard guard, Collaborators collaborators)

@@ -3,7 +3,7 @@ package io.grove.server.pipeline;
 /**
  * Learns whether commands come in pairs, as when a lock passes: its last holder queues again just when the next one
  * releases it. Then it pays to let the first wait for the second, because an entry with both takes as long as an entry
- * with one. A single writer never has a second command, and so never waits. Not thread-safe.
+ * with one. When the pairs end, up to three more commands wait in vain. Not thread-safe.
  */
 final class Pairing {
     /** How long a command waits for a second one at most. */

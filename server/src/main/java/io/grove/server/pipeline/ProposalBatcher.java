@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Combines commands into log entries, on the leader only. While earlier entries are in flight, new commands are
  * collected for the next one, which is proposed when as many commands wait as are in flight. So entries grow with the
- * load, and all busy clients share the cost of an entry, which hardly depends on its size, while a single client never
- * waits for others. Sessions take turns ({@link FairQueue}), so that one with continuous writes does not delay the
+ * load, and all busy clients share the cost of an entry, which hardly depends on its size, while a client that is
+ * alone does not wait. Sessions take turns ({@link FairQueue}), so that one with continuous writes does not delay the
  * others. These include the sessions of the members, which open and attach client sessions and propose barriers for
  * reads. While commands come in pairs, the first waits a moment for the second ({@link Pairing}).
  *
@@ -153,7 +153,7 @@ public final class ProposalBatcher {
 
     /** This number of commands is about to be added. */
     private void pair(int arriving) {
-        if (wait != null || queue.size() + commandsInFlight == 1) {
+        if (queue.size() + commandsInFlight == 1) {
             pairing.hit();
         }
         isAlone = arriving == 1 && queue.isEmpty() && commandsInFlight == 0;
