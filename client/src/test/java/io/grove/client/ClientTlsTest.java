@@ -35,7 +35,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The client against members that speak TLS, over real connections. */
 @Timeout(60)
 class ClientTlsTest {
-    /** Longer than any test may take, so that a failure that comes was not waited for. */
     /** Longer than a test may take, so that no failure comes from it. */
     private static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(5);
 

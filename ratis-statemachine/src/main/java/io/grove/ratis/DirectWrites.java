@@ -1,11 +1,11 @@
 package io.grove.ratis;
 
-import com.sun.nio.file.ExtendedOpenOption;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Set;
@@ -53,6 +53,17 @@ final class DirectWrites {
         }
     }
 
+    /** Found by its name: newer compilers warn of the class, and that warning cannot be suppressed. */
+    private static OpenOption directOption() {
+        try {
+            return (OpenOption) Class.forName("com.sun.nio.file.ExtendedOpenOption")
+                    .getField("DIRECT")
+                    .get(null);
+        } catch (ReflectiveOperationException e) {
+            throw new UnsupportedOperationException("this Java has no direct writes", e);
+        }
+    }
+
     private void replaceChannel() throws IOException {
         Object writer = writerOf(division);
         if (writer == null
@@ -71,7 +82,7 @@ final class DirectWrites {
                 folder.resolve(name.split(" ", 2)[0]),
                 StandardOpenOption.WRITE,
                 StandardOpenOption.DSYNC,
-                ExtendedOpenOption.DIRECT);
+                directOption());
         try {
             FileChannel file = new DirectLogFile(cached, direct, memory);
             if (!RatisFields.replace(writer, CHANNEL, file)) {
