@@ -54,6 +54,12 @@ public final class SnapshotCodec {
 
     /** Reads one item. */
     public static SnapshotItem decode(byte[] bytes) throws FormatException {
+        SnapshotItem znode = ZnodeDecoder.decode(bytes);
+        return znode == null ? parse(bytes) : znode;
+    }
+
+    /** The same with protobuf's messages. */
+    static SnapshotItem parse(byte[] bytes) throws FormatException {
         SnapshotItemRecord message;
         try {
             message = SnapshotItemRecord.parseFrom(bytes);

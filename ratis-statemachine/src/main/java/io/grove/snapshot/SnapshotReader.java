@@ -200,7 +200,7 @@ public final class SnapshotReader {
         ZnodePath path = znode.depth() == 0
                 ? ZnodePath.ROOT
                 : ancestors.get(znode.depth() - 1).child(znode.name());
-        if (!path.name().equals(znode.name())) {
+        if (path.isRoot() && !znode.name().isEmpty()) {
             throw new FormatException("znode " + path + " has the name '" + znode.name() + "'");
         }
         ancestors.add(path);

@@ -60,24 +60,13 @@ public final class SnapshotWriter {
         for (TreeWalk walk = state.tree().walk(); walk.advance(); ) {
             Znode znode = walk.znode();
             write(new SnapshotItem.OfZnode(
-                    depth(walk.path()),
-                    walk.path().name(),
-                    znode.stat(),
-                    znode.createCount(),
-                    znode.acl(),
-                    znode.data()));
+                    walk.depth(), walk.path().name(), znode.stat(), znode.createCount(), znode.acl(), znode.data()));
         }
         write(new SnapshotItem.Footer(
                 state.sessions().size(),
                 writes,
                 state.tree().znodeCount(),
                 state.quotas().quotas().size()));
-    }
-
-    private static int depth(ZnodePath path) {
-        return path.isRoot()
-                ? 0
-                : (int) path.value().chars().filter(c -> c == '/').count();
     }
 
     private void write(SnapshotItem item) throws IOException {

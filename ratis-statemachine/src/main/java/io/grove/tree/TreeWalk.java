@@ -20,7 +20,13 @@ public final class TreeWalk {
     private final Deque<Level> levels = new ArrayDeque<>();
     private final ZnodePath topPath;
     private final @Nullable Znode top;
+
+    /** The path of the current znode; that of its parent while {@link #leafName} is set. */
     private ZnodePath path;
+
+    /** Most znodes are leaves, and many walks do not ask for their paths. */
+    private @Nullable String leafName;
+
     private @Nullable Znode znode;
     private int depth;
     private boolean isStarted;
@@ -41,6 +47,11 @@ public final class TreeWalk {
             Level level = levels.peek();
             if (level.children.hasNext()) {
                 Map.Entry<String, Znode> child = level.children.next();
+                if (child.getValue().children().isEmpty()) {
+                    stoppedAt(level.path, child.getValue());
+                    leafName = child.getKey();
+                    return true;
+                }
                 return stoppedAt(level.path.childInTree(child.getKey()), child.getValue());
             }
             levels.pop();
@@ -50,6 +61,7 @@ public final class TreeWalk {
 
     private boolean stoppedAt(ZnodePath nextPath, Znode next) {
         path = nextPath;
+        leafName = null;
         znode = next;
         depth = levels.size();
         if (!next.children().isEmpty()) {
@@ -78,6 +90,7 @@ public final class TreeWalk {
         levels.clear();
         isStarted = true;
         path = topPath;
+        leafName = null;
         znode = top;
         String[] names = place.names();
         for (int i = topPath.depth(); i < names.length && znode != null; i++) {
@@ -94,6 +107,10 @@ public final class TreeWalk {
 
     /** Path of the current znode. */
     public ZnodePath path() {
+        if (leafName != null) {
+            path = path.childInTree(leafName);
+            leafName = null;
+        }
         return path;
     }
 

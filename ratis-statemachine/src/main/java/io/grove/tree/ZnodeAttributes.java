@@ -29,7 +29,8 @@ record ZnodeAttributes(NodeKind kind, SessionId owner, long ttlMs, Acl acl, long
 
     /** A shared instance for the attributes that most znodes have, otherwise this one. */
     ZnodeAttributes canonical() {
-        return equals(PLAIN) ? PLAIN : this;
+        // Such a kind has neither an owner nor a time to live.
+        return kind == NodeKind.PERSISTENT && aversion == 0 && acl.equals(Acl.OPEN) ? PLAIN : this;
     }
 
     ZnodeAttributes withAcl(Acl aclAfter) {

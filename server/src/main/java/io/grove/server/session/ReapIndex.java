@@ -66,7 +66,9 @@ final class ReapIndex {
         ReapIndex index = new ReapIndex(containerEmptyMaxMs);
         TreeWalk walk = state.tree().walk();
         while (walk.advance()) {
-            index.follow(state, walk.path(), walk.znode());
+            if (isCandidate(walk.znode())) {
+                index.follow(state, walk.path(), walk.znode());
+            }
         }
         return index;
     }
