@@ -150,10 +150,14 @@ final class RatisServerParts implements AutoCloseable {
     private void shortenWrites() {
         DirectWrites direct = new DirectWrites(division);
         Optional<InlineAnswers> answers = InlineAnswers.installedIn(division);
-        ((RatisStateMachine) division.getStateMachine()).beforeFlush(() -> {
+        machine().beforeFlush(() -> {
             direct.beforeFlush();
             answers.ifPresent(InlineAnswers::logIsWrittenHere);
         });
+    }
+
+    private RatisStateMachine machine() {
+        return (RatisStateMachine) division.getStateMachine();
     }
 
     private void checkLeadership() {
@@ -219,7 +223,8 @@ final class RatisServerParts implements AutoCloseable {
         chore(watchdog::tick);
         chore(() -> membershipSeen.accept(
                 membership.current(), membership.admissions().getOrDefault(RaftPeers.id(self), 0L)));
-        chore(() -> snapshots.tick(division.getInfo().getLastAppliedIndex()));
+        chore(() -> snapshots.tick(
+                division.getInfo().getLastAppliedIndex(), machine().znodeCount()));
     }
 
     /** An exception in one chore must not stop the others or the next round, because nothing watches the watchdog. */

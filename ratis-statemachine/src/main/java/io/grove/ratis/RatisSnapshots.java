@@ -48,6 +48,7 @@ final class RatisSnapshots implements StateMachineStorage, AutoCloseable {
     private final int knownFeatureLevel;
     private final @Nullable Restore restore;
     private final AtomicLong bytesSinceCapture = new AtomicLong();
+    private final Lull lull;
     private final AtomicLong failures = new AtomicLong();
 
     private volatile @Nullable Path folder;
@@ -75,8 +76,9 @@ final class RatisSnapshots implements StateMachineStorage, AutoCloseable {
         this.logSettings = settings.storage().log();
         this.freeBytesMin = settings.storage().disk().freeBytesMin();
         int members = settings.members().size();
-        this.phaseEntries =
-                this.settings.everyEntries() / members * settings.members().indexOf(settings.selfMember());
+        int place = settings.members().indexOf(settings.selfMember());
+        this.phaseEntries = this.settings.everyEntries() / members * place;
+        this.lull = new Lull(place);
         this.knownFeatureLevel = knownFeatureLevel;
     }
 
@@ -216,11 +218,12 @@ final class RatisSnapshots implements StateMachineStorage, AutoCloseable {
     }
 
     /** Requests a snapshot when enough entries were applied since the last one. */
-    void tick(long appliedIndex) {
+    void tick(long appliedIndex, long znodeCount) {
         long latest = Math.max(latestIndex(), 0);
         long entries = appliedIndex - latest;
         long elapsedMs = lastAttempt.elapsedTimeMs();
-        boolean isDue = turn(appliedIndex) > turn(latest)
+        boolean isDue = lull.isSnapshotDue(Timestamp.currentTimeNanos(), bytesSinceCapture.get(), znodeCount)
+                || turn(appliedIndex) > turn(latest)
                 || bytesSinceCapture.get() >= settings.everyBytes()
                 || (entries > 0 && elapsedMs >= settings.everyMs());
         if (isDue && (!hasFailed || elapsedMs >= RETRY_MS)) {

@@ -241,6 +241,10 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
 
     // Snapshots
 
+    long znodeCount() {
+        return state.tree().znodeCount();
+    }
+
     @Override
     public long takeSnapshot() throws IOException {
         return snapshots.take(getLastAppliedTermIndex(), state);
