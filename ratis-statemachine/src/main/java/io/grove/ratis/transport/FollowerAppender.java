@@ -59,7 +59,7 @@ final class FollowerAppender extends LogAppenderBase {
     private final @Nullable SnapshotPartner partner;
     private final int electionTimeoutMinMs;
     private final AtomicLong callId = new AtomicLong();
-    private final Deferrals deferrals = new Deferrals();
+    private final Deferrals deferrals = new Deferrals(Timestamp::currentTimeNanos);
 
     /** The owner of this lock may send. Only the follower's own thread waits for it. */
     private final ReentrantLock turn = new ReentrantLock();
@@ -308,11 +308,13 @@ final class FollowerAppender extends LogAppenderBase {
             return null;
         }
         RaftRpcRequestProto head = Admissions.addressed(getServer(), request.getServerRequest());
-        return head.getUnknownFields().asMap().isEmpty() && request.getLeaderCommit() <= proven(request)
+        long provenCommit = Math.min(request.getLeaderCommit(), proven(request));
+        long commit = request.getEntriesCount() > 0 ? deferrals.commitWithEntries(provenCommit) : provenCommit;
+        return head.getUnknownFields().asMap().isEmpty() && commit == request.getLeaderCommit()
                 ? request
                 : request.toBuilder()
                         .setServerRequest(head)
-                        .setLeaderCommit(Math.min(request.getLeaderCommit(), proven(request)))
+                        .setLeaderCommit(commit)
                         .build();
     }
 
