@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Proposes within the process. The division implements the client protocol directly, without an executor in between, so
- * the log has the order in which the one proposing thread calls. The client id is new for each start of the process and
+ * the log has the order in which one thread at a time calls. The client id is new for each start of the process and
  * call ids only grow, because they are the keys of Ratis's retry cache.
  */
 final class RatisLog {

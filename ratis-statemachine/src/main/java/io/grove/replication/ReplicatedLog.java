@@ -7,8 +7,8 @@ import java.util.concurrent.CompletableFuture;
 public interface ReplicatedLog extends AutoCloseable {
 
     /**
-     * Proposes one log entry. Only the batcher's thread calls it, so that the order of the log is the order of the
-     * calls. Does not block.
+     * Proposes one log entry. One thread at a time calls it, so that the order of the log is the order of the calls.
+     * Does not block.
      *
      * @return completes when the entry is applied at this member; completes with a {@link ProposalException} when it
      *     must be proposed again, or may have been lost. Clients do not get their answers this way, and it may complete

@@ -4,6 +4,7 @@ import io.grove.command.Batch;
 import io.grove.command.CommandEnvelope;
 import io.grove.replication.ReplicatedLog;
 import io.grove.server.collection.FairQueue;
+import io.grove.server.time.FollowUp;
 import io.grove.server.time.LogClock;
 import io.grove.server.time.ScheduledTask;
 import io.grove.server.time.Scheduler;
@@ -27,9 +28,10 @@ import org.slf4j.LoggerFactory;
  * others. These include the sessions of the members, which open and attach client sessions and propose barriers for
  * reads. While commands come in pairs, the first waits a moment for the second ({@link Pairing}).
  *
- * <p>The order of the log is the order of the calls to {@link ReplicatedLog#propose}, so only the executor's thread
- * makes them. An entry that fails may or may not have been logged: its commands are dropped, and their senders are
- * notified to send them again, which is harmless because of the write numbers.
+ * <p>The order of the log is the order of the calls to {@link ReplicatedLog#propose}, so one thread at a time makes
+ * them: the executor's, or for a small entry in an idle log the thread that has brought it ({@link FollowUp}). An entry
+ * that fails may or may not have been logged: its commands are dropped, and their senders are notified to send them
+ * again, which is harmless because of the write numbers.
  *
  * <p>Thread-safe; its lock is a leaf.
  */
@@ -39,6 +41,9 @@ public final class ProposalBatcher {
 
     /** With more full batches in the log, where all commands are equal, the turns of the queue would have no effect. */
     private static final int FULL_BATCHES_IN_FLIGHT_MAX = 2;
+
+    /** A thread that serves connections proposes no more than a pair of commands of this size together. */
+    private static final long SMALL_ENTRY_BYTES = 16 << 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(ProposalBatcher.class);
 
@@ -53,6 +58,7 @@ public final class ProposalBatcher {
 
     private final FairQueue<SessionId, Queued> queue = new FairQueue<>();
     private @Nullable ReplicatedLog log;
+    private long queuedBytes;
     private int inFlight;
     private int commandsInFlight;
     private boolean isScheduled;
@@ -120,6 +126,7 @@ public final class ProposalBatcher {
             reigns++;
             inFlight = 0;
             commandsInFlight = 0;
+            queuedBytes = 0;
             isAlone = false;
             endWait();
             queue.drain().forEach(queued -> losers.add(queued.onLost()));
@@ -135,20 +142,28 @@ public final class ProposalBatcher {
      */
     public boolean submit(List<CommandEnvelope> commands, Runnable onLost) {
         boolean schedule;
+        boolean isSmall;
         synchronized (this) {
             if (log == null || queue.size() + commands.size() > queueMax) {
                 return false;
             }
             pair(commands.size());
             for (CommandEnvelope command : commands) {
-                queue.add(command.sessionId(), new Queued(command, onLost, command.encodedBytesMax()));
+                Queued queued = new Queued(command, onLost, command.encodedBytesMax());
+                queue.add(command.sessionId(), queued);
+                queuedBytes += queued.bytes();
             }
             schedule = needsSchedule();
+            isSmall = isSmall();
         }
-        if (schedule) {
+        if (schedule && !(isSmall && FollowUp.offer(this::pumpOnce))) {
             execute(this::pump);
         }
         return true;
+    }
+
+    private boolean isSmall() {
+        return inFlight == 0 && queue.size() <= 2 && queuedBytes <= SMALL_ENTRY_BYTES;
     }
 
     /** This number of commands is about to be added. */
@@ -195,23 +210,40 @@ public final class ProposalBatcher {
     }
 
     private void pump() {
-        while (true) {
-            ReplicatedLog target;
-            List<Queued> group;
-            int reign;
-            synchronized (this) {
-                target = log;
-                if (target == null || !isDue()) {
-                    isScheduled = false;
-                    return;
-                }
-                group = nextGroup(target.batchBytesMax());
-                inFlight++;
-                commandsInFlight += group.size();
-                reign = reigns;
-            }
-            propose(target, group, reign);
+        do {
+            proposeNext(false);
+        } while (isStillDue());
+    }
+
+    /** Whether an entry is due; if not, the calling thread is no longer the one that proposes. */
+    private synchronized boolean isStillDue() {
+        isScheduled = isDue();
+        return isScheduled;
+    }
+
+    /** Leaves further entries to the executor, and one that has grown meanwhile: the calling thread has other work. */
+    private void pumpOnce() {
+        proposeNext(true);
+        if (isStillDue()) {
+            execute(this::pump);
         }
+    }
+
+    private void proposeNext(boolean onlyIfSmall) {
+        ReplicatedLog target;
+        List<Queued> group;
+        int reign;
+        synchronized (this) {
+            target = log;
+            if (target == null || !isDue() || (onlyIfSmall && !isSmall())) {
+                return;
+            }
+            group = nextGroup(target.batchBytesMax());
+            inFlight++;
+            commandsInFlight += group.size();
+            reign = reigns;
+        }
+        propose(target, group, reign);
     }
 
     private List<Queued> nextGroup(long bytesMax) {
@@ -224,6 +256,7 @@ public final class ProposalBatcher {
                 break;
             }
             queue.poll();
+            queuedBytes -= next.bytes();
             group.add(next);
         }
         return group;

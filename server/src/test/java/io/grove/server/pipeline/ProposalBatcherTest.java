@@ -11,6 +11,7 @@ import io.grove.replication.ProposalException;
 import io.grove.replication.ReplicatedLog;
 import io.grove.replication.ReplicationStatus;
 import io.grove.server.sim.SimTime;
+import io.grove.server.time.FollowUp;
 import io.grove.server.time.LogClock;
 import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
@@ -36,6 +37,58 @@ class ProposalBatcherTest {
         batcher.lead(log);
         submit(1);
         assertThat(log.numbers()).containsExactly(List.of(1L));
+    }
+
+    /** Without the executor, which runs only when the time advances. */
+    private void handle(Runnable message) {
+        FollowUp.expect();
+        try {
+            message.run();
+        } finally {
+            FollowUp.run();
+        }
+    }
+
+    private void add(long number, int dataBytes) {
+        Command set = new Command.SetData(new ZnodePath("/a"), new byte[dataBytes], Expected.ANY);
+        batcher.submit(List.of(new CommandEnvelope(new SessionId(7), 1, number, 0, Caller.ANONYMOUS, set)), () -> {});
+    }
+
+    @Test
+    void aLoneCommandIsProposedByItsThreadAfterTheMessage() {
+        batcher.lead(log);
+        for (int n = 1; n <= 200; n++) {
+            long number = n;
+            handle(() -> {
+                add(number, 100);
+                assertThat(batcher.queueSize()).isEqualTo(1);
+            });
+
+            assertThat(log.numbers()).last().isEqualTo(List.of(number));
+            log.complete(n - 1);
+        }
+    }
+
+    @Test
+    void aLargeCommandIsLeftToTheExecutor() {
+        batcher.lead(log);
+
+        handle(() -> add(1, 20_000));
+
+        assertThat(log.batches).isEmpty();
+        time.advance(0);
+        assertThat(log.numbers()).containsExactly(List.of(1L));
+    }
+
+    @Test
+    void anEntryThatHasGrownIsLeftToTheExecutor() {
+        batcher.lead(log);
+
+        handle(() -> LongStream.rangeClosed(1, 2 * COMMANDS_MAX).forEach(number -> add(number, 1)));
+
+        assertThat(log.batches).isEmpty();
+        time.advance(0);
+        assertThat(log.numbers()).containsExactly(List.of(1L, 2L, 3L, 4L, 5L), List.of(6L, 7L, 8L, 9L, 10L));
     }
 
     @Test

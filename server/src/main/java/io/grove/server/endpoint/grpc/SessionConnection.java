@@ -14,6 +14,7 @@ import io.grove.server.pipeline.OpenSessionParams;
 import io.grove.server.pipeline.SessionStream;
 import io.grove.server.session.OutboundFrame;
 import io.grove.server.session.Reply.Refusal;
+import io.grove.server.time.FollowUp;
 import io.grove.server.tracing.RequestSpan;
 import io.grove.server.tracing.Spans;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -59,10 +60,13 @@ final class SessionConnection implements StreamObserver<ConnectRequest> {
 
     @Override
     public void onNext(ConnectRequest frame) {
+        FollowUp.expect();
         try {
             take(frame);
         } catch (RefusedException e) {
             end(e.refusal());
+        } finally {
+            FollowUp.run();
         }
     }
 

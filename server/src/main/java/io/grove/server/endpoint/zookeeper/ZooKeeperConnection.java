@@ -9,6 +9,7 @@ import io.grove.server.pipeline.OpenSessionParams;
 import io.grove.server.pipeline.SessionStream;
 import io.grove.server.session.Credential;
 import io.grove.server.session.OutboundFrame;
+import io.grove.server.time.FollowUp;
 import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
@@ -104,7 +105,12 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         frames.add(context.alloc(), (ByteBuf) message);
-        readOn();
+        FollowUp.expect();
+        try {
+            readOn();
+        } finally {
+            FollowUp.run();
+        }
     }
 
     /** Takes what has come, as far as there is room; the rest waits here, and then at the client. */
