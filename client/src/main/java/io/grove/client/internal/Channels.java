@@ -71,9 +71,16 @@ final class Channels {
 
     /** A connection, which opens when it is first used. */
     ManagedChannel to(MemberAddress member) {
-        NettyChannelBuilder builder = HostResolver.connectionTo(member)
-                .maxInboundMessageSize(FRAME_BYTES_MAX)
-                .flowControlWindow(WINDOW_BYTES);
+        return open(HostResolver.connectionTo(member));
+    }
+
+    /** The same for the stream of a session, which the client itself opens again. gRPC would prepare for that, too. */
+    ManagedChannel forStreamTo(MemberAddress member) {
+        return open(HostResolver.connectionTo(member).disableRetry());
+    }
+
+    private ManagedChannel open(NettyChannelBuilder builder) {
+        builder.maxInboundMessageSize(FRAME_BYTES_MAX).flowControlWindow(WINDOW_BYTES);
         // For each connection gRPC would search all jars for OpenCensus.
         InternalNettyChannelBuilder.setStatsEnabled(builder, false);
         InternalNettyChannelBuilder.setTracingEnabled(builder, false);

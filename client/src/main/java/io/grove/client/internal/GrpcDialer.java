@@ -23,7 +23,7 @@ final class GrpcDialer implements Dialer {
 
     @Override
     public MemberStream dial(MemberAddress member, Listener listener, int frames) {
-        ManagedChannel channel = channels.to(member);
+        ManagedChannel channel = channels.forStreamTo(member);
         GrpcStream stream = new GrpcStream(channel, listener, frames);
         // The loop is the executor, so that arriving messages need no further change of thread.
         var unused = SessionServiceGrpc.newStub(channel).withExecutor(loop).connect(stream);

@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,7 +112,7 @@ final class QueuePlace {
                 begin();
             } else {
                 created.completeExceptionally(failure);
-                end(failure);
+                end(() -> failure);
             }
         });
     }
@@ -193,7 +194,7 @@ final class QueuePlace {
      */
     CompletableFuture<Void> leave() {
         if (left.compareAndSet(false, true)) {
-            end(new GroveException(Reason.CLOSED, "the place in the queue " + queue + " was given up"));
+            end(() -> new GroveException(Reason.CLOSED, "the place in the queue " + queue + " was given up"));
             String watched = predecessor;
             if (watched != null) {
                 var unused = client.removeWatches(watched, predecessorListener);
@@ -210,10 +211,13 @@ final class QueuePlace {
         return gone.copy();
     }
 
-    private void end(Throwable why) {
+    /** The reason is made only for those who still wait: its stack trace would slow down each release of a lock. */
+    private void end(Supplier<Throwable> why) {
         client.removeSessionListener(sessionListener);
         lost.complete(null);
-        first.completeExceptionally(Failures.cause(why));
+        if (!first.isDone()) {
+            first.completeExceptionally(Failures.cause(why.get()));
+        }
     }
 
     /** Finds the position among the others, and ensures that the own znode is watched. */
@@ -346,7 +350,7 @@ final class QueuePlace {
 
     private void deleted() {
         gone.complete(null);
-        end(new GroveException(Reason.NO_NODE, "the znode " + znode() + " was deleted by another client"));
+        end(() -> new GroveException(Reason.NO_NODE, "the znode " + znode() + " was deleted by another client"));
     }
 
     private void sessionChanged(SessionEvent event) {
@@ -363,7 +367,7 @@ final class QueuePlace {
     }
 
     private void sessionOver(Throwable why) {
-        end(why);
+        end(() -> why);
         gone.complete(null);
     }
 }
