@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,17 @@ import java.util.stream.Stream;
  * @param nanos by thread, because these threads come and go
  */
 record Compilers(Map<Path, Long> nanos) {
+    /** A system is warm when compilers have used less than this share of a core for a while. */
+    private static final int COMPILING_PERCENT_MAX = 5;
+
+    /** Those of the members and of this process. */
+    static Compilers of(ComparedSystem system) throws IOException {
+        List<Long> pids = new ArrayList<>(List.of(ProcessHandle.current().pid()));
+        ComparedSystem.members()
+                .forEach(member -> pids.add(system.process(member).pid()));
+        return of(pids);
+    }
+
     static Compilers of(List<Long> pids) throws IOException {
         Map<Path, Long> nanos = new HashMap<>();
         for (long pid : pids) {
@@ -36,6 +48,11 @@ record Compilers(Map<Path, Long> nanos) {
         } catch (IOException ended) {
             // The thread has ended since it was listed.
         }
+    }
+
+    /** Whether they were almost idle in this time since an earlier look. */
+    boolean haveRested(Compilers earlier, Duration elapsed) {
+        return 100 * since(earlier).toMillis() < COMPILING_PERCENT_MAX * elapsed.toMillis();
     }
 
     Duration since(Compilers earlier) {

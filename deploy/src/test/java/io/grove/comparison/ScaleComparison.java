@@ -30,6 +30,8 @@ final class ScaleComparison implements Callable<Integer> {
     private static final int ZNODES_PER_FOLDER = 1_000;
     private static final int WRITERS = 4;
     private static final int COMMAND_RUNS = 11;
+    private static final int ROUNDS = 5;
+    private static final long WARMING_TIMES = 6;
     private static final double MB = 1e6;
 
     @Option(names = "--grove", required = true)
@@ -60,6 +62,7 @@ final class ScaleComparison implements Callable<Integer> {
     private int seconds = 20;
 
     private final ScaleTable table = new ScaleTable();
+    private int openings;
 
     /** Runs the comparison, prints its table, and writes it into the page. */
     public static void main(String[] arguments) {
@@ -118,23 +121,42 @@ final class ScaleComparison implements Callable<Integer> {
     }
 
     private void measureSessions(ComparedSystem system) throws Exception {
+        note(system, "sessions with an ephemeral, opened per second after the start", openingRate(system));
+        Deadline limit = Deadline.after(Duration.ofSeconds(WARMING_TIMES * seconds));
+        for (boolean isWarm = false; !isWarm && !limit.isOver(); ) {
+            Compilers before = Compilers.of(system);
+            Deadline begun = Deadline.after(PATIENCE);
+            openingRate(system);
+            isWarm = Compilers.of(system).haveRested(before, begun.elapsed());
+        }
+        note(system, "the same when warm", median(ROUNDS, () -> openingRate(system)));
         note(system, "members' CPU while idle, without sessions, % of a core", idleCpu(system));
-        // Virtual machines that have just started compile for longer than these openings take.
-        Deadline young = Deadline.after(PATIENCE);
-        List<LoadClient> first = openSessions(system, "/first");
-        note(system, "the first sessions after the start, opened per second", perSecond(sessions, young));
-        LoadClient.closeAll(first);
-        Deadline begun = Deadline.after(PATIENCE);
-        List<LoadClient> clients = openSessions(system, "/session");
+        List<LoadClient> clients = openSessions(system);
         try {
-            note(system, "sessions with an ephemeral, opened per second", perSecond(sessions, begun));
-            note(system, "members' CPU while idle, with all sessions, % of a core", idleCpu(system));
+            note(system, "the same with all sessions", idleCpu(system));
         } finally {
             LoadClient.closeAll(clients);
         }
     }
 
-    private List<LoadClient> openSessions(ComparedSystem system, String prefix) throws Exception {
+    private static double median(int rounds, Callable<Double> measurement) throws Exception {
+        List<Double> values = new ArrayList<>();
+        for (int i = 0; i < rounds; i++) {
+            values.add(measurement.call());
+        }
+        return Spread.of(values.stream()).median();
+    }
+
+    private double openingRate(ComparedSystem system) throws Exception {
+        Deadline begun = Deadline.after(PATIENCE);
+        List<LoadClient> clients = openSessions(system);
+        double rate = perSecond(sessions, begun);
+        LoadClient.closeAll(clients);
+        return rate;
+    }
+
+    private List<LoadClient> openSessions(ComparedSystem system) throws Exception {
+        String prefix = "/session" + ++openings + "-";
         List<LoadClient> clients = new ArrayList<>();
         Window opening = new Window(UNDER_WAY);
         try {
@@ -221,22 +243,19 @@ final class ScaleComparison implements Callable<Integer> {
         if (command.isEmpty()) {
             return;
         }
-        List<Double> took = new ArrayList<>();
-        for (int i = 0; i < COMMAND_RUNS; i++) {
-            Deadline begun = Deadline.after(PATIENCE);
-            Process reading = new ProcessBuilder(command)
-                    .redirectOutput(Redirect.DISCARD)
-                    .redirectError(Redirect.INHERIT)
-                    .start();
-            if (reading.waitFor() != 0) {
-                throw new IllegalStateException(command + " has failed");
-            }
-            took.add(begun.elapsed().toMillis() / 1e3);
+        note(system, "a command in the shell reads a value, s", median(COMMAND_RUNS, () -> secondsOf(command)));
+    }
+
+    private static double secondsOf(List<String> command) throws Exception {
+        Deadline begun = Deadline.after(PATIENCE);
+        Process reading = new ProcessBuilder(command)
+                .redirectOutput(Redirect.DISCARD)
+                .redirectError(Redirect.INHERIT)
+                .start();
+        if (reading.waitFor() != 0) {
+            throw new IllegalStateException(command + " has failed");
         }
-        note(
-                system,
-                "a command in the shell reads a value, s",
-                Spread.of(took.stream()).median());
+        return begun.elapsed().toMillis() / 1e3;
     }
 
     private void measureWrites(ComparedSystem system) throws Exception {
@@ -271,10 +290,14 @@ final class ScaleComparison implements Callable<Integer> {
                 system,
                 "memory of a member, MB",
                 Memory.resident(system.process(member).pid()) / MB);
+        note(system, "killed and started again, ready after, s", median(ROUNDS, () -> restartSeconds(system, member)));
+    }
+
+    private static double restartSeconds(ComparedSystem system, String member) throws Exception {
         system.process(member).kill();
         Deadline begun = Deadline.after(PATIENCE);
         system.restart(member);
         system.awaitReady(begun);
-        note(system, "killed and started again, ready after, s", begun.elapsed().toMillis() / 1e3);
+        return begun.elapsed().toMillis() / 1e3;
     }
 }

@@ -27,9 +27,6 @@ import picocli.CommandLine.Option;
 final class ThroughputComparison implements Callable<Integer> {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    /** A system is warm when compilers have used less than this share of a core for a while. */
-    private static final int COMPILING_PERCENT_MAX = 5;
-
     private static final Duration QUIET = Duration.ofSeconds(4);
 
     @Option(names = "--grove", required = true)
@@ -146,13 +143,10 @@ final class ThroughputComparison implements Callable<Integer> {
 
     /** Whether the compilers of the members and of this process came to rest in time. */
     private static boolean awaitCompilers(ComparedSystem system, Deadline limit) throws Exception {
-        List<Long> pids = new ArrayList<>(List.of(ProcessHandle.current().pid()));
-        ComparedSystem.members()
-                .forEach(member -> pids.add(system.process(member).pid()));
         while (!limit.isOver()) {
-            Compilers before = Compilers.of(pids);
+            Compilers before = Compilers.of(system);
             Deadline.after(QUIET).pause(QUIET);
-            if (100 * Compilers.of(pids).since(before).toMillis() < COMPILING_PERCENT_MAX * QUIET.toMillis()) {
+            if (Compilers.of(system).haveRested(before, QUIET)) {
                 return true;
             }
         }
