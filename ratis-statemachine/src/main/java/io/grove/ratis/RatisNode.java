@@ -10,6 +10,7 @@ import io.grove.replication.LeadershipListener;
 import io.grove.replication.LogEnd;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
+import io.grove.replication.MemberStreams;
 import io.grove.replication.Membership;
 import io.grove.replication.MembershipException;
 import io.grove.replication.MembershipLog;
@@ -58,6 +59,7 @@ public final class RatisNode implements ReplicatedLog, MembershipLog, Succession
     private final HeldFolder folder;
     private final RpcType transport;
     private final LeadershipWatch leadership;
+    private final RatisStreams streams = new RatisStreams();
     private volatile @Nullable RatisServerParts parts;
 
     /**
@@ -231,6 +233,7 @@ public final class RatisNode implements ReplicatedLog, MembershipLog, Succession
                 return;
             }
             made = new RatisServerParts(settings, entered, collaborators(entered));
+            streams.use(made.division().getRaftServer().getServerRpc());
             made.start();
             entered.started();
         } catch (StartRefusedException e) {
@@ -306,6 +309,11 @@ public final class RatisNode implements ReplicatedLog, MembershipLog, Succession
                     new ProposalException(ProposalException.Reason.CLOSED, "this member does not run"));
         }
         return running.log().propose(batch);
+    }
+
+    /** The streams to and from other members. They can be opened while this member runs. */
+    public MemberStreams streams() {
+        return streams;
     }
 
     @Override

@@ -152,6 +152,7 @@ public final class GroveServer implements AutoCloseable {
                 reason -> fail(reason, failStop),
                 knownFeatureLevel);
         forwarder.onLeaderLoss(log);
+        forwarder.prefer(log.streams());
         core.observe(marks);
         auditLog = new AuditLog(config, ticker, auditWriter, auditSearches);
         auditedRequests = new AuditedRequests(auditLog, config.ensemble().self().value(), core::state, ticker);
@@ -301,6 +302,7 @@ public final class GroveServer implements AutoCloseable {
             auditLog.start(scheduler);
             core.start(log);
             scheduler.repeat(removal::tick, config.get(Settings.TICK));
+            log.streams().accept(peerService::serviceFor);
             bind("peer", config.ensemble().selfAddress().peerPort(), peers::start);
             scheduler.repeat(digests::tick, Divergence.PERIOD_MS);
             backups.start(scheduler);

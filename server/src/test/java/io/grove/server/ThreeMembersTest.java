@@ -69,6 +69,16 @@ class ThreeMembersTest {
         }
     }
 
+    /** The peer port would serve them, too, only more slowly. */
+    @Test
+    void followersSendTheirWritesToTheRaftPort() {
+        tree(ensemble.awaitFollower()).create(create("/forwarded"));
+
+        assertThat(Thread.getAllStackTraces().keySet())
+                .extracting(Thread::getName)
+                .contains("grove-peer-in");
+    }
+
     @Test
     void aLinearizableReadSeesWhatAnotherMemberHasAcknowledged() {
         String follower = ensemble.awaitFollower();

@@ -1,5 +1,6 @@
 package io.grove.ratis.transport;
 
+import io.grove.replication.MemberStreams;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;
@@ -38,11 +39,13 @@ final class CallServer {
     private final Entrance entrance;
 
     /** Those of strangers so far, with the time when each was opened. They push out no member. */
-    private final Map<SocketChannel, Timestamp> entering = new ConcurrentHashMap<>();
+    private final Map<Closeable, Timestamp> entering = new ConcurrentHashMap<>();
 
     /** Those of members, with the time of the last data on each. */
-    private final Map<SocketChannel, Timestamp> open = new ConcurrentHashMap<>();
+    private final Map<Closeable, Timestamp> open = new ConcurrentHashMap<>();
 
+    private volatile MemberStreams.Acceptor acceptor = MemberStreams.Acceptor.NONE;
+    private volatile boolean isClosed;
     private @Nullable ServerSocketChannel listener;
 
     /** Answers the requests of other members. */
@@ -55,6 +58,10 @@ final class CallServer {
         this.answers = answers;
         this.settings = settings;
         this.entrance = new Entrance(settings.security());
+    }
+
+    void acceptStreams(MemberStreams.Acceptor newAcceptor) {
+        acceptor = newAcceptor;
     }
 
     synchronized void start() throws IOException {
@@ -127,8 +134,8 @@ final class CallServer {
         LOG.warn("event=silent_connection_closed connections={} silent_ms={}", CONNECTIONS_MAX, silentMs);
     }
 
-    private static long closeOldest(Map<SocketChannel, Timestamp> connections) {
-        Optional<Map.Entry<SocketChannel, Timestamp>> oldest =
+    private static long closeOldest(Map<Closeable, Timestamp> connections) {
+        Optional<Map.Entry<Closeable, Timestamp>> oldest =
                 connections.entrySet().stream().min(Map.Entry.comparingByValue());
         oldest.ifPresent(found -> {
             connections.remove(found.getKey());
@@ -164,11 +171,35 @@ final class CallServer {
         while (true) {
             Frame request = Frame.read(in, settings.messageBytesMax());
             open.replace(link.channel(), Timestamp.currentTime());
-            if (request.code() == RaftCall.TELL_COMMIT.code()) {
+            if (request.code() == SocketStream.OPEN) {
+                serveStream(request.body(), link);
+                return;
+            } else if (request.code() == RaftCall.TELL_COMMIT.code()) {
                 receive(request);
             } else {
                 answer(request, link);
             }
+        }
+    }
+
+    private void serveStream(byte[] greeting, Link link) throws IOException {
+        Optional<MemberStreams.Service> service = acceptor.serviceFor(greeting);
+        if (service.isEmpty()) {
+            send(null, new IOException("this member takes no stream of the sender"), link);
+            return;
+        }
+        link.out().write(Frame.encode(Frame.ANSWER, new byte[0]));
+        Thread.currentThread().setName("grove-peer-in");
+        EntryStream connection = new EntryStream(link, settings.messageBytesMax());
+        Runnable received = () -> open.replace(connection, Timestamp.currentTime());
+        try (SocketStream stream = new SocketStream(connection, received, CallServer::close)) {
+            // Closing only the channel would not end a wait for messages.
+            open.put(connection, Timestamp.currentTime());
+            if (open.remove(link.channel()) != null && !isClosed) {
+                service.get().serve(stream);
+            }
+        } finally {
+            open.remove(connection);
         }
     }
 
@@ -206,7 +237,7 @@ final class CallServer {
         }
     }
 
-    private static void close(Closeable channel) {
+    static void close(Closeable channel) {
         try {
             channel.close();
         } catch (IOException e) {
@@ -215,6 +246,7 @@ final class CallServer {
     }
 
     synchronized void close() {
+        isClosed = true;
         if (listener != null) {
             close(listener);
         }

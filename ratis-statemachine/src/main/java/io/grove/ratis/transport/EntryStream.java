@@ -15,9 +15,9 @@ import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connection on which a follower receives entries. Sending never blocks, so that any thread may send; the one
- * thread that waits for answers sends what the socket did not take immediately. Thread-safe, except for the methods of
- * that thread.
+ * The connection on which a follower receives entries, or that of a {@link SocketStream}. Sending never blocks, so that
+ * any thread may send; the one thread that waits for answers sends what the socket did not take immediately.
+ * Thread-safe, except for the methods of that thread.
  */
 final class EntryStream implements Closeable {
     private static final int BUFFER_BYTES = 4 << 10;
@@ -52,12 +52,21 @@ final class EntryStream implements Closeable {
     }
 
     /** Sends a message after all earlier ones. */
-    synchronized void send(RaftCall<?, ?> call, MessageLite request) throws IOException {
-        byte[] frame = Frame.encode(call.code(), request);
+    void send(RaftCall<?, ?> call, MessageLite request) throws IOException {
+        send(Frame.encode(call.code(), request));
+    }
+
+    /** The same for a message that is encoded. */
+    synchronized void send(byte[] frame) throws IOException {
         unsent.add(tls == null ? ByteBuffer.wrap(frame) : tls.seal(frame));
         if (!flush()) {
             selector.wakeup();
         }
+    }
+
+    /** Whether data waits because the socket did not take it. */
+    synchronized boolean hasUnsent() {
+        return !unsent.isEmpty();
     }
 
     /** Whether everything is sent. */
@@ -78,12 +87,14 @@ final class EntryStream implements Closeable {
     }
 
     /**
-     * Waits until data has arrived, which it reads, another thread wakes or interrupts this one, or the time is over.
+     * Waits until data has arrived, which it reads, the socket takes more, another thread wakes or interrupts this one,
+     * or the time is over.
      */
     void await(long timeoutMs) throws IOException {
         try {
-            setInterests(flush() ? SelectionKey.OP_READ : SelectionKey.OP_READ | SelectionKey.OP_WRITE);
+            setInterests(hasUnsent() ? SelectionKey.OP_READ | SelectionKey.OP_WRITE : SelectionKey.OP_READ);
             selector.select(ready -> {}, Math.max(1, timeoutMs));
+            flush();
             receive();
         } catch (ClosedSelectorException | CancelledKeyException e) {
             throw new IOException("the connection was closed", e);

@@ -4,6 +4,7 @@ import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,14 @@ record Frame(int code, byte[] body) {
     static final int MAGIC = 0x47525631;
 
     private static final int HEAD_BYTES = 5;
+
+    /** The body of an answer; throws an exception if the answer reports a failure. */
+    byte[] answer() throws IOException {
+        if (code != ANSWER) {
+            throw new IOException("refused: " + new String(body, StandardCharsets.UTF_8));
+        }
+        return body;
+    }
 
     /** The bytes of a message. */
     static byte[] encode(int code, MessageLite message) {

@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The address of a member. A name look-up may take long, above all when the network has trouble, so callers wait only
- * for the first one. Thread-safe.
+ * for the first one, unless they ask for another. Thread-safe.
  */
 final class PeerAddress {
     private static final Logger LOG = LoggerFactory.getLogger(PeerAddress.class);
@@ -36,6 +36,15 @@ final class PeerAddress {
         return address == null ? lookUp() : address;
     }
 
+    /** Looks the name up now, for a caller that may wait. The last address stays if the name is not found. */
+    void refresh() {
+        try {
+            lookUp();
+        } catch (UnknownHostException e) {
+            LOG.debug("event=peer_address_kept", e);
+        }
+    }
+
     private InetSocketAddress lookUp() throws UnknownHostException {
         InetSocketAddress found = HostPort.parse(name).firstAddress();
         known = found;
@@ -52,9 +61,7 @@ final class PeerAddress {
         }
         CompletableFuture<?> unused = CompletableFuture.runAsync(() -> {
             try {
-                lookUp();
-            } catch (UnknownHostException e) {
-                LOG.debug("event=peer_address_kept", e);
+                refresh();
             } finally {
                 isBeingResolved.set(false);
             }

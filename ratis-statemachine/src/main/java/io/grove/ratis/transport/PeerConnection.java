@@ -33,9 +33,14 @@ final class PeerConnection implements Closeable {
     /** Sends a request and waits for the answer; throws an exception if the answer reports a failure. */
     <Q extends MessageLite, A extends MessageLite> A ask(RaftCall<Q, A> call, Q request, int timeoutMs)
             throws IOException {
-        link.out().write(Frame.encode(call.code(), request));
+        return call.answer(ask(Frame.encode(call.code(), request), timeoutMs));
+    }
+
+    /** Sends an encoded request and waits for the answer, which may report a failure. */
+    Frame ask(byte[] request, int timeoutMs) throws IOException {
+        link.out().write(request);
         link.channel().socket().setSoTimeout(timeoutMs);
-        return call.answer(Frame.read(in, answerBytesMax));
+        return Frame.read(in, answerBytesMax);
     }
 
     /** The connection, for another use after the last answer. */

@@ -1,7 +1,6 @@
 package io.grove.ratis.transport;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
@@ -38,9 +37,6 @@ record RaftCall<Q extends MessageLite, A extends MessageLite>(int code, Parser<Q
 
     /** Parses the answer; throws an exception if it reports a failure. */
     A answer(Frame frame) throws IOException {
-        if (frame.code() != Frame.ANSWER) {
-            throw new IOException("refused: " + new String(frame.body(), StandardCharsets.UTF_8));
-        }
-        return answers.parseFrom(frame.body());
+        return answers.parseFrom(frame.answer());
     }
 }

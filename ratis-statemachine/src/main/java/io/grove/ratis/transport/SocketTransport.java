@@ -1,5 +1,8 @@
 package io.grove.ratis.transport;
 
+import io.grove.replication.MemberId;
+import io.grove.replication.MemberStream;
+import io.grove.replication.MemberStreams;
 import io.grove.replication.PeerTls;
 import java.io.Closeable;
 import java.io.IOException;
@@ -28,7 +31,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
  * Ratis's connections to other members, and theirs to this one. Rare requests each have a connection of their own,
  * which the next one may take over; a {@link FollowerAppender} keeps one open. Thread-safe.
  */
-final class SocketTransport implements RaftServerRpc {
+final class SocketTransport implements RaftServerRpc, MemberStreams {
     private final RpcType type;
     private final TransportSettings settings;
     private final GuardedServer server;
@@ -89,13 +92,39 @@ final class SocketTransport implements RaftServerRpc {
 
     /** A new connection for entries; the caller has to {@link #disconnect} it. */
     EntryStream stream(RaftPeerId peer) throws IOException {
-        Link link = open(peer);
+        return stream(peer, open(peer));
+    }
+
+    private EntryStream stream(RaftPeerId peer, Link link) throws IOException {
         try {
             return kept(peer, new EntryStream(link, settings.messageBytesMax()));
         } catch (IOException | RuntimeException e) {
             link.close();
             throw e;
         }
+    }
+
+    @Override
+    public MemberStream open(MemberId member, byte[] greeting) throws IOException {
+        RaftPeerId peer = RaftPeerId.valueOf(member.value());
+        // A follower seldom connects, so the member may have moved since it last did.
+        addressOf(peer).refresh();
+        Link link = dial(peer);
+        try {
+            // The other member sends nothing more before the first message, so no data stays in this one's buffer.
+            new PeerConnection(link, settings.messageBytesMax())
+                    .ask(Frame.encode(SocketStream.OPEN, greeting), settings.requestTimeoutMs())
+                    .answer();
+        } catch (IOException | RuntimeException e) {
+            link.close();
+            throw e;
+        }
+        return new SocketStream(stream(peer, link), () -> {}, connection -> disconnect(peer, connection));
+    }
+
+    @Override
+    public void accept(Acceptor acceptor) {
+        calls.acceptStreams(acceptor);
     }
 
     private Link open(RaftPeerId peer) throws IOException {
@@ -106,11 +135,16 @@ final class SocketTransport implements RaftServerRpc {
         return spare == null ? dial(peer) : spare;
     }
 
-    private Link dial(RaftPeerId peer) throws IOException {
+    private PeerAddress addressOf(RaftPeerId peer) throws IOException {
         PeerAddress address = addresses.get(peer);
         if (address == null) {
             throw new IOException("the address of " + peer + " is not known");
         }
+        return address;
+    }
+
+    private Link dial(RaftPeerId peer) throws IOException {
+        PeerAddress address = addressOf(peer);
         try {
             return dialer.open(address.host(), address.get());
         } catch (IOException e) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.grove.replication.MemberStream;
 import io.grove.replication.PeerTls;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -12,8 +13,10 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.net.StandardSocketOptions;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -36,6 +39,7 @@ class TransportTest {
             RequestVoteRequestProto.newBuilder().setCandidateTerm(7).build();
 
     private final CompletableFuture<RequestVoteReplyProto> later = new CompletableFuture<>();
+    private final Object echo = new Object();
     private CallServer server;
 
     /** How both sides are secured. */
@@ -150,6 +154,82 @@ class TransportTest {
             throw new IOException("a second handshake");
         })) {
             assertThat(next).isSameAs(link);
+        }
+    }
+
+    private SocketStream openStream(String greeting) throws Exception {
+        PeerConnection connection = connect();
+        try {
+            connection
+                    .ask(Frame.encode(SocketStream.OPEN, greeting.getBytes(US_ASCII)), TIMEOUT_MS)
+                    .answer();
+        } catch (IOException e) {
+            connection.close();
+            throw e;
+        }
+        connection.link().channel().setOption(StandardSocketOptions.SO_SNDBUF, BYTES_MAX);
+        return new SocketStream(new EntryStream(connection.link(), BYTES_MAX), () -> {}, CallServer::close);
+    }
+
+    private static byte[] next(MemberStream stream) throws IOException {
+        byte[] message = null;
+        while (message == null) {
+            message = stream.receive(TIMEOUT_MS);
+        }
+        return message;
+    }
+
+    private void echoFor(String greeting) {
+        server.acceptStreams(said -> Arrays.equals(said, greeting.getBytes(US_ASCII))
+                ? Optional.of(stream -> {
+                    while (true) {
+                        byte[] message = next(stream);
+                        synchronized (echo) {
+                            stream.send(message);
+                        }
+                    }
+                })
+                : Optional.empty());
+    }
+
+    @Test
+    void aStreamCarriesMoreThanItsSocketTakesAtOnce() throws Exception {
+        echoFor("m2");
+        List<byte[]> sent = new ArrayList<>();
+        try (SocketStream stream = openStream("m2")) {
+            // The echo waits for this lock, and reads nothing meanwhile.
+            synchronized (echo) {
+                while (!stream.isBackedUp()) {
+                    byte[] message = new byte[sent.size() % BYTES_MAX];
+                    Arrays.fill(message, (byte) sent.size());
+                    sent.add(message);
+                    stream.send(message);
+                }
+            }
+            for (byte[] message : sent) {
+                assertThat(next(stream)).isEqualTo(message);
+            }
+            assertThat(stream.isBackedUp()).isFalse();
+        }
+    }
+
+    @Test
+    void aStreamIsRefusedUnlessItsGreetingIsAccepted() {
+        assertThatThrownBy(() -> openStream("m2")).hasMessageContaining("takes no stream");
+        echoFor("m2");
+        assertThatThrownBy(() -> openStream("m9")).hasMessageContaining("takes no stream");
+    }
+
+    @Test
+    void streamsEndWithTheServer() throws Exception {
+        echoFor("m2");
+        try (SocketStream stream = openStream("m2")) {
+            stream.send(new byte[1]);
+            next(stream);
+
+            server.close();
+
+            assertThatThrownBy(() -> next(stream)).isInstanceOf(IOException.class);
         }
     }
 

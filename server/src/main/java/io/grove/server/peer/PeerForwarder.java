@@ -1,9 +1,11 @@
 package io.grove.server.peer;
 
 import io.grove.command.CommandEnvelope;
-import io.grove.peer.v1.PeerServiceGrpc;
+import io.grove.peer.v1.Hello;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
+import io.grove.replication.MemberStream;
+import io.grove.replication.MemberStreams;
 import io.grove.replication.PeerTls;
 import io.grove.replication.Succession;
 import io.grove.server.config.GroveConfig;
@@ -16,6 +18,9 @@ import io.grove.server.time.Scheduler;
 import io.grove.server.time.Ticker;
 import io.grove.tree.SessionId;
 import io.grpc.Status;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.SocketTimeoutException;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
@@ -23,22 +28,29 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * The follower's end of the stream to the leader: keeps one stream to the current leader, opens it again after it
  * broke, and reports when commands may have been lost. Waits longer between attempts while the stream keeps breaking,
- * or a future leader keeps refusing. Thread-safe; sending only enqueues.
+ * or a future leader keeps refusing. Thread-safe; sending never blocks.
+ *
+ * <p>The stream goes to the leader's Raft port, where it costs least. If it cannot be opened there, it goes to the peer
+ * port: leaders of earlier versions serve only that, and there a leader says why it refuses a member.
  */
 public final class PeerForwarder implements PeerLink, PeerStream.Listener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerForwarder.class);
 
     private final GroveConfig config;
     private final Scheduler scheduler;
+    private final Ticker ticker;
+    private final Hello hello;
     private final PeerLoop executor = new PeerLoop();
     private final PeerChannels channels;
     private final Backoff backoff;
     private volatile @Nullable PeerInbox inbox;
     private volatile @Nullable LeaderLoss leaderLoss;
+    private volatile @Nullable MemberStreams sockets;
     private volatile Runnable refused = () -> {};
     private @Nullable PeerStream stream;
     private @Nullable MemberId lastLeader;
@@ -55,6 +67,11 @@ public final class PeerForwarder implements PeerLink, PeerStream.Listener, AutoC
             GroveConfig config, Function<MemberId, Member> directory, PeerTls tls, Scheduler scheduler, Ticker ticker) {
         this.config = config;
         this.scheduler = scheduler;
+        this.ticker = ticker;
+        this.hello = Hello.newBuilder()
+                .setCluster(config.ensemble().cluster())
+                .setMember(config.ensemble().self().value())
+                .build();
         this.channels = new PeerChannels(config.get(Settings.KEEP_ALIVE), directory, tls, executor);
         this.backoff = new Backoff(ticker);
     }
@@ -70,6 +87,11 @@ public final class PeerForwarder implements PeerLink, PeerStream.Listener, AutoC
      */
     public void onRefusal(Runnable listener) {
         refused = listener;
+    }
+
+    /** Lets streams go to the Raft port. Must be called once, before anything is sent. */
+    public void prefer(MemberStreams streams) {
+        sockets = streams;
     }
 
     /** Lets this member take over from a leader that is gone. Must be called once, before anything is sent. */
@@ -104,7 +126,7 @@ public final class PeerForwarder implements PeerLink, PeerStream.Listener, AutoC
         }
         if (current != null) {
             stream = null;
-            executor.execute(current::cancel);
+            current.cancel();
         }
         if (!leader.equals(lastLeader)) {
             // The new leader may work, whatever was wrong with the former one.
@@ -115,20 +137,52 @@ public final class PeerForwarder implements PeerLink, PeerStream.Listener, AutoC
         if (isClosed || isResting) {
             return null;
         }
-        PeerStream fresh = new PeerStream(leader, executor, this);
+        PeerStream fresh = new PeerStream(leader, this);
         stream = fresh;
-        executor.execute(() -> start(fresh));
+        MemberStreams preferred = sockets;
+        if (preferred == null || !hasStarted(() -> carry(fresh, preferred))) {
+            carryByGrpc(fresh);
+        }
         return fresh;
     }
 
-    private void start(PeerStream fresh) {
+    private static boolean hasStarted(Runnable carrying) {
+        Thread thread = new Thread(carrying, "grove-peer-out");
+        thread.setDaemon(true);
         try {
-            PeerServiceGrpc.newStub(channels.to(fresh.leader())).forward(fresh);
-            fresh.sendHello(config.ensemble().cluster(), config.ensemble().self());
-        } catch (RuntimeException | Error defect) {
-            // Commands that were sent on this stream must not wait forever, whatever the error is.
-            fresh.onError(defect);
+            thread.start();
+            return true;
+        } catch (OutOfMemoryError noThread) {
+            return false;
         }
+    }
+
+    private void carry(PeerStream fresh, MemberStreams preferred) {
+        MemberStream socket;
+        try {
+            Hello addressed =
+                    hello.toBuilder().setReceiver(fresh.leader().value()).build();
+            socket = preferred.open(fresh.leader(), addressed.toByteArray());
+        } catch (SocketTimeoutException late) {
+            // The peer port would be no quicker, and the stream would stay there.
+            fresh.broken(late);
+            return;
+        } catch (IOException | RuntimeException e) {
+            // A leader that is gone is reported when the stream breaks.
+            LOG.atLevel(e instanceof ConnectException ? Level.DEBUG : Level.INFO)
+                    .log("event=peer_stream_at_peer_port leader={} cause=\"{}\"", fresh.leader(), e.getMessage());
+            carryByGrpc(fresh);
+            return;
+        }
+        new SocketCarrier(fresh, socket, ticker, config.get(Settings.KEEP_ALIVE)).run();
+    }
+
+    private void carryByGrpc(PeerStream fresh) {
+        executor.execute(() -> {
+            if (!fresh.isEnded()) {
+                new GrpcCarrier(fresh, executor).start(channels, hello);
+            }
+        });
     }
 
     @Override
@@ -190,7 +244,7 @@ public final class PeerForwarder implements PeerLink, PeerStream.Listener, AutoC
             stream = null;
         }
         if (current != null) {
-            executor.execute(current::cancel);
+            current.cancel();
         }
         LeaderLoss loss = leaderLoss;
         if (loss != null) {

@@ -1,38 +1,32 @@
 package io.grove.server.peer;
 
-import com.google.protobuf.ByteString;
 import io.grove.codec.FormatException;
-import io.grove.codec.LogCodec;
-import io.grove.command.CommandEnvelope;
 import io.grove.peer.v1.AskAboutLeaderRequest;
 import io.grove.peer.v1.AskAboutLeaderResponse;
 import io.grove.peer.v1.ChangeMembersRequest;
 import io.grove.peer.v1.ChangeMembersResponse;
-import io.grove.peer.v1.Commands;
 import io.grove.peer.v1.DescribeMembersRequest;
 import io.grove.peer.v1.DescribeMembersResponse;
 import io.grove.peer.v1.ForwardRequest;
 import io.grove.peer.v1.ForwardResponse;
 import io.grove.peer.v1.Hello;
-import io.grove.peer.v1.Lost;
 import io.grove.peer.v1.PeerServiceGrpc;
 import io.grove.replication.LogEnd;
 import io.grove.replication.MemberId;
+import io.grove.replication.MemberStreams;
 import io.grove.replication.ReplicatedLog;
 import io.grove.replication.Succession;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.members.ChangeRefusedException;
 import io.grove.server.members.MemberAdministration;
 import io.grove.server.pipeline.PeerInbox;
-import io.grove.server.pipeline.UnverifiedHeartbeat;
 import io.grove.server.session.RefusalReason;
 import io.grove.server.time.Workers;
-import io.grove.tree.SessionId;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import java.util.ArrayList;
-import java.util.List;
+import java.io.IOException;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,8 +36,7 @@ public final class PeerGrpcService extends PeerServiceGrpc.PeerServiceImplBase i
     private static final Logger LOG = LoggerFactory.getLogger(PeerGrpcService.class);
 
     private final GroveConfig.Ensemble ensemble;
-    private final PeerInbox inbox;
-    private final ReplicatedLog log;
+    private final ForwardedFrames frames;
     private final Succession succession;
     private final MemberAdministration members;
     /** Checking a leader's port takes as long as a connection. */
@@ -57,8 +50,7 @@ public final class PeerGrpcService extends PeerServiceGrpc.PeerServiceImplBase i
             Succession succession,
             MemberAdministration members) {
         this.ensemble = ensemble;
-        this.inbox = inbox;
-        this.log = log;
+        this.frames = new ForwardedFrames(inbox, log);
         this.succession = succession;
         this.members = members;
     }
@@ -138,6 +130,14 @@ public final class PeerGrpcService extends PeerServiceGrpc.PeerServiceImplBase i
         looking.close();
     }
 
+    /** Decides about a stream at the Raft port, which carries the same frames as {@link #forward}. */
+    public Optional<MemberStreams.Service> serviceFor(byte[] greeting) throws IOException {
+        Hello hello = Hello.parseFrom(greeting);
+        return isKnown(hello) && hello.getReceiver().equals(ensemble.self().value())
+                ? Optional.of(stream -> frames.serve(hello.getMember(), stream))
+                : Optional.empty();
+    }
+
     @Override
     public StreamObserver<ForwardRequest> forward(StreamObserver<ForwardResponse> responses) {
         Outgoing outgoing = new Outgoing(responses);
@@ -161,17 +161,12 @@ public final class PeerGrpcService extends PeerServiceGrpc.PeerServiceImplBase i
                 helloReceived(request.getHello());
             } else if (sender.isEmpty()) {
                 outgoing.end(Status.INVALID_ARGUMENT.withDescription("the first frame has to be hello"));
-            } else if (request.hasCommands()) {
-                commands(request.getCommands());
-            } else if (request.hasActivity()) {
-                inbox.activityReceived(request.getActivity().getSessionIdsList().stream()
-                        .map(SessionId::new)
-                        .toList());
-                request.getActivity()
-                        .getUnverifiedList()
-                        .forEach(heartbeat -> inbox.unverifiedReceived(new UnverifiedHeartbeat(
-                                new SessionId(heartbeat.getSessionId()),
-                                heartbeat.getSecretHash().toByteArray())));
+            } else {
+                try {
+                    frames.received(sender, request, outgoing::lost);
+                } catch (FormatException e) {
+                    outgoing.end(Status.INVALID_ARGUMENT.withDescription(e.getMessage()));
+                }
             }
         }
 
@@ -181,20 +176,6 @@ public final class PeerGrpcService extends PeerServiceGrpc.PeerServiceImplBase i
             } else {
                 outgoing.end(stranger(hello));
             }
-        }
-
-        private void commands(Commands frame) {
-            List<CommandEnvelope> envelopes = new ArrayList<>(frame.getEnvelopesCount());
-            try {
-                for (ByteString encoded : frame.getEnvelopesList()) {
-                    envelopes.add(LogCodec.decodeEnvelope(encoded));
-                }
-            } catch (FormatException e) {
-                LOG.warn("event=peer_commands_malformed member={} cause=\"{}\"", sender, e.getMessage());
-                outgoing.end(Status.INVALID_ARGUMENT.withDescription(e.getMessage()));
-                return;
-            }
-            inbox.commandsReceived(envelopes, outgoing::lost);
         }
 
         @Override
@@ -219,10 +200,7 @@ public final class PeerGrpcService extends PeerServiceGrpc.PeerServiceImplBase i
 
         synchronized void lost() {
             if (!isEnded) {
-                String leader = log.leadership().leader().map(MemberId::value).orElse("");
-                responses.onNext(ForwardResponse.newBuilder()
-                        .setLost(Lost.newBuilder().setLeader(leader))
-                        .build());
+                responses.onNext(frames.loss());
             }
         }
 

@@ -30,7 +30,7 @@ final class PeerLoop implements Executor {
 
     private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(
             1,
-            new DefaultThreadFactory("grove-peer-out", true),
+            new DefaultThreadFactory("grove-peer-grpc", true),
             Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
 
     /** Makes a connection and its calls use this thread. */

@@ -7,27 +7,22 @@ import io.grove.peer.v1.Activity;
 import io.grove.peer.v1.Commands;
 import io.grove.peer.v1.ForwardRequest;
 import io.grove.peer.v1.ForwardResponse;
-import io.grove.peer.v1.Hello;
 import io.grove.replication.MemberId;
 import io.grove.server.collection.FairQueue;
 import io.grove.server.pipeline.UnverifiedHeartbeat;
 import io.grove.tree.SessionId;
-import io.grpc.stub.ClientCallStreamObserver;
-import io.grpc.stub.ClientResponseObserver;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One stream to one leader, from its opening until it breaks. The sending threads only enqueue; the executor, which has
- * one thread, encodes and writes, only as fast as the connection allows.
+ * One stream to one leader, from its opening until it breaks. It holds what waits to be sent, and its {@link Carrier}
+ * takes that as frames, only as fast as the connection allows. Thread-safe.
  */
-final class PeerStream implements ClientResponseObserver<ForwardRequest, ForwardResponse> {
+final class PeerStream {
     /** If more commands wait, the leader does not keep up; the rest is sent again later. */
     private static final int COMMANDS_WAITING_MAX = 50_000;
 
@@ -37,17 +32,20 @@ final class PeerStream implements ClientResponseObserver<ForwardRequest, Forward
     private static final int COMMANDS_PER_FRAME_MAX = 500;
     private static final int FRAME_BYTES = 256 << 10;
 
+    /** This much is encoded in a few microseconds. */
+    private static final int LITTLE_BYTES = 16 << 10;
+
+    private static final int LITTLE_HEARTBEATS = 200;
+
     private final MemberId leader;
-    private final Executor executor;
     private final Listener listener;
     private final FairQueue<SessionId, CommandEnvelope> commands = new FairQueue<>();
-    private final AtomicBoolean isDrainRequested = new AtomicBoolean();
     /** Heartbeats are sent before all commands, in one frame. */
     private final Set<SessionId> alive = new LinkedHashSet<>();
 
     private final List<UnverifiedHeartbeat> unverified = new ArrayList<>();
     private boolean isEnded;
-    private volatile @Nullable ClientCallStreamObserver<ForwardRequest> call;
+    private volatile @Nullable Carrier carrier;
 
     /** Receives the events of the stream. */
     interface Listener {
@@ -58,9 +56,8 @@ final class PeerStream implements ClientResponseObserver<ForwardRequest, Forward
         void broken(PeerStream stream, Throwable cause);
     }
 
-    PeerStream(MemberId leader, Executor executor, Listener listener) {
+    PeerStream(MemberId leader, Listener listener) {
         this.leader = leader;
-        this.executor = executor;
         this.listener = listener;
     }
 
@@ -68,21 +65,18 @@ final class PeerStream implements ClientResponseObserver<ForwardRequest, Forward
         return leader;
     }
 
-    @Override
-    public void beforeStart(ClientCallStreamObserver<ForwardRequest> stream) {
-        call = stream;
-        stream.setOnReadyHandler(this::requestDrain);
-    }
-
-    /** Sends the first frame. Must be called once, right after the call was started. */
-    void sendHello(String cluster, MemberId self) {
-        Hello hello =
-                Hello.newBuilder().setCluster(cluster).setMember(self.value()).build();
-        ClientCallStreamObserver<ForwardRequest> stream = call;
-        if (stream != null) {
-            stream.onNext(ForwardRequest.newBuilder().setHello(hello).build());
+    /** Sets the carrier, once. It is cancelled if the stream has ended while it was connecting. */
+    void carryBy(Carrier connected) {
+        boolean isNeeded;
+        synchronized (this) {
+            carrier = connected;
+            isNeeded = !isEnded;
         }
-        requestDrain();
+        if (isNeeded) {
+            connected.send();
+        } else {
+            connected.cancel();
+        }
     }
 
     boolean offerCommands(List<CommandEnvelope> more) {
@@ -92,7 +86,7 @@ final class PeerStream implements ClientResponseObserver<ForwardRequest, Forward
             }
             more.forEach(command -> commands.add(command.sessionId(), command));
         }
-        requestDrain();
+        send();
         return true;
     }
 
@@ -103,7 +97,7 @@ final class PeerStream implements ClientResponseObserver<ForwardRequest, Forward
             }
             alive.addAll(sessions);
         }
-        requestDrain();
+        send();
         return true;
     }
 
@@ -114,31 +108,30 @@ final class PeerStream implements ClientResponseObserver<ForwardRequest, Forward
             }
             unverified.add(heartbeat);
         }
-        requestDrain();
+        send();
         return true;
     }
 
-    private void requestDrain() {
-        if (isDrainRequested.compareAndSet(false, true)) {
-            executor.execute(() -> {
-                isDrainRequested.set(false);
-                drain();
-            });
+    private void send() {
+        Carrier connected = carrier;
+        if (connected != null) {
+            connected.send();
         }
     }
 
-    private void drain() {
-        ClientCallStreamObserver<ForwardRequest> stream = call;
-        while (stream != null && stream.isReady()) {
-            ForwardRequest frame = nextFrame();
-            if (frame == null) {
-                return;
-            }
-            stream.onNext(frame);
-        }
+    synchronized boolean hasFrames() {
+        return !commands.isEmpty() || !alive.isEmpty() || !unverified.isEmpty();
     }
 
-    private @Nullable ForwardRequest nextFrame() {
+    /** Whether at most one small command and a few heartbeats are waiting. */
+    synchronized boolean hasLittle() {
+        CommandEnvelope next = commands.peek();
+        return (next == null || (commands.size() == 1 && next.encodedBytesMax() <= LITTLE_BYTES))
+                && alive.size() + unverified.size() <= LITTLE_HEARTBEATS;
+    }
+
+    /** Takes the next frame; null if nothing waits. Only one thread at a time may take and send frames. */
+    @Nullable ForwardRequest nextFrame() {
         synchronized (this) {
             if (isEnded) {
                 return null;
@@ -181,31 +174,28 @@ final class PeerStream implements ClientResponseObserver<ForwardRequest, Forward
                 : ForwardRequest.newBuilder().setCommands(frame).build();
     }
 
-    @Override
-    public void onNext(ForwardResponse response) {
+    void received(ForwardResponse response) {
         if (response.hasLost()) {
             listener.lost(this);
         }
     }
 
-    @Override
-    public void onError(Throwable cause) {
+    void broken(Throwable cause) {
         end();
         listener.broken(this, cause);
-    }
-
-    @Override
-    public void onCompleted() {
-        onError(new IllegalStateException("the leader ended the stream"));
     }
 
     /** Ends the stream from this side. */
     void cancel() {
         end();
-        ClientCallStreamObserver<ForwardRequest> stream = call;
-        if (stream != null) {
-            stream.cancel("not needed any more", null);
+        Carrier connected = carrier;
+        if (connected != null) {
+            connected.cancel();
         }
+    }
+
+    synchronized boolean isEnded() {
+        return isEnded;
     }
 
     private synchronized void end() {

@@ -8,7 +8,7 @@ import java.util.List;
 
 /**
  * The port to the leader: an ordered stream from this member. Thread-safe. Called under the state lock, so an
- * implementation must only enqueue, never block.
+ * implementation must be quick, and never block.
  */
 public interface PeerLink {
     /**

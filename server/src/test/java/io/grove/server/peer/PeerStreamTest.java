@@ -35,16 +35,16 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Both ends of the stream between members, over a real connection, without a log. */
+/** Both ends of the stream between members, over a real connection to the peer port, without a log. */
 class PeerStreamTest {
-    private static final MemberId LEADER = new MemberId("m2");
+    static final MemberId LEADER = new MemberId("m2");
 
-    private final Inbox leaderInbox = new Inbox();
+    final Inbox leaderInbox = new Inbox();
     private final Inbox senderInbox = new Inbox();
     private final ThreadScheduler scheduler = new ThreadScheduler("test-ticker");
     private final String members = member(1) + "," + member(2) + "," + member(3);
     private PeerServer server;
-    private PeerForwarder forwarder;
+    PeerForwarder forwarder;
 
     @BeforeEach
     void start() throws Exception {
@@ -61,7 +61,7 @@ class PeerStreamTest {
     @AfterEach
     void stop() {
         forwarder.close();
-        server.close();
+        stopServer();
         scheduler.close();
     }
 
@@ -101,7 +101,7 @@ class PeerStreamTest {
         forwarder.sendCommands(LEADER, List.of(envelope(1)));
         await().atMost(TestEnsemble.LONG).until(() -> leaderInbox.commands.size() == 1);
 
-        server.close();
+        stopServer();
         await().atMost(TestEnsemble.LONG).until(() -> senderInbox.losses.get() > 0);
         startServer("test");
 
@@ -114,7 +114,7 @@ class PeerStreamTest {
 
     @Test
     void aMemberOfAnotherEnsembleIsNotListenedTo() throws Exception {
-        server.close();
+        stopServer();
         startServer("other");
 
         forwarder.sendCommands(LEADER, List.of(envelope(1)));
@@ -136,15 +136,22 @@ class PeerStreamTest {
         GroveConfig config = config("m2", cluster);
         // It knows the sender, and no more is asked of it here.
         Member sender = config("m1", cluster).ensemble().selfAddress().member();
-        server = new PeerServer(
+        serve(
                 config,
-                PeerTls.OFF,
                 new PeerGrpcService(
                         config.ensemble(),
                         leaderInbox,
                         new SilentLog(Leadership.UNKNOWN),
                         new KnownSuccession(),
                         knowing(sender)));
+    }
+
+    void stopServer() {
+        server.close();
+    }
+
+    void serve(GroveConfig config, PeerGrpcService service) throws Exception {
+        server = new PeerServer(config, PeerTls.OFF, service);
         await().atMost(TestEnsemble.LONG).ignoreException(IOException.class).until(() -> {
             server.start();
             return true;
@@ -164,7 +171,7 @@ class PeerStreamTest {
                 1_000);
     }
 
-    private GroveConfig config(String member, String cluster) {
+    final GroveConfig config(String member, String cluster) {
         try {
             return ConfigLoader.load(List.of(
                             "--cluster=" + cluster,
@@ -182,12 +189,12 @@ class PeerStreamTest {
         return "m" + number + "=127.0.0.1:" + FreePorts.next() + ":" + FreePorts.next() + ":" + FreePorts.next();
     }
 
-    private static CommandEnvelope envelope(long number) {
+    static CommandEnvelope envelope(long number) {
         return new CommandEnvelope(new SessionId(7), 1, number, number - 1, Caller.ANONYMOUS, new Command.Barrier());
     }
 
     static final class Inbox implements PeerInbox {
-        private final List<CommandEnvelope> commands = java.util.Collections.synchronizedList(new ArrayList<>());
+        final List<CommandEnvelope> commands = java.util.Collections.synchronizedList(new ArrayList<>());
         private final List<SessionId> alive = new CopyOnWriteArrayList<>();
         private final AtomicInteger losses = new AtomicInteger();
         private volatile boolean isRefusing;

@@ -1,0 +1,36 @@
+package io.grove.ratis;
+
+import io.grove.replication.MemberId;
+import io.grove.replication.MemberStream;
+import io.grove.replication.MemberStreams;
+import java.io.IOException;
+import org.apache.ratis.server.RaftServerRpc;
+import org.jspecify.annotations.Nullable;
+
+/** The streams of a member, whose transport is only created when the member has joined an ensemble. */
+final class RatisStreams implements MemberStreams {
+    private volatile Acceptor acceptor = Acceptor.NONE;
+    private volatile @Nullable MemberStreams transport;
+
+    /** Uses this transport from now on, if it has streams. */
+    void use(RaftServerRpc created) {
+        if (created instanceof MemberStreams streams) {
+            streams.accept(greeting -> acceptor.serviceFor(greeting));
+            transport = streams;
+        }
+    }
+
+    @Override
+    public MemberStream open(MemberId member, byte[] greeting) throws IOException {
+        MemberStreams streams = transport;
+        if (streams == null) {
+            throw new IOException("this member does not run");
+        }
+        return streams.open(member, greeting);
+    }
+
+    @Override
+    public void accept(Acceptor newAcceptor) {
+        acceptor = newAcceptor;
+    }
+}

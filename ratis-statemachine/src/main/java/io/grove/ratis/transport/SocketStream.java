@@ -1,0 +1,58 @@
+package io.grove.ratis.transport;
+
+import io.grove.replication.MemberStream;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A connection that carries messages of the members instead of Ratis's requests, after a request with the code {@link
+ * #OPEN} was answered.
+ *
+ * @param received runs at each message
+ * @param closing closes the connection
+ */
+record SocketStream(EntryStream connection, Runnable received, Consumer<Closeable> closing) implements MemberStream {
+    /** The code of the request whose body is the greeting. It follows those of {@link RaftCall}. */
+    static final int OPEN = 6;
+
+    private static final int MESSAGE = 7;
+
+    @Override
+    public void send(byte[] message) throws IOException {
+        connection.send(Frame.encode(MESSAGE, message));
+    }
+
+    @Override
+    public boolean isBackedUp() {
+        return connection.hasUnsent();
+    }
+
+    @Override
+    public byte @Nullable [] receive(long timeoutMs) throws IOException {
+        Frame frame = connection.answer();
+        if (frame == null) {
+            connection.await(timeoutMs);
+            frame = connection.answer();
+        }
+        if (frame == null) {
+            return null;
+        }
+        if (frame.code() != MESSAGE) {
+            throw new IOException("no message of a stream has the code " + frame.code());
+        }
+        received.run();
+        return frame.body();
+    }
+
+    @Override
+    public void wake() {
+        connection.wake();
+    }
+
+    @Override
+    public void close() {
+        closing.accept(connection);
+    }
+}

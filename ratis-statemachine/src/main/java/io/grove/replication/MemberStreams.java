@@ -1,0 +1,39 @@
+package io.grove.replication;
+
+import java.io.IOException;
+import java.util.Optional;
+
+/** Streams between members at the port that replicates the log, secured like its other connections. Thread-safe. */
+public interface MemberStreams {
+    /**
+     * Opens a stream, which the caller has to close. Waits for the other member within a time limit, or until an
+     * interrupt.
+     *
+     * @param greeting passed to the {@link Acceptor} of the other member
+     * @throws IOException when the member is not reached, refuses, or is of a version without such streams
+     */
+    MemberStream open(MemberId member, byte[] greeting) throws IOException;
+
+    /** Sets what decides about the streams of other members. Until then all are refused. */
+    void accept(Acceptor acceptor);
+
+    /** Decides about the streams of other members. */
+    @FunctionalInterface
+    interface Acceptor {
+        /** Refuses every stream. */
+        Acceptor NONE = greeting -> Optional.empty();
+
+        /** The service for the stream that begins with this greeting; empty to refuse it. */
+        Optional<Service> serviceFor(byte[] greeting) throws IOException;
+    }
+
+    /** Serves a stream of another member. */
+    @FunctionalInterface
+    interface Service {
+        /**
+         * Runs on a thread that belongs to the stream, and must not send before it has received a message. The stream
+         * is closed when this method ends.
+         */
+        void serve(MemberStream stream) throws IOException;
+    }
+}

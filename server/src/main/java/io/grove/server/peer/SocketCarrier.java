@@ -1,0 +1,131 @@
+package io.grove.server.peer;
+
+import io.grove.peer.v1.ForwardRequest;
+import io.grove.peer.v1.ForwardResponse;
+import io.grove.replication.MemberStream;
+import io.grove.server.time.Ticker;
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries a stream on a connection to the Raft port. A lone command is sent by the thread that has it, so that it
+ * waits for no other thread. Under load the stream's own thread sends, and commands gather meanwhile.
+ *
+ * <p>After a silence of the leader this sends an empty frame, which the leader answers with an empty one.
+ */
+final class SocketCarrier implements Carrier {
+    /** Commands that follow each other more closely are no lone ones: no answer comes that fast. */
+    private static final long LONE_GAP_NS = 200_000;
+
+    private final PeerStream stream;
+    private final MemberStream socket;
+    private final Ticker ticker;
+    private final long keepAliveMs;
+
+    /** The owner of this lock may take a frame and send it. Only the stream's own thread waits for it. */
+    private final ReentrantLock turn = new ReentrantLock();
+
+    // Guarded by that lock.
+    private long sentAtNanos;
+    private boolean isUnderLoad;
+
+    // Used by the stream's own thread only.
+    private long heardAtNanos;
+    private boolean isProbing;
+
+    /** Uses an open connection, and closes it in the end. */
+    SocketCarrier(PeerStream stream, MemberStream socket, Ticker ticker, long keepAliveMs) {
+        this.stream = stream;
+        this.socket = socket;
+        this.ticker = ticker;
+        this.keepAliveMs = keepAliveMs;
+        this.heardAtNanos = ticker.nanos();
+        this.sentAtNanos = heardAtNanos - LONE_GAP_NS;
+    }
+
+    /** Carries the stream until it ends. The calling thread becomes the stream's own. */
+    void run() {
+        try (socket) {
+            stream.carryBy(this);
+            while (true) {
+                drain();
+                received(socket.receive(keepAliveMs - silentMs()));
+            }
+        } catch (IOException | RuntimeException | Error end) {
+            stream.broken(end);
+        }
+    }
+
+    private long silentMs() {
+        return TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - heardAtNanos);
+    }
+
+    private void received(byte @Nullable [] message) throws IOException {
+        if (message != null) {
+            heardAtNanos = ticker.nanos();
+            isProbing = false;
+            stream.received(ForwardResponse.parseFrom(message));
+        } else if (silentMs() >= keepAliveMs) {
+            if (isProbing) {
+                throw new IOException("the leader did not answer within " + keepAliveMs + " ms");
+            }
+            heardAtNanos = ticker.nanos();
+            isProbing = true;
+            socket.send(ForwardRequest.getDefaultInstance().toByteArray());
+        }
+    }
+
+    private void drain() throws IOException {
+        turn.lock();
+        try {
+            while (hasSentFrame()) {
+                // Until nothing waits, or the connection is full.
+            }
+        } finally {
+            turn.unlock();
+        }
+    }
+
+    private boolean hasSentFrame() throws IOException {
+        ForwardRequest frame = socket.isBackedUp() ? null : stream.nextFrame();
+        if (frame == null) {
+            return false;
+        }
+        if (frame.hasCommands()) {
+            isUnderLoad = frame.getCommands().getEnvelopesCount() > 1;
+            sentAtNanos = ticker.nanos();
+        }
+        socket.send(frame.toByteArray());
+        return true;
+    }
+
+    @Override
+    public void send() {
+        if (!hasSentAtOnce() || stream.hasFrames()) {
+            socket.wake();
+        }
+    }
+
+    /** The caller may hold the state lock, so this must be quick. */
+    private boolean hasSentAtOnce() {
+        if (!turn.tryLock()) {
+            return false;
+        }
+        try {
+            return !isUnderLoad && ticker.nanos() - sentAtNanos >= LONE_GAP_NS && stream.hasLittle() && hasSentFrame();
+        } catch (IOException | RuntimeException e) {
+            // The stream's own thread notices the end, and reports it.
+            socket.close();
+            return false;
+        } finally {
+            turn.unlock();
+        }
+    }
+
+    @Override
+    public void cancel() {
+        socket.close();
+    }
+}

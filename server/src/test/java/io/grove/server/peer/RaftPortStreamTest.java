@@ -1,0 +1,105 @@
+package io.grove.server.peer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.grove.machine.Applied;
+import io.grove.machine.MachineState;
+import io.grove.peer.v1.Hello;
+import io.grove.ratis.RatisNode;
+import io.grove.ratis.RatisSettings;
+import io.grove.replication.AppliedListener;
+import io.grove.replication.MemberStreams;
+import io.grove.server.config.GroveConfig;
+import io.grove.server.config.MemberAddress;
+import io.grove.server.testing.TestEnsemble;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The same at the Raft port, while the peer port is closed. */
+class RaftPortStreamTest extends PeerStreamTest {
+    @TempDir
+    Path folder;
+
+    private RatisNode sender;
+    private RatisNode leader;
+    private GroveConfig leaderConfig;
+    private PeerGrpcService service;
+
+    @BeforeEach
+    void startSender() throws Exception {
+        sender = start(config("m1", "test"));
+        forwarder.prefer(sender.streams());
+    }
+
+    @AfterEach
+    void stopSender() {
+        sender.close();
+    }
+
+    @Override
+    void serve(GroveConfig config, PeerGrpcService newService) throws Exception {
+        leaderConfig = config;
+        service = newService;
+        leader = start(config);
+        leader.streams().accept(service::serviceFor);
+    }
+
+    @Override
+    void stopServer() {
+        leader.close();
+    }
+
+    @Test
+    void aLeaderWithoutSuchStreamsGetsTheCommandsAtItsPeerPort() throws Exception {
+        leader.streams().accept(MemberStreams.Acceptor.NONE);
+        super.serve(leaderConfig, service);
+        try {
+            assertThat(forwarder.sendCommands(LEADER, List.of(envelope(1), envelope(2))))
+                    .isTrue();
+
+            await().atMost(TestEnsemble.LONG).until(() -> leaderInbox.commands.size() == 2);
+            assertThat(leaderInbox.commands).containsExactly(envelope(1), envelope(2));
+        } finally {
+            super.stopServer();
+        }
+    }
+
+    @Test
+    void aStreamForAnotherMemberIsRefused() throws Exception {
+        Hello.Builder hello = Hello.newBuilder().setCluster("test").setMember("m1");
+
+        assertThat(service.serviceFor(hello.setReceiver("m2").build().toByteArray()))
+                .isPresent();
+        assertThat(service.serviceFor(hello.setReceiver("m3").build().toByteArray()))
+                .isEmpty();
+    }
+
+    private RatisNode start(GroveConfig config) throws Exception {
+        GroveConfig.Ensemble ensemble = config.ensemble();
+        RatisSettings settings = new RatisSettings(
+                ensemble.cluster(),
+                ensemble.self(),
+                ensemble.members().stream().map(MemberAddress::member).toList(),
+                "127.0.0.1",
+                RatisSettings.Storage.of(folder.resolve(ensemble.cluster() + ensemble.self()), true),
+                // Only the ports are needed, so no election begins.
+                RatisSettings.Timing.ofElections(50_000, 60_000));
+        RatisNode node = new RatisNode(settings, new Unused(), leadership -> {}, new SimpleMeterRegistry(), why -> {});
+        node.start();
+        return node;
+    }
+
+    private static final class Unused implements AppliedListener {
+        @Override
+        public void applied(List<Applied> commands) {}
+
+        @Override
+        public void restored(MachineState state) {}
+    }
+}
