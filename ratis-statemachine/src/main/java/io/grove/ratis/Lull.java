@@ -12,7 +12,7 @@ final class Lull {
     /** A few hundred small writes do not end the calm. */
     private static final long CALM_BYTES = 64 << 10;
 
-    /** Less log is applied within a second. */
+    /** A shorter log is applied in about a second, so a snapshot would save little. */
     private static final long LOG_BYTES_MIN = 16 << 20;
 
     /** With less log for each znode, writing the whole tree again would cost more than it saves. */

@@ -43,8 +43,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Connects the coordination machine to Ratis: decode, apply, publish. Only Ratis's apply thread (during the start, the
- * starting thread) uses the state, the listener and the applied index. Any of Ratis's threads may call the other
- * methods, with its locks held, so these only pass the call on.
+ * starting thread) changes the state and the applied index, and calls the listener. Any of Ratis's threads may call the
+ * other methods, with its locks held, so these only pass the call on.
  *
  * <p>A refused command is a result. An exception here means a bug, or a log of another version: the member stops,
  * because its state would differ from the others', and it reports that before Ratis closes itself silently.
