@@ -1,7 +1,5 @@
 package io.grove.codec;
 
-import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.WireFormat;
 import io.grove.log.v1.AclRecord;
 import io.grove.log.v1.NodeKindRecord;
@@ -9,64 +7,66 @@ import io.grove.log.v1.SnapshotItemRecord;
 import io.grove.log.v1.StatRecord;
 import io.grove.log.v1.ZnodeRecord;
 import io.grove.tree.Acl;
+import io.grove.tree.NodeKind;
 import io.grove.tree.Stat;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the item of a znode without protobuf's builders and messages, which would take a fifth of the start of a member
- * with many znodes. It takes only what the encoder writes: fields in their order, each once and in its shortest form.
- * Everything else is left to {@link SnapshotCodec}, which also says what is wrong. One decoder serves one item.
+ * Reads the item of a znode without protobuf's library. A member that starts runs this a million times before its VM
+ * has compiled much, so that little code counts. It takes only what the encoder writes: fields in their order, each once
+ * and in its shortest form. Everything else is left to {@link SnapshotCodec}, which also says what is wrong. One decoder
+ * serves one item.
  */
 final class ZnodeDecoder {
-    private final CodedInputStream in;
+    private static final int WIRE_TYPE_BITS = 3;
+    private static final int VARINT_BITS = 7;
+    private static final int VARINT_MASK = 0x7f;
+    private static final char NOT_UTF_8 = '\uFFFD';
 
-    /** The tag of the next field; 0 at the end of a message. */
-    private int tag;
+    private final byte[] bytes;
+    private int place;
 
-    /** Length of the fields so far, as the encoder would write them. */
-    private int encodedBytes;
+    /** Where the current message ends. */
+    private int end;
 
     private boolean isUsual = true;
 
     private ZnodeDecoder(byte[] bytes) {
-        this.in = CodedInputStream.newInstance(bytes);
+        this.bytes = bytes;
+        this.end = bytes.length;
     }
 
     /** The znode in these bytes; null if they are anything else. */
     static SnapshotItem.@Nullable OfZnode decode(byte[] bytes) {
-        ZnodeDecoder decoder = new ZnodeDecoder(bytes);
         try {
-            SnapshotItem.OfZnode znode = decoder.item();
-            return decoder.isUsual && decoder.encodedBytes == bytes.length ? znode : null;
+            return new ZnodeDecoder(bytes).item();
         } catch (IOException malformed) {
             return null;
         }
     }
 
     private SnapshotItem.@Nullable OfZnode item() throws IOException {
-        tag = in.readTag();
-        if (!hasBytes(SnapshotItemRecord.ZNODE_FIELD_NUMBER)) {
+        if (!takesBytes(SnapshotItemRecord.ZNODE_FIELD_NUMBER) || contentEnd() != end) {
             return null;
         }
-        int outer = enter();
         int depth = smallNumber(ZnodeRecord.DEPTH_FIELD_NUMBER);
-        String name = name();
-        byte[] data = hasBytes(ZnodeRecord.DATA_FIELD_NUMBER) ? bytes() : null;
-        Stat stat = hasBytes(ZnodeRecord.STAT_FIELD_NUMBER) ? stat() : null;
-        if (stat == null) {
+        String name = takesBytes(ZnodeRecord.NAME_FIELD_NUMBER) ? name() : "";
+        byte[] data = takesBytes(ZnodeRecord.DATA_FIELD_NUMBER) ? content() : null;
+        if (!takesBytes(ZnodeRecord.STAT_FIELD_NUMBER)) {
             return null;
         }
+        Stat stat = stat();
         long createCount = number(ZnodeRecord.CREATE_COUNT_FIELD_NUMBER);
-        Acl acl = hasBytes(ZnodeRecord.ACL_FIELD_NUMBER) ? acl() : Acl.OPEN;
-        leave(outer);
-        isUsual &= tag == 0;
-        return new SnapshotItem.OfZnode(depth, name, stat, createCount, acl, data);
+        Acl acl = takesBytes(ZnodeRecord.ACL_FIELD_NUMBER) ? acl() : Acl.OPEN;
+        return isUsual && place == end ? new SnapshotItem.OfZnode(depth, name, stat, createCount, acl, data) : null;
     }
 
-    private Stat stat() throws IOException {
-        int outer = enter();
+    private Stat stat() throws FormatException {
+        end = contentEnd();
         Stat stat = new Stat(
                 number(StatRecord.CZXID_FIELD_NUMBER),
                 number(StatRecord.MZXID_FIELD_NUMBER),
@@ -79,78 +79,89 @@ final class ZnodeDecoder {
                 Strict.sessionId(StatRecord.getDefaultInstance(), number(StatRecord.EPHEMERAL_OWNER_FIELD_NUMBER)),
                 smallNumber(StatRecord.DATA_LENGTH_FIELD_NUMBER),
                 smallNumber(StatRecord.NUM_CHILDREN_FIELD_NUMBER),
-                KindCodec.decode(StatRecord.getDefaultInstance(), kind()),
+                kind(),
                 number(StatRecord.TTL_MS_FIELD_NUMBER));
-        leave(outer);
+        isUsual &= place == end;
+        end = bytes.length;
         return stat;
     }
 
-    private NodeKindRecord kind() throws IOException {
-        return Objects.requireNonNullElse(
-                NodeKindRecord.forNumber(smallNumber(StatRecord.KIND_FIELD_NUMBER)), NodeKindRecord.UNRECOGNIZED);
+    private NodeKind kind() throws FormatException {
+        NodeKindRecord kind = NodeKindRecord.forNumber(smallNumber(StatRecord.KIND_FIELD_NUMBER));
+        return KindCodec.decode(
+                StatRecord.getDefaultInstance(), Objects.requireNonNullElse(kind, NodeKindRecord.UNRECOGNIZED));
     }
 
-    private String name() throws IOException {
-        if (!hasBytes(ZnodeRecord.NAME_FIELD_NUMBER)) {
-            return "";
-        }
-        String name = in.readStringRequireUtf8();
-        isUsual &= !name.isEmpty();
-        passed(CodedOutputStream.computeStringSizeNoTag(name));
+    private String name() {
+        int nameEnd = contentEnd();
+        String name = new String(bytes, place, nameEnd - place, StandardCharsets.UTF_8);
+        isUsual &= !name.isEmpty() && name.indexOf(NOT_UTF_8) < 0;
+        place = nameEnd;
         return name;
     }
 
     private Acl acl() throws IOException {
-        byte[] bytes = bytes();
-        AclRecord message = AclRecord.parseFrom(bytes);
-        Strict.refuseOtherLength(message, bytes.length);
+        byte[] content = content();
+        AclRecord message = AclRecord.parseFrom(content);
+        Strict.refuseOtherLength(message, content.length);
         return AccessCodec.acl(true, message);
     }
 
-    private byte[] bytes() throws IOException {
-        byte[] bytes = in.readByteArray();
-        passed(CodedOutputStream.computeByteArraySizeNoTag(bytes));
-        return bytes;
+    private byte[] content() {
+        int contentEnd = contentEnd();
+        byte[] content = Arrays.copyOfRange(bytes, place, contentEnd);
+        place = contentEnd;
+        return content;
     }
 
-    private int smallNumber(int field) throws IOException {
-        return isAt(field, WireFormat.WIRETYPE_VARINT) ? (int) taken(in.readInt32()) : 0;
+    /** Reads the length of a field; returns where its content ends. */
+    private int contentEnd() {
+        long length = varint();
+        boolean fits = length >= 0 && length <= end - place;
+        isUsual &= fits;
+        return fits ? place + (int) length : place;
     }
 
-    private long number(int field) throws IOException {
-        return isAt(field, WireFormat.WIRETYPE_VARINT) ? taken(in.readInt64()) : 0;
+    private int smallNumber(int field) {
+        long number = number(field);
+        isUsual &= number == (int) number;
+        return (int) number;
     }
 
-    private long taken(long number) throws IOException {
+    private long number(int field) {
+        if (!takes(field << WIRE_TYPE_BITS | WireFormat.WIRETYPE_VARINT)) {
+            return 0;
+        }
+        long number = varint();
         isUsual &= number != 0;
-        passed(CodedOutputStream.computeInt64SizeNoTag(number));
         return number;
     }
 
-    private boolean hasBytes(int field) {
-        return isAt(field, WireFormat.WIRETYPE_LENGTH_DELIMITED);
+    private boolean takesBytes(int field) {
+        return takes(field << WIRE_TYPE_BITS | WireFormat.WIRETYPE_LENGTH_DELIMITED);
     }
 
-    private boolean isAt(int field, int wireType) {
-        return WireFormat.getTagFieldNumber(tag) == field && WireFormat.getTagWireType(tag) == wireType;
+    /** Passes this tag, if it is next. All tags here have one byte. */
+    private boolean takes(int tag) {
+        if (place == end || bytes[place] != tag) {
+            return false;
+        }
+        place++;
+        return true;
     }
 
-    /** Goes into a nested message; returns the limit of the outer one. */
-    private int enter() throws IOException {
-        int length = in.readRawVarint32();
-        int outer = in.pushLimit(length);
-        passed(CodedOutputStream.computeUInt32SizeNoTag(length));
-        return outer;
-    }
-
-    private void leave(int outer) throws IOException {
-        isUsual &= tag == 0;
-        in.popLimit(outer);
-        tag = in.readTag();
-    }
-
-    private void passed(int valueBytes) throws IOException {
-        encodedBytes += CodedOutputStream.computeUInt32SizeNoTag(tag) + valueBytes;
-        tag = in.readTag();
+    private long varint() {
+        long value = 0;
+        for (int shift = 0; place < end && shift < Long.SIZE; shift += VARINT_BITS) {
+            long next = bytes[place++];
+            value |= (next & VARINT_MASK) << shift;
+            if (next >= 0) {
+                // The shortest form does not end with zeros, and a long has room for all of its bits.
+                isUsual &= shift == 0 || (next != 0 && value >>> shift == next);
+                return value;
+            }
+        }
+        isUsual = false;
+        return 0;
     }
 }

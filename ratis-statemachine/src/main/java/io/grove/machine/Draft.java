@@ -159,7 +159,7 @@ final class Draft {
         contentDigest -= StateDigest.metadata(parent, parentBefore);
         tree = tree.create(path, znode, zxid);
         contentDigest += StateDigest.metadata(parent, existing(parent));
-        contentDigest += StateDigest.metadata(path, znode) + StateDigest.data(path, znode.data());
+        contentDigest += StateDigest.znode(path, znode);
         if (!znode.owner().isNone()) {
             sessions = sessions.withEphemeral(znode.owner(), path);
         }
@@ -176,7 +176,7 @@ final class Draft {
             throw new IllegalStateException("PARENT_EXISTS: no znode " + path);
         }
         contentDigest -= StateDigest.metadata(parent, parentBefore);
-        contentDigest -= StateDigest.metadata(path, znode) + StateDigest.data(path, znode.data());
+        contentDigest -= StateDigest.znode(path, znode);
         tree = tree.delete(path, zxid);
         Znode parentAfter = existing(parent);
         contentDigest += StateDigest.metadata(parent, parentAfter);
@@ -190,8 +190,8 @@ final class Draft {
     Znode setData(ZnodePath path, Znode old, byte @Nullable [] data) {
         tree = tree.setData(path, data, zxid, timeMs);
         Znode znode = existing(path);
-        contentDigest -= StateDigest.metadata(path, old) + StateDigest.data(path, old.data());
-        contentDigest += StateDigest.metadata(path, znode) + StateDigest.data(path, data);
+        contentDigest -= StateDigest.znode(path, old);
+        contentDigest += StateDigest.znode(path, znode);
         changes.add(new Change.DataChanged(path, old.acl()));
         return znode;
     }

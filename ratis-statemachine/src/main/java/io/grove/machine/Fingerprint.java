@@ -24,12 +24,24 @@ final class Fingerprint {
         return this;
     }
 
-    Fingerprint add(String text) {
-        long polynomial = 0;
-        for (int i = 0; i < text.length(); i++) {
-            polynomial = polynomial * GOLDEN_GAMMA + text.charAt(i);
+    /** A text as it enters a fingerprint, for those that enter many. */
+    record Text(int length, long polynomial) {
+        static Text of(String text) {
+            long polynomial = 0;
+            int length = text.length();
+            for (int i = 0; i < length; i++) {
+                polynomial = polynomial * GOLDEN_GAMMA + text.charAt(i);
+            }
+            return new Text(length, polynomial);
         }
-        return add(text.length()).add(polynomial);
+    }
+
+    Fingerprint add(String text) {
+        return add(Text.of(text));
+    }
+
+    Fingerprint add(Text text) {
+        return add(text.length).add(text.polynomial);
     }
 
     /** Null and empty differ. */

@@ -57,7 +57,7 @@ public final class Invariants {
         List<String> owned = new ArrayList<>();
         for (TreeWalk walk = state.tree().walk(); walk.advance(); ) {
             Znode znode = walk.znode();
-            checkZnode(state, walk.path(), znode);
+            checkZnode(state, walk);
             if (znode.kind() == NodeKind.EPHEMERAL) {
                 owned.add(znode.owner() + " " + walk.path());
             }
@@ -76,28 +76,32 @@ public final class Invariants {
         }
     }
 
-    private static void checkZnode(MachineState state, ZnodePath path, Znode znode) {
+    /** Makes neither a path nor a lambda for a sound leaf: a member that starts checks millions. */
+    private static void checkZnode(MachineState state, TreeWalk at) {
+        Znode znode = at.znode();
         boolean isEphemeral = znode.kind() == NodeKind.EPHEMERAL;
-        require(
-                isEphemeral != znode.owner().isNone()
-                        && (!isEphemeral || state.sessions().find(znode.owner()) != null),
-                "EPHEMERAL_HAS_LIVE_OWNER",
-                () -> path + " is " + znode.kind() + " and owned by session " + znode.owner());
-        require(!isEphemeral || znode.createCount() == 0, "EPHEMERAL_IS_LEAF", () -> path + " had a child");
-        require(
-                znode.createCount() >= znode.children().size() - initialChildren(path),
-                "SEQUENCE_NEVER_REUSED",
-                () -> path + " has more children than were created in it");
-        require(
-                znode.czxid() <= Math.min(znode.mzxid(), znode.pzxid())
-                        && Math.max(znode.mzxid(), znode.pzxid()) <= state.zxid(),
-                "ZXID_MONOTONIC",
-                () -> path + " has a zxid out of order: " + znode.stat());
-        require(
-                znode.ctimeMs() <= znode.mtimeMs() && znode.mtimeMs() <= state.timeMs(),
-                "TIME_MONOTONIC",
-                () -> path + " has a time out of order: " + znode.stat());
-        checkDescendants(path, znode);
+        if (isEphemeral == znode.owner().isNone() || (isEphemeral && state.sessions().find(znode.owner()) == null)) {
+            throw broken(
+                    "EPHEMERAL_HAS_LIVE_OWNER",
+                    at.path() + " is " + znode.kind() + " and owned by session " + znode.owner());
+        }
+        if (isEphemeral && znode.createCount() != 0) {
+            throw broken("EPHEMERAL_IS_LEAF", at.path() + " had a child");
+        }
+        int children = znode.children().size();
+        if (znode.createCount() < children && znode.createCount() < children - initialChildren(at.path())) {
+            throw broken("SEQUENCE_NEVER_REUSED", at.path() + " has more children than were created in it");
+        }
+        if (znode.czxid() > Math.min(znode.mzxid(), znode.pzxid())
+                || Math.max(znode.mzxid(), znode.pzxid()) > state.zxid()) {
+            throw broken("ZXID_MONOTONIC", at.path() + " has a zxid out of order: " + znode.stat());
+        }
+        if (znode.ctimeMs() > znode.mtimeMs() || znode.mtimeMs() > state.timeMs()) {
+            throw broken("TIME_MONOTONIC", at.path() + " has a time out of order: " + znode.stat());
+        }
+        if (children != 0 || znode.descendants() != 0 || znode.descendantBytes() != 0) {
+            checkDescendants(at.path(), znode);
+        }
     }
 
     /** Number of its children in the initial tree, which no command created. */
@@ -198,7 +202,11 @@ public final class Invariants {
 
     private static void require(boolean holds, String invariant, Supplier<String> message) {
         if (!holds) {
-            throw new IllegalStateException(invariant + ": " + message.get());
+            throw broken(invariant, message.get());
         }
+    }
+
+    private static IllegalStateException broken(String invariant, String message) {
+        return new IllegalStateException(invariant + ": " + message);
     }
 }

@@ -1,5 +1,10 @@
 package io.grove.machine;
 
+import io.grove.machine.Fingerprint.Text;
+import io.grove.tree.NodeKind;
+import io.grove.tree.Identity;
+import io.grove.tree.Permission;
+import java.util.Arrays;
 import io.grove.command.FeatureLevel;
 import io.grove.session.RecordedWrite;
 import io.grove.session.Session;
@@ -42,6 +47,11 @@ public final class StateDigest {
     private static final long TAG_WRITE = 5;
     private static final long TAG_QUOTA = 6;
 
+    private static final Text[] KINDS =
+            Arrays.stream(NodeKind.values()).map(kind -> Text.of(kind.name())).toArray(Text[]::new);
+    private static final Text OPEN_SCHEME = Text.of(Identity.ANYONE.scheme());
+    private static final Text OPEN_ID = Text.of(Identity.ANYONE.id());
+
     private StateDigest() {}
 
     /** Computes the digest from the whole state, in time proportional to its size. */
@@ -66,8 +76,7 @@ public final class StateDigest {
         long sum = 0;
         TreeWalk walk = tree.walk();
         while (walk.advance()) {
-            sum += metadata(walk.path(), walk.znode())
-                    + data(walk.path(), walk.znode().data());
+            sum += znode(walk.path(), walk.znode());
         }
         for (Session session : sessions) {
             sum += session(session) + writes(session);
@@ -78,9 +87,20 @@ public final class StateDigest {
         return sum;
     }
 
+    /** Both terms of a znode. */
+    static long znode(ZnodePath path, Znode znode) {
+        Text key = Text.of(path.value());
+        return metadata(key, znode) + data(key, znode.data());
+    }
+
     static long metadata(ZnodePath path, Znode znode) {
+        return metadata(Text.of(path.value()), znode);
+    }
+
+    @SuppressWarnings("EnumOrdinal")
+    private static long metadata(Text path, Znode znode) {
         Fingerprint fingerprint = new Fingerprint(TAG_METADATA)
-                .add(path.value())
+                .add(path)
                 .add(znode.czxid())
                 .add(znode.mzxid())
                 .add(znode.pzxid())
@@ -90,7 +110,7 @@ public final class StateDigest {
                 .add(znode.createCount())
                 .add(znode.children().size())
                 .add(znode.owner().value())
-                .add(znode.kind().name())
+                .add(KINDS[znode.kind().ordinal()])
                 .add(znode.ttlMs())
                 .add(znode.aversion());
         addAcl(fingerprint, znode.acl());
@@ -99,6 +119,10 @@ public final class StateDigest {
 
     private static void addAcl(Fingerprint fingerprint, Acl acl) {
         fingerprint.add(acl.entries().size());
+        if (acl.isOpen()) {
+            fingerprint.add(OPEN_SCHEME).add(OPEN_ID).add(Permission.ALL);
+            return;
+        }
         for (AclEntry entry : acl.entries()) {
             fingerprint
                     .add(entry.identity().scheme())
@@ -121,8 +145,8 @@ public final class StateDigest {
                 .value();
     }
 
-    static long data(ZnodePath path, byte @Nullable [] data) {
-        return new Fingerprint(TAG_DATA).add(path.value()).add(data).value();
+    private static long data(Text path, byte @Nullable [] data) {
+        return new Fingerprint(TAG_DATA).add(path).add(data).value();
     }
 
     static long session(Session session) {

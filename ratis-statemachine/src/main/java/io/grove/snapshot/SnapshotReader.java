@@ -14,7 +14,6 @@ import io.grove.session.WriteWindow;
 import io.grove.tree.Quota;
 import io.grove.tree.QuotaTable;
 import io.grove.tree.SessionId;
-import io.grove.tree.Stat;
 import io.grove.tree.SystemPaths;
 import io.grove.tree.TreeLoader;
 import io.grove.tree.ZnodePath;
@@ -176,19 +175,21 @@ public final class SnapshotReader {
     private void readZnodes() throws IOException {
         List<ZnodePath> ancestors = new ArrayList<>();
         while (item instanceof SnapshotItem.OfZnode znode) {
-            ZnodePath path = path(znode, ancestors);
-            Stat stat = znode.stat();
-            if (!stat.ephemeralOwner().isNone()) {
-                if (sessions.find(stat.ephemeralOwner()) == null) {
-                    throw new FormatException(
-                            "EPHEMERAL_HAS_LIVE_OWNER: " + path + " of session " + stat.ephemeralOwner());
-                }
-                sessions = sessions.withEphemeral(stat.ephemeralOwner(), path);
-            }
-            loader.add(path, stat, znode.createCount(), znode.acl(), znode.data());
-            znodeCount++;
+            add(path(znode, ancestors), znode);
             item = next();
         }
+    }
+
+    private void add(ZnodePath path, SnapshotItem.OfZnode znode) throws FormatException {
+        SessionId owner = znode.stat().ephemeralOwner();
+        if (!owner.isNone()) {
+            if (sessions.find(owner) == null) {
+                throw new FormatException("EPHEMERAL_HAS_LIVE_OWNER: " + path + " of session " + owner);
+            }
+            sessions = sessions.withEphemeral(owner, path);
+        }
+        loader.add(path, znode.stat(), znode.createCount(), znode.acl(), znode.data());
+        znodeCount++;
     }
 
     /** The path of a znode below one of the last ancestors; adds it to them. */
@@ -196,7 +197,9 @@ public final class SnapshotReader {
         if (znode.depth() < 0 || znode.depth() > ancestors.size()) {
             throw new FormatException("PARENT_EXISTS: znode '" + znode.name() + "' has no parent before it");
         }
-        ancestors.subList(znode.depth(), ancestors.size()).clear();
+        while (ancestors.size() > znode.depth()) {
+            ancestors.remove(ancestors.size() - 1);
+        }
         ZnodePath path = znode.depth() == 0
                 ? ZnodePath.ROOT
                 : ancestors.get(znode.depth() - 1).child(znode.name());

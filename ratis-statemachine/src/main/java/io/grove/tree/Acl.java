@@ -21,7 +21,13 @@ public record Acl(List<AclEntry> entries) {
 
     /** One shared instance for the lists that occur often, otherwise this one: millions of znodes refer to it. */
     public Acl canonical() {
-        return equals(OPEN) ? OPEN : this;
+        return isOpen() ? OPEN : this;
+    }
+
+    /** Whether it equals {@link #OPEN}. A record's {@code equals} is slow until it is compiled, even for itself. */
+    @SuppressWarnings("ReferenceEquality")
+    public boolean isOpen() {
+        return this == OPEN || entries.equals(OPEN.entries);
     }
 
     /** This list as shown to callers without ADMIN: the digests of passwords are left out. */

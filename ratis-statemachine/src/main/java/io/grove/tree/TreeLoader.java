@@ -13,22 +13,19 @@ import org.jspecify.annotations.Nullable;
  * that do not fit, because they come from a file. Not thread-safe.
  */
 public final class TreeLoader {
-    /** A znode whose children are still coming. */
-    private static final class Open {
-        private final ZnodePath path;
-        private final Znode znode;
-        private final int numChildren;
-        private final List<String> names = new ArrayList<>(0);
-        private final List<Znode> children = new ArrayList<>(0);
-
-        Open(ZnodePath path, Znode znode, int numChildren) {
-            this.path = path;
-            this.znode = znode;
-            this.numChildren = numChildren;
-        }
-    }
+    /**
+     * A znode whose children are still coming.
+     *
+     * @param firstChild where they begin in {@link #names} and {@link #children}
+     */
+    private record Open(ZnodePath path, Znode znode, int numChildren, int firstChild) {}
 
     private final Deque<Open> open = new ArrayDeque<>();
+
+    /** The completed children of all open znodes, those of the deepest one last. */
+    private final List<Znode> children = new ArrayList<>();
+
+    private final List<String> names = new ArrayList<>();
     private int count;
 
     /**
@@ -45,9 +42,10 @@ public final class TreeLoader {
             throw new IllegalArgumentException("znode " + path + " at place " + count + ": the root comes first");
         }
         if (!path.isRoot()) {
-            closeUpTo(path.parent(), path);
+            closeUpToParentOf(path);
         }
-        open.push(new Open(path, Znode.restored(stat, createCount, shared(acl), data), stat.numChildren()));
+        Znode znode = Znode.restored(stat, createCount, shared(acl), data);
+        open.push(new Open(path, znode, stat.numChildren(), children.size()));
         count++;
     }
 
@@ -64,12 +62,15 @@ public final class TreeLoader {
 
     /** The parent's instance if the list is the same, as it is for most znodes. */
     private Acl shared(Acl acl) {
+        if (acl.isOpen()) {
+            return Acl.OPEN;
+        }
         boolean isLikeParent = !open.isEmpty() && open.getFirst().znode.acl().equals(acl);
-        return isLikeParent ? open.getFirst().znode.acl() : acl.canonical();
+        return isLikeParent ? open.getFirst().znode.acl() : acl;
     }
 
-    private void closeUpTo(ZnodePath parent, ZnodePath path) {
-        while (!open.getFirst().path.equals(parent)) {
+    private void closeUpToParentOf(ZnodePath path) {
+        while (!path.isChildOf(open.getFirst().path)) {
             if (open.size() == 1) {
                 throw new IllegalArgumentException("PARENT_EXISTS: znode " + path + " has no parent before it");
             }
@@ -80,16 +81,26 @@ public final class TreeLoader {
     private void closeLast() {
         String name = open.getFirst().path.name();
         Znode znode = completed();
-        open.getFirst().names.add(name);
-        open.getFirst().children.add(znode);
+        names.add(name);
+        children.add(znode);
     }
 
     private Znode completed() {
         Open last = open.pop();
-        if (last.children.size() != last.numChildren) {
+        int found = children.size() - last.firstChild;
+        if (found != last.numChildren) {
             throw new IllegalArgumentException(
-                    "znode " + last.path + " has " + last.children.size() + " children, not " + last.numChildren);
+                    "znode " + last.path + " has " + found + " children, not " + last.numChildren);
         }
-        return last.znode.withChildren(PersistentSortedMap.ofSorted(last.names, last.children));
+        return found == 0 ? last.znode : last.znode.withChildren(takeChildren(last.firstChild));
+    }
+
+    private PersistentSortedMap<String, Znode> takeChildren(int first) {
+        List<String> takenNames = names.subList(first, names.size());
+        List<Znode> taken = children.subList(first, children.size());
+        PersistentSortedMap<String, Znode> byName = PersistentSortedMap.ofSorted(takenNames, taken);
+        takenNames.clear();
+        taken.clear();
+        return byName;
     }
 }

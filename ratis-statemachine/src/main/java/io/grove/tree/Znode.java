@@ -113,7 +113,9 @@ public final class Znode {
         ZnodeAttributes attributes =
                 new ZnodeAttributes(stat.kind(), stat.ephemeralOwner(), stat.ttlMs(), acl, stat.aversion());
         Znode created = new Znode(attributes.canonical(), data, stat.czxid(), stat.ctimeMs());
-        return new Znode(created, created.attributes, data, rewrite, family);
+        return rewrite == null && family == null
+                ? created
+                : new Znode(created, created.attributes, data, rewrite, family);
     }
 
     private static void require(boolean holds, String parts, Stat stat) {

@@ -30,7 +30,7 @@ record ZnodeAttributes(NodeKind kind, SessionId owner, long ttlMs, Acl acl, long
     /** A shared instance for the attributes that most znodes have, otherwise this one. */
     ZnodeAttributes canonical() {
         // Such a kind has neither an owner nor a time to live.
-        return kind == NodeKind.PERSISTENT && aversion == 0 && acl.equals(Acl.OPEN) ? PLAIN : this;
+        return kind == NodeKind.PERSISTENT && aversion == 0 && acl.isOpen() ? PLAIN : this;
     }
 
     ZnodeAttributes withAcl(Acl aclAfter) {

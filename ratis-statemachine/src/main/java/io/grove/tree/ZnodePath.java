@@ -86,6 +86,12 @@ public final class ZnodePath implements Comparable<ZnodePath> {
         return new ZnodePath(isRoot() ? "/" + name : value + "/" + name, true);
     }
 
+    /** Whether {@code other} is the parent of this path. */
+    boolean isChildOf(ZnodePath other) {
+        int slash = value.lastIndexOf('/');
+        return slash == 0 ? other.isRoot() && !isRoot() : slash == other.value.length() && value.startsWith(other.value);
+    }
+
     /** Whether this is {@code other} or below it. */
     public boolean isWithin(ZnodePath other) {
         return other.isRoot()
