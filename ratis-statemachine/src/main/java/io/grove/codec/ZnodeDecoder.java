@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the item of a znode without protobuf's library. A member that starts runs this a million times before its VM
- * has compiled much, so that little code counts. It takes only what the encoder writes: fields in their order, each once
- * and in its shortest form. Everything else is left to {@link SnapshotCodec}, which also says what is wrong. One decoder
- * serves one item.
+ * has compiled much, so it pays to have little code. It takes only what the encoder writes: fields in their order, each
+ * once and in its shortest form. Everything else is left to {@link SnapshotCodec}, which also says what is wrong. One
+ * decoder serves one item.
  */
 final class ZnodeDecoder {
     private static final int WIRE_TYPE_BITS = 3;

@@ -80,7 +80,8 @@ public final class Invariants {
     private static void checkZnode(MachineState state, TreeWalk at) {
         Znode znode = at.znode();
         boolean isEphemeral = znode.kind() == NodeKind.EPHEMERAL;
-        if (isEphemeral == znode.owner().isNone() || (isEphemeral && state.sessions().find(znode.owner()) == null)) {
+        if (isEphemeral == znode.owner().isNone()
+                || (isEphemeral && state.sessions().find(znode.owner()) == null)) {
             throw broken(
                     "EPHEMERAL_HAS_LIVE_OWNER",
                     at.path() + " is " + znode.kind() + " and owned by session " + znode.owner());

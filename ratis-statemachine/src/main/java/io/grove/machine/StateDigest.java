@@ -1,23 +1,23 @@
 package io.grove.machine;
 
-import io.grove.machine.Fingerprint.Text;
-import io.grove.tree.NodeKind;
-import io.grove.tree.Identity;
-import io.grove.tree.Permission;
-import java.util.Arrays;
 import io.grove.command.FeatureLevel;
+import io.grove.machine.Fingerprint.Text;
 import io.grove.session.RecordedWrite;
 import io.grove.session.Session;
 import io.grove.session.SessionTable;
 import io.grove.tree.Acl;
 import io.grove.tree.AclEntry;
+import io.grove.tree.Identity;
+import io.grove.tree.NodeKind;
+import io.grove.tree.Permission;
 import io.grove.tree.Quota;
 import io.grove.tree.QuotaTable;
 import io.grove.tree.SessionId;
-import io.grove.tree.TreeWalk;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
 import io.grove.tree.ZnodeTree;
+import io.grove.tree.ZnodeVisitor;
+import java.util.Arrays;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -72,12 +72,25 @@ public final class StateDigest {
                 : fingerprint.add(featureLevel).value();
     }
 
-    static long contentOf(ZnodeTree tree, SessionTable sessions, QuotaTable quotas) {
-        long sum = 0;
-        TreeWalk walk = tree.walk();
-        while (walk.advance()) {
-            sum += znode(walk.path(), walk.znode());
+    /** The terms of the znodes that it has visited, in any order. Not thread-safe. */
+    public static final class OfZnodes implements ZnodeVisitor {
+        private long sum;
+
+        @Override
+        public void visit(ZnodePath path, Znode znode) {
+            sum += znode(path, znode);
         }
+    }
+
+    static long contentOf(ZnodeTree tree, SessionTable sessions, QuotaTable quotas) {
+        OfZnodes znodes = new OfZnodes();
+        tree.forEach(znodes);
+        return contentOf(znodes, sessions, quotas);
+    }
+
+    /** The content digest of a state whose znodes were all visited, each once. */
+    public static long contentOf(OfZnodes znodes, SessionTable sessions, QuotaTable quotas) {
+        long sum = znodes.sum;
         for (Session session : sessions) {
             sum += session(session) + writes(session);
         }

@@ -7,6 +7,7 @@ import io.grove.collection.PersistentSortedMap;
 import io.grove.command.FeatureLevel;
 import io.grove.machine.Invariants;
 import io.grove.machine.MachineState;
+import io.grove.machine.StateDigest;
 import io.grove.session.RecordedWrite;
 import io.grove.session.Session;
 import io.grove.session.SessionTable;
@@ -29,7 +30,8 @@ import java.util.List;
  */
 public final class SnapshotReader {
     private final ItemReader items;
-    private final TreeLoader loader = new TreeLoader();
+    private final StateDigest.OfZnodes znodeTerms = new StateDigest.OfZnodes();
+    private final TreeLoader loader = new TreeLoader(znodeTerms);
     private SessionTable sessions = SessionTable.empty();
     private QuotaTable quotas = QuotaTable.EMPTY;
     private long writeCount;
@@ -100,8 +102,10 @@ public final class SnapshotReader {
         if (items.next() != null) {
             throw new FormatException("something stands behind the end of the snapshot");
         }
-        MachineState state = MachineState.restored(
-                finished(), sessions, quotas, header.zxid(), header.timeMs(), header.featureLevel());
+        ZnodeTree tree = finished();
+        long contentDigest = StateDigest.contentOf(znodeTerms, sessions, quotas);
+        MachineState state = new MachineState(
+                tree, sessions, quotas, header.zxid(), header.timeMs(), contentDigest, header.featureLevel());
         if (state.digest() != header.digest()) {
             throw new FormatException(String.format(
                     "the digest of the state is %016x, but should be %016x", state.digest(), header.digest()));

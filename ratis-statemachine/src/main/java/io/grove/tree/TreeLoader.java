@@ -26,7 +26,18 @@ public final class TreeLoader {
     private final List<Znode> children = new ArrayList<>();
 
     private final List<String> names = new ArrayList<>();
+    private final ZnodeVisitor visitor;
     private int count;
+
+    /** A loader that only builds the tree. */
+    public TreeLoader() {
+        this((path, znode) -> {});
+    }
+
+    /** A loader that shows each znode to a visitor as it is in the tree, a parent after its children. */
+    public TreeLoader(ZnodeVisitor visitor) {
+        this.visitor = visitor;
+    }
 
     /**
      * Adds the next znode.
@@ -92,7 +103,9 @@ public final class TreeLoader {
             throw new IllegalArgumentException(
                     "znode " + last.path + " has " + found + " children, not " + last.numChildren);
         }
-        return found == 0 ? last.znode : last.znode.withChildren(takeChildren(last.firstChild));
+        Znode znode = found == 0 ? last.znode : last.znode.withChildren(takeChildren(last.firstChild));
+        visitor.visit(last.path, znode);
+        return znode;
     }
 
     private PersistentSortedMap<String, Znode> takeChildren(int first) {

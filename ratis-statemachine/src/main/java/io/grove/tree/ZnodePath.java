@@ -89,7 +89,9 @@ public final class ZnodePath implements Comparable<ZnodePath> {
     /** Whether {@code other} is the parent of this path. */
     boolean isChildOf(ZnodePath other) {
         int slash = value.lastIndexOf('/');
-        return slash == 0 ? other.isRoot() && !isRoot() : slash == other.value.length() && value.startsWith(other.value);
+        return slash == 0
+                ? other.isRoot() && !isRoot()
+                : slash == other.value.length() && value.startsWith(other.value);
     }
 
     /** Whether this is {@code other} or below it. */
