@@ -12,7 +12,8 @@ import java.util.function.Consumer;
 /**
  * Makes reads linearizable. A barrier is a command that changes nothing; the root after its apply reflects everything
  * that was acknowledged to any client before it was proposed. One barrier serves all reads that arrived before it was
- * proposed: while some are in flight, new reads wait for the next. Guarded by the state lock.
+ * proposed: while some are in flight, new reads wait for the next, until they are as many as those in flight. Otherwise
+ * each barrier that has passed would be followed by one for very few reads. Guarded by the state lock.
  */
 final class BarrierGate {
     /** A few concurrent barriers keep the wait short when the log is slow; more would only add commands. */
@@ -21,6 +22,7 @@ final class BarrierGate {
     private final InternalSession session;
     private Set<Waiter> gathering = new LinkedHashSet<>();
     private int inFlight;
+    private int readsInFlight;
 
     /** A waiting read. */
     static final class Waiter {
@@ -51,27 +53,38 @@ final class BarrierGate {
     }
 
     private void proposeNext() {
-        if (inFlight >= IN_FLIGHT_MAX || gathering.isEmpty()) {
+        if (inFlight >= IN_FLIGHT_MAX || gathering.isEmpty() || gathering.size() < readsInFlight) {
             return;
         }
         Set<Waiter> served = gathering;
+        int reads = served.size();
         gathering = new LinkedHashSet<>();
         inFlight++;
+        readsInFlight += reads;
         // A barrier may be repeated: if its outcome is unknown, its readers wait for another one.
         session.submit(new InternalSession.Write(
-                Caller.ENSEMBLE, new Command.Barrier(), applied -> passed(applied, served), () -> repeat(served)));
+                Caller.ENSEMBLE,
+                new Command.Barrier(),
+                applied -> passed(applied, served, reads),
+                () -> repeat(served, reads)));
     }
 
-    private void passed(Applied applied, Set<Waiter> served) {
+    /** Counts the reads as they were at the proposal: some may have given up since. */
+    private void ended(int reads) {
         inFlight--;
+        readsInFlight -= reads;
+    }
+
+    private void passed(Applied applied, Set<Waiter> served, int reads) {
+        ended(reads);
         List<Waiter> waiters = List.copyOf(served);
         served.clear();
         waiters.forEach(waiter -> waiter.then.accept(applied.next()));
         proposeNext();
     }
 
-    private void repeat(Set<Waiter> served) {
-        inFlight--;
+    private void repeat(Set<Waiter> served, int reads) {
+        ended(reads);
         for (Waiter waiter : served) {
             waiter.home = gathering;
             gathering.add(waiter);
