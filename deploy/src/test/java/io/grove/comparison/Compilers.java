@@ -27,6 +27,12 @@ record Compilers(Map<Path, Long> nanos) {
         return of(pids);
     }
 
+    /** Whether the members are Java VMs. */
+    static boolean areIn(ComparedSystem system) throws IOException {
+        long pid = system.process(ComparedSystem.members().get(0)).pid();
+        return !of(List.of(pid)).nanos.isEmpty();
+    }
+
     static Compilers of(List<Long> pids) throws IOException {
         Map<Path, Long> nanos = new HashMap<>();
         for (long pid : pids) {

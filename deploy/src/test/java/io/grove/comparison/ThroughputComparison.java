@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -28,6 +29,9 @@ final class ThroughputComparison implements Callable<Integer> {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private static final Duration QUIET = Duration.ofSeconds(4);
+
+    /** A Java VM optimises a method after up to 15,000 calls. During fewer, its compilers may only seem to rest. */
+    private static final long QUIET_OPERATIONS = 15_000;
 
     @Option(names = "--grove", required = true)
     private Path launcher;
@@ -132,7 +136,7 @@ final class ThroughputComparison implements Callable<Integer> {
 
     private void warm(ComparedSystem system, ComparedWorkload workload) throws Exception {
         Deadline limit = Deadline.after(Duration.ofSeconds(firstSeconds));
-        boolean isWarm = loaded(system, workload, loop -> awaitCompilers(system, limit));
+        boolean isWarm = loaded(system, workload, loop -> awaitCompilers(system, loop, limit));
         say("%s, %s: %s after %d s"
                 .formatted(
                         workload,
@@ -142,11 +146,17 @@ final class ThroughputComparison implements Callable<Integer> {
     }
 
     /** Whether the compilers of the members and of this process came to rest in time. */
-    private static boolean awaitCompilers(ComparedSystem system, Deadline limit) throws Exception {
+    private static boolean awaitCompilers(ComparedSystem system, ClosedLoop loop, Deadline limit) throws Exception {
+        long operationsMin = Compilers.areIn(system) ? QUIET_OPERATIONS : 1;
         while (!limit.isOver()) {
             Compilers before = Compilers.of(system);
-            Deadline.after(QUIET).pause(QUIET);
-            if (Compilers.of(system).haveRested(before, QUIET)) {
+            Deadline begun = Deadline.after(PATIENCE);
+            long operations = 0;
+            while (operations < operationsMin && !limit.isOver()) {
+                operations +=
+                        loop.measure(Duration.ZERO, QUIET, Map::of, rate -> {}).operations();
+            }
+            if (operations >= operationsMin && Compilers.of(system).haveRested(before, begun.elapsed())) {
                 return true;
             }
         }
