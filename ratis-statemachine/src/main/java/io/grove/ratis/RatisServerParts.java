@@ -59,6 +59,7 @@ final class RatisServerParts implements AutoCloseable {
     private final RaftServer server;
     private final RaftServer.Division division;
     private final AppendsReceived appends = new AppendsReceived();
+    private final InlineCommits commits;
     private final StartPatience patience;
     private final LeaderContact contact;
     private final RatisLog log;
@@ -103,6 +104,7 @@ final class RatisServerParts implements AutoCloseable {
         snapshots = new RatisSnapshots(settings, collaborators.knownFeatureLevel(), guard.toRestore());
         server = build(settings, guard, collaborators);
         division = server.getDivision(groupId);
+        commits = new InlineCommits(division);
         shortenWrites();
         patience = new StartPatience(server, division, settings.timing());
         contact = new LeaderContact(division, appends);
@@ -164,6 +166,8 @@ final class RatisServerParts implements AutoCloseable {
         leadership.check();
         if (!division.getInfo().isLeader()) {
             log.refusePending();
+        } else if (division.getInfo().isLeaderReady()) {
+            commits.lead();
         }
     }
 
@@ -180,6 +184,7 @@ final class RatisServerParts implements AutoCloseable {
         // files.
         server.getServerRpc().addRaftPeers(named);
         server.start();
+        commits.start();
         snapshots.connect(this::askForSnapshot);
         leadership.connect(division.getInfo());
         gauges = new RatisGauges(meters, division, snapshots, log, watchdog, disk);
@@ -214,6 +219,7 @@ final class RatisServerParts implements AutoCloseable {
         RaftLog raftLog = division.getRaftLog();
         if (raftLog.getLastCommittedIndex() < committedBefore) {
             raftLog.updateCommitIndex(committedBefore, division.getInfo().getCurrentTerm(), false);
+            commits.committed();
         }
     }
 

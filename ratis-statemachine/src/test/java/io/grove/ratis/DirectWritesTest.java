@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
-import org.apache.ratis.server.RaftServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,16 +41,12 @@ class DirectWritesTest {
     @Test
     void theAnswersOfAMemberBypassThePool() throws Exception {
         try (TestGroup group = new TestGroup(folder, 1).start()) {
-            assertThat(RatisFields.read(division(group.member("n1")), "serverExecutor"))
+            assertThat(RatisFields.read(group.member("n1").division(), "serverExecutor"))
                     .isInstanceOf(InlineAnswers.class);
         }
     }
 
     private static Object openFile(TestMember member) {
-        return RatisFields.read(DirectWrites.writerOf(division(member)), "fileChannel");
-    }
-
-    private static RaftServer.Division division(TestMember member) {
-        return ((RatisServerParts) RatisFields.read(member.node, "parts")).division();
+        return RatisFields.read(DirectWrites.writerOf(member.division()), "fileChannel");
     }
 }

@@ -24,6 +24,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.server.RaftServer;
 
 /** A member under test: a real {@link RatisNode}, and everything it has told. */
 final class TestMember implements AppliedListener {
@@ -81,6 +82,11 @@ final class TestMember implements AppliedListener {
     @Override
     public boolean isAwaited() {
         return hasClients;
+    }
+
+    /** Ratis's server, whose monitor is the server lock. */
+    RaftServer.Division division() {
+        return ((RatisServerParts) RatisFields.read(node, "parts")).division();
     }
 
     boolean leads() {
