@@ -12,9 +12,10 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe; only the apply thread waits.
  */
 final class ApplySignal extends AwaitForSignal {
+    @SuppressWarnings("UnnecessaryLambda") // Its identity matters.
     private static final Runnable IDLE = () -> {};
 
-    /** Ratis looks every 100 ms for the signals that it loses, which is a tenth of the work of an idle member. */
+    /** Ratis asks for 100 ms, because its own signal gets lost. This longer wait saves an idle member a tenth. */
     private static final long WAIT_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
 
     private final Semaphore signals = new Semaphore(0);
@@ -26,14 +27,13 @@ final class ApplySignal extends AwaitForSignal {
         super("apply");
     }
 
-    /** Returns whether the apply thread begins the step after this call; false if that thread is busy. */
+    /** Leaves a step to the apply thread; returns false if that thread is busy. */
     boolean offer(Runnable step) {
-        Runnable before = next.compareAndExchange(IDLE, step);
-        if (IDLE.equals(before)) {
+        boolean isTaken = next.compareAndSet(IDLE, step);
+        if (isTaken) {
             signal();
-            return true;
         }
-        return step.equals(before);
+        return isTaken;
     }
 
     @Override

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Lets the idle apply thread of a leader count the majority. Ratis wakes one thread to count, which wakes the next to
  * apply, so that a lone write would wait for both. The count remains Ratis's own code, under Ratis's server lock. While
- * the apply thread is busy, or the member list changes, Ratis's thread counts. No thread wakes for a count that can
- * commit nothing, as when the leader's disk is the first. Thread-safe.
+ * the apply thread is busy, or the member list changes, Ratis's thread counts. No thread wakes for a count while no
+ * follower is ahead of the commit index, as when the leader's disk is the first. Thread-safe.
  */
 final class InlineCommits {
     private static final String SIGNAL = "awaitForSignal";
@@ -39,7 +39,9 @@ final class InlineCommits {
         if (updater != null
                 && RatisFields.read(updater, SIGNAL) instanceof AwaitForSignal replaced
                 && RatisFields.replace(updater, SIGNAL, apply)) {
+            // The thread may wait on either.
             replaced.signal();
+            apply.signal();
         }
     }
 
@@ -78,7 +80,10 @@ final class InlineCommits {
 
         private final Object countEvent;
         private final Runnable count;
-        private final Runnable step = this::count;
+
+        // Guarded by the owner.
+        private boolean isApplyCounting;
+        private boolean isCountOwed;
 
         Events(Object leader, BlockingQueue<Object> queue, Object owner, Object countEvent, Runnable count) {
             this.leader = leader;
@@ -95,28 +100,51 @@ final class InlineCommits {
 
         @Override
         public void put(Object event) throws InterruptedException {
-            boolean isSettledCount = event.equals(countEvent) && isMemberListSettled();
-            if (!isSettledCount || (mayCommit() && !apply.offer(step))) {
+            if (event.equals(countEvent)) {
+                requestCount();
+            } else {
                 queue.put(event);
             }
         }
 
+        /**
+         * A leader that commits its own removal holds the server lock until the apply thread has ended. So the apply
+         * thread gets no count while the member list changes, and Ratis's thread gets none while the apply thread may
+         * wait for that lock.
+         */
+        private void requestCount() {
+            if (isApplyCounting) {
+                isCountOwed = true;
+            } else if (!isMemberListSettled()) {
+                queue.add(countEvent);
+            } else if (mayCommit()) {
+                isApplyCounting = apply.offer(this::count);
+                if (!isApplyCounting) {
+                    queue.add(countEvent);
+                }
+            }
+        }
+
         private void count() {
+            boolean isCounted;
             synchronized (division) {
-                if (leader.equals(leaderState()) && isMemberListSettled()) {
+                isCounted = leader.equals(leaderState()) && isMemberListSettled();
+                if (isCounted) {
                     count.run();
-                    return;
                 }
             }
             synchronized (owner) {
-                if (!queue.contains(countEvent)) {
-                    queue.add(countEvent);
+                boolean isRequested = isCountOwed || !isCounted;
+                isApplyCounting = false;
+                isCountOwed = false;
+                if (isRequested && !queue.contains(countEvent)) {
+                    requestCount();
                 }
             }
         }
     }
 
-    /** Whether a count can commit anything. If not, the next answer of a follower asks for another one. */
+    /** Whether a follower is ahead of the commit index, or none is needed. If not, its next answer requests a count. */
     private boolean mayCommit() {
         long committed = division.getRaftLog().getLastCommittedIndex();
         long[] matches = division.getInfo().getFollowerMatchIndices();
@@ -125,10 +153,7 @@ final class InlineCommits {
                 || division.getRaftConf().getCurrentPeers().size() == 1;
     }
 
-    /**
-     * Whether the member list is committed and final, and lets this member vote. A leader that commits its own removal
-     * holds the server lock until the apply thread has ended, so that this thread must not ask for the lock then.
-     */
+    /** Whether the member list is committed and final, and lets this member vote. */
     private boolean isMemberListSettled() {
         RaftConfiguration members = division.getRaftConf();
         return members.getLogEntryIndex() <= division.getRaftLog().getLastCommittedIndex()

@@ -27,15 +27,12 @@ class InlineCommitsTest {
     void theIdleApplyThreadCountsALoneWriteUnderTheServerLock(int members) throws Exception {
         try (TestGroup group = new TestGroup(folder, members).start()) {
             TestMember leader = group.awaitLeader();
-            AtomicReference<Thread> apply = new AtomicReference<>();
-            leader.witness = state -> apply.set(Thread.currentThread());
-            leader.create("/first").get(20, TimeUnit.SECONDS);
-            await().until(() -> isIn(apply.get(), Thread.State.TIMED_WAITING, "await"));
+            Thread apply = idleApplyThread(leader);
 
             CompletableFuture<Void> written;
             synchronized (leader.division()) {
                 written = leader.create("/second");
-                await().atMost(TestGroup.LIMIT).until(() -> isIn(apply.get(), Thread.State.BLOCKED, "count"));
+                awaitCount(apply);
                 assertThat(leader.created).containsExactly("/first");
             }
 
@@ -44,32 +41,48 @@ class InlineCommitsTest {
         }
     }
 
-    private static boolean isIn(Thread thread, Thread.State state, String method) {
-        return thread.getState() == state
-                && Arrays.stream(thread.getStackTrace())
-                        .anyMatch(frame -> frame.getMethodName().equals(method));
-    }
-
-    /** Ratis then holds its lock until the apply thread has ended, while the writes still ask for counts. */
+    /** Ratis then holds its lock until the apply thread has ended, so that thread must not count. */
     @Test
-    void aLeaderThatCommitsItsOwnRemovalAmongWritesEnds() throws Exception {
+    void aLeaderThatCommitsItsOwnRemovalAfterAWriteEnds() throws Exception {
         try (TestGroup group = new TestGroup(folder, 3).start()) {
             TestMember leader = group.awaitLeader();
+            TestMember follower = group.anyFollower();
             Membership all = leader.node.membership();
             List<Member> others = all.voters().stream()
                     .filter(member -> !member.id().equals(leader.settings.self()))
                     .toList();
-            keepWriting(leader);
+            Thread apply = idleApplyThread(leader);
 
-            CompletableFuture<Void> unused = leader.node.change(all, new Membership(0, true, others, List.of()));
+            synchronized (leader.division()) {
+                CompletableFuture<Void> unused = leader.create("/second");
+                awaitCount(apply);
+            }
+            leader.node.change(all, new Membership(0, true, others, List.of())).get(20, TimeUnit.SECONDS);
 
             await().atMost(TestGroup.LIMIT)
                     .until(() -> leader.division().getInfo().getLifeCycleState() == LifeCycle.State.CLOSED);
+            assertThat(leader.created).containsExactly("/first", "/second");
+            await().atMost(TestGroup.LIMIT)
+                    .until(() -> follower.node.membership().voters().size() == 2);
         }
     }
 
-    private static void keepWriting(TestMember member) {
-        CompletableFuture<Void> unused =
-                member.node.propose(TestMember.setData(1, 1)).thenRunAsync(() -> keepWriting(member));
+    /** After a write, so that its wait has just begun. */
+    private static Thread idleApplyThread(TestMember leader) throws Exception {
+        AtomicReference<Thread> apply = new AtomicReference<>();
+        leader.witness = state -> apply.set(Thread.currentThread());
+        leader.create("/first").get(20, TimeUnit.SECONDS);
+        await().until(() -> isIn(apply.get(), Thread.State.TIMED_WAITING, "await"));
+        return apply.get();
+    }
+
+    private static void awaitCount(Thread apply) {
+        await().atMost(TestGroup.LIMIT).until(() -> isIn(apply, Thread.State.BLOCKED, "count"));
+    }
+
+    private static boolean isIn(Thread thread, Thread.State state, String method) {
+        return thread.getState() == state
+                && Arrays.stream(thread.getStackTrace())
+                        .anyMatch(frame -> frame.getMethodName().equals(method));
     }
 }

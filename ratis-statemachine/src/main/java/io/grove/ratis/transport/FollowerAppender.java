@@ -421,7 +421,7 @@ final class FollowerAppender extends LogAppenderBase {
         return Math.min(index, log.getFlushIndex()) > log.getLastCommittedIndex();
     }
 
-    /** Wakes the thread that counts. A transfer of leadership waits for this, too, so it is never left out. */
+    /** Requests a count of the majority. A transfer of leadership waits for this, too, so it is never left out. */
     private void reportMatch() {
         deferrals.setMatchDeferred(false);
         getLeaderState().onFollowerSuccessAppendEntries(getFollower());
