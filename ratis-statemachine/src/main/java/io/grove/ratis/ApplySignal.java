@@ -15,7 +15,7 @@ final class ApplySignal extends AwaitForSignal {
     @SuppressWarnings("UnnecessaryLambda") // Its identity matters.
     private static final Runnable IDLE = () -> {};
 
-    /** Ratis asks for 100 ms, because its own signal gets lost. This longer wait saves an idle member a tenth. */
+    /** Shorter waits are raised to this. Ratis wakes every 100 ms only because its own signal can get lost. */
     private static final long WAIT_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
 
     private final Semaphore signals = new Semaphore(0);
