@@ -52,7 +52,7 @@ final class AccessCodec {
 
     /** {@link Acl#OPEN} has no message, because nearly all lists are that one. */
     static boolean hasMessage(Acl acl) {
-        return !acl.equals(Acl.OPEN);
+        return !acl.isOpen();
     }
 
     static AclRecord encode(Acl acl) {

@@ -25,7 +25,7 @@ final class EncodedBytes {
     }
 
     static long of(Acl acl) {
-        if (acl.equals(Acl.OPEN)) {
+        if (acl.isOpen()) {
             return 0; // The log leaves it out.
         }
         long bytes = 0;

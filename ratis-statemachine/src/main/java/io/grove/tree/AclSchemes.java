@@ -20,7 +20,7 @@ public final class AclSchemes {
      *     caller without a proven identity
      */
     public static @Nullable Acl stored(Acl acl, Caller caller) {
-        if (acl.equals(Acl.OPEN)) {
+        if (acl.isOpen()) {
             return Acl.OPEN;
         }
         if (acl.entries().isEmpty() || acl.entries().size() > ENTRIES_MAX) {

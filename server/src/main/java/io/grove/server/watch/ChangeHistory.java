@@ -95,7 +95,7 @@ public final class ChangeHistory {
     /** Usually shared with the tree, but the tree may drop it. */
     private static long bytes(Acl acl) {
         long bytes = 0;
-        if (!acl.equals(Acl.OPEN)) {
+        if (!acl.isOpen()) {
             for (AclEntry entry : acl.entries()) {
                 bytes += ACL_ENTRY_BYTES
                         + entry.identity().scheme().length()
