@@ -164,7 +164,7 @@ public final class ChangeHistory {
             long at = commandsByZxid.time(place);
             for (WatchableChange watchable : awaited(watch, commandsByZxid.value(place))) {
                 if (sink.caller().may(Permission.READ, watchable.acl())) {
-                    missed.add(at, watchable, states.apply(at), List.of(watch));
+                    missed.add(at, watchable, states.apply(at), FiredWatches.of(List.of(watch)));
                 }
                 if (missed.isOverfull()) {
                     return resync(zxid, watch);

@@ -35,15 +35,15 @@ final class EventFrame {
      * Adds an event.
      *
      * @param state the state after the write with this zxid, null if it is no longer kept
-     * @param watches the watches that match it
+     * @param fired the watches that match it
      */
-    void add(long zxid, WatchableChange watchable, @Nullable MachineState state, List<Watch> watches) {
+    void add(long zxid, WatchableChange watchable, @Nullable MachineState state, FiredWatches fired) {
         WatchEvent event = new WatchEvent(
                 zxid,
                 watchable.type(),
                 watchable.path(),
-                watches.stream().map(Watch::id).toList(),
-                state == null ? null : find(state, watchable.path(), watches));
+                fired.ids(),
+                state == null ? null : find(state, watchable.path(), fired));
         bytesLeft -= event.bytes();
         isOverfull |= sink.knowsResync() && (bytesLeft < 0 || events.size() == eventsMax);
         if (!isOverfull) {
@@ -60,22 +60,16 @@ final class EventFrame {
         return events;
     }
 
-    private @Nullable EventNode find(MachineState state, ZnodePath path, List<Watch> watches) {
-        boolean withData = false;
-        boolean isAskedFor = false;
-        for (Watch watch : watches) {
-            withData |= watch.filter().withData();
-            isAskedFor |= withData || watch.filter().withStat();
-        }
-        Znode znode = isAskedFor ? state.tree().find(path) : null;
+    private @Nullable EventNode find(MachineState state, ZnodePath path, FiredWatches fired) {
+        Znode znode = fired.withStat() ? state.tree().find(path) : null;
         if (znode == null || !sink.caller().may(Permission.READ, znode.acl())) {
             return null;
         }
-        int bytes = withData ? znode.dataLength() : 0;
+        int bytes = fired.withData() ? znode.dataLength() : 0;
         if (bytes > nodeBytesLeft) {
             return null;
         }
         nodeBytesLeft -= bytes;
-        return new EventNode(znode.stat(), withData ? znode.data() : null);
+        return new EventNode(znode.stat(), fired.withData() ? znode.data() : null);
     }
 }

@@ -54,7 +54,7 @@ public final class WatchMatcher {
     }
 
     private void add(Map<WatchSink, Delivery> deliveries, MachineState after, ZnodePath path, Turn turn) {
-        Map<WatchSink, List<Watch>> fired = table.fire(path, turn);
+        Map<WatchSink, FiredWatches> fired = table.fire(path, turn);
         Znode znode = fired.isEmpty() ? null : after.tree().find(path);
         if (znode != null) {
             add(deliveries, after, new WatchableChange(WatchEventType.NODE_TURN, path, znode.acl()), fired);
@@ -65,7 +65,7 @@ public final class WatchMatcher {
             Map<WatchSink, Delivery> deliveries,
             MachineState after,
             WatchableChange watchable,
-            Map<WatchSink, List<Watch>> fired) {
+            Map<WatchSink, FiredWatches> fired) {
         fired.forEach((sink, watches) -> {
             if (sink.caller().may(Permission.READ, watchable.acl())) {
                 deliveries.computeIfAbsent(sink, s -> new Delivery(s, after)).add(watchable, watches);
@@ -87,20 +87,25 @@ public final class WatchMatcher {
     }
 
     /** The watches that match this event, by sink; one-shot watches are removed. */
-    private Map<WatchSink, List<Watch>> fired(WatchableChange watchable) {
-        Map<WatchSink, List<Watch>> fired = table.fire(watchable.path(), watchable);
+    private Map<WatchSink, FiredWatches> fired(WatchableChange watchable) {
+        Map<WatchSink, FiredWatches> fired = table.fire(watchable.path(), watchable);
         if (watchable.type() != WatchEventType.NODE_CHILDREN_CHANGED && table.hasRecursive()) {
             for (ZnodePath at = watchable.path(); !at.isRoot(); ) {
                 at = at.parent();
-                table.fire(at, watchable).forEach((sink, watches) -> fired.merge(sink, watches, WatchMatcher::joined));
+                fired = joined(fired, table.fire(at, watchable));
             }
         }
         return fired;
     }
 
-    private static List<Watch> joined(List<Watch> some, List<Watch> more) {
-        some.addAll(more);
-        return some;
+    private static Map<WatchSink, FiredWatches> joined(
+            Map<WatchSink, FiredWatches> some, Map<WatchSink, FiredWatches> more) {
+        if (some.isEmpty() || more.isEmpty()) {
+            return some.isEmpty() ? more : some;
+        }
+        Map<WatchSink, FiredWatches> all = new LinkedHashMap<>(some);
+        more.forEach((sink, watches) -> all.merge(sink, watches, FiredWatches::and));
+        return all;
     }
 
     /** The events of one command for one sink. */
@@ -117,9 +122,9 @@ public final class WatchMatcher {
             this.frame = new EventFrame(sink, EVENTS_PER_COMMAND_MAX);
         }
 
-        void add(WatchableChange watchable, List<Watch> fired) {
+        void add(WatchableChange watchable, FiredWatches fired) {
             frame.add(after.zxid(), watchable, after, fired);
-            inFrame.add(fired);
+            inFrame.add(fired.watches());
             if (frame.isOverfull()) {
                 inFrame.forEach(watches -> watches.forEach(watch -> concerned.put(watch.id(), watch)));
                 inFrame.clear();

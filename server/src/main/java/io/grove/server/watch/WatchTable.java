@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * All watches of one member, by path and by sink. They exist only in memory: a watch belongs to one stream, and ends
@@ -30,6 +31,19 @@ public final class WatchTable {
     private int recursiveCount;
     private final Turns turns = new Turns();
 
+    /** With fewer watches at a path, looking at each is about as fast as looking up the last match. */
+    static final int REMEMBERED_WATCHES_MIN = 8;
+
+    /** For paths with many watches, until one comes or goes there: the events of a znode are mostly alike. */
+    private final Map<ZnodePath, Match> lastMatches = new HashMap<>();
+
+    /** The watches at one path that match all events of this type for znodes of this depth, at or below that path. */
+    private record Match(WatchEventType type, int depth, Map<WatchSink, FiredWatches> fired) {
+        boolean holdsFor(WatchableChange watchable) {
+            return type == watchable.type() && depth == watchable.path().depth();
+        }
+    }
+
     /** Adds a watch; returns false if the sink already has its id. */
     public boolean add(WatchSink sink, Watch watch) {
         if (bySink.computeIfAbsent(sink, s -> new LinkedHashMap<>()).putIfAbsent(watch.id(), watch) != null) {
@@ -39,6 +53,7 @@ public final class WatchTable {
                 watch.path(),
                 Map.of(sink, Map.of(watch.id(), watch)),
                 (atPath, added) -> with(atPath, sink, with(atPath.getOrDefault(sink, Map.of()), watch.id(), watch)));
+        lastMatches.remove(watch.path());
         changeCounts(sink, watch, 1);
         if (watch.turn() != null) {
             turns.add(watch.turn());
@@ -150,23 +165,40 @@ public final class WatchTable {
     }
 
     /**
-     * The watches at exactly this path that match the event, by sink, oldest first. One-shot watches among them are
-     * removed.
+     * The watches at exactly this path that match an event at or below it, by sink, oldest first. One-shot watches
+     * among them are removed. Callers must not change the map.
      */
-    Map<WatchSink, List<Watch>> fire(ZnodePath path, WatchableChange watchable) {
-        Map<WatchSink, List<Watch>> fired = new LinkedHashMap<>();
+    Map<WatchSink, FiredWatches> fire(ZnodePath path, WatchableChange watchable) {
+        Match last = lastMatches.get(path);
+        if (last != null && last.holdsFor(watchable)) {
+            return last.fired;
+        }
+        Map<WatchSink, FiredWatches> fired = matching(path, watch -> watch.awaits(watchable));
+        int countBefore = count;
+        int firedCount = 0;
+        for (Map.Entry<WatchSink, FiredWatches> ofSink : fired.entrySet()) {
+            removeOneShots(ofSink.getKey(), ofSink.getValue().watches());
+            firedCount += ofSink.getValue().watches().size();
+        }
+        if (firedCount >= REMEMBERED_WATCHES_MIN && count == countBefore) {
+            lastMatches.put(path, new Match(watchable.type(), watchable.path().depth(), fired));
+        }
+        return fired;
+    }
+
+    private Map<WatchSink, FiredWatches> matching(ZnodePath path, Predicate<Watch> matches) {
+        Map<WatchSink, FiredWatches> fired = new LinkedHashMap<>();
         at(path).forEach((sink, watches) -> {
-            List<Watch> ofSink = new ArrayList<>(watches.size());
+            List<Watch> ofSink = new ArrayList<>();
             for (Watch watch : watches.values()) {
-                if (watch.awaits(watchable)) {
+                if (matches.test(watch)) {
                     ofSink.add(watch);
                 }
             }
             if (!ofSink.isEmpty()) {
-                fired.put(sink, ofSink);
+                fired.put(sink, FiredWatches.of(ofSink));
             }
         });
-        fired.forEach(this::removeOneShots);
         return fired;
     }
 
@@ -176,17 +208,9 @@ public final class WatchTable {
     }
 
     /** The watches that wait for this turn of this znode, by sink. From now on they wait for its deletion. */
-    Map<WatchSink, List<Watch>> fire(ZnodePath path, Turn turn) {
-        Map<WatchSink, List<Watch>> fired = new LinkedHashMap<>();
-        at(path).forEach((sink, watches) -> {
-            List<Watch> ofSink = watches.values().stream()
-                    .filter(watch -> turn.equals(watch.turn()))
-                    .toList();
-            if (!ofSink.isEmpty()) {
-                fired.put(sink, ofSink);
-            }
-        });
-        fired.forEach((sink, watches) -> watches.forEach(watch -> {
+    Map<WatchSink, FiredWatches> fire(ZnodePath path, Turn turn) {
+        Map<WatchSink, FiredWatches> fired = matching(path, watch -> turn.equals(watch.turn()));
+        fired.forEach((sink, ofSink) -> ofSink.watches().forEach(watch -> {
             remove(sink, watch);
             add(sink, Watch.ofDeletion(watch.id(), path));
         }));
@@ -212,6 +236,7 @@ public final class WatchTable {
         if (ofSink.isEmpty()) {
             bySink.remove(sink);
         }
+        lastMatches.remove(watch.path());
         changeCounts(sink, watch, -1);
         if (watch.turn() != null) {
             turns.remove(watch.turn());

@@ -2,15 +2,26 @@ package io.grove.server.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grove.tree.Acl;
 import io.grove.tree.ZnodePath;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class WatchTableTest {
     private static final ZnodePath PATH = new ZnodePath("/a");
+    private static final List<ZnodePath> CHANGED =
+            List.of(PATH, PATH.child("b"), PATH.child("c"), PATH.child("b").child("c"));
+    private static final List<WatchEventType> TYPES =
+            List.of(WatchEventType.NODE_DATA_CHANGED, WatchEventType.NODE_CREATED);
 
     private final WatchTable table = new WatchTable();
 
@@ -48,6 +59,52 @@ class WatchTableTest {
                 .succeedsWithin(Duration.ofSeconds(5));
 
         assertThat(table.count()).isZero();
+    }
+
+    @Test
+    void manyWatchesAreNotSearchedAgainForAnEventOfTheSameKind() {
+        TestSink sink = new TestSink();
+        LongStream.rangeClosed(1, WatchTable.REMEMBERED_WATCHES_MIN).forEach(id -> table.add(sink, watch(id)));
+        WatchableChange set = new WatchableChange(WatchEventType.NODE_DATA_CHANGED, PATH, Acl.OPEN);
+
+        assertThat(table.fire(PATH, set)).containsOnlyKeys(sink).isSameAs(table.fire(PATH, set));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void anEventFindsExactlyTheWatchesThatAwaitItWhileOthersComeAndGo(long seed) {
+        Random random = new Random(seed);
+        TestSink sink = new TestSink();
+        List<Watch> standing = new ArrayList<>();
+        for (long step = 1; step <= 5_000; step++) {
+            if (standing.size() < 40 || random.nextInt(10) == 0) {
+                Watch added = anyWatch(step, random);
+                table.add(sink, added);
+                standing.add(added);
+            } else if (random.nextInt(10) == 0) {
+                Watch removed = standing.remove(random.nextInt(standing.size()));
+                table.remove(sink, new WatchSelection.ById(removed.id()));
+            }
+            WatchableChange event = new WatchableChange(any(TYPES, random), any(CHANGED, random), Acl.OPEN);
+            List<Watch> awaiting =
+                    standing.stream().filter(watch -> watch.awaits(event)).toList();
+
+            FiredWatches fired = table.fire(PATH, event).getOrDefault(sink, FiredWatches.of(List.of()));
+
+            assertThat(fired.watches()).as("step %d, %s", step, event).isEqualTo(awaiting);
+            standing.removeIf(watch -> watch.mode().isOneShot() && awaiting.contains(watch));
+        }
+    }
+
+    private static Watch anyWatch(long id, Random random) {
+        Set<WatchEventType> types = random.nextBoolean() ? Set.of() : Set.of(any(TYPES, random));
+        OptionalInt depth = random.nextBoolean() ? OptionalInt.empty() : OptionalInt.of(random.nextInt(3));
+        return new Watch(
+                id, PATH, any(List.of(WatchMode.values()), random), new WatchFilter(types, depth, false, false));
+    }
+
+    private static <T> T any(List<T> values, Random random) {
+        return values.get(random.nextInt(values.size()));
     }
 
     private static Watch watch(long id) {

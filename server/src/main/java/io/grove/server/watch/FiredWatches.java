@@ -1,0 +1,36 @@
+package io.grove.server.watch;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The watches of one sink that match an event, and what they need of it together.
+ *
+ * @param watches in the order in which the event names them
+ * @param ids their ids, in the same order
+ * @param withStat whether one of them requests the znode's metadata, alone or with the data
+ * @param withData whether one of them requests the znode's data
+ */
+record FiredWatches(List<Watch> watches, List<Long> ids, boolean withStat, boolean withData) {
+
+    /** Takes over the list, which must not change afterwards. */
+    static FiredWatches of(List<Watch> watches) {
+        Long[] ids = new Long[watches.size()];
+        boolean withStat = false;
+        boolean withData = false;
+        for (int i = 0; i < ids.length; i++) {
+            Watch watch = watches.get(i);
+            ids[i] = watch.id();
+            withStat |= watch.filter().withStat();
+            withData |= watch.filter().withData();
+        }
+        return new FiredWatches(watches, List.of(ids), withStat || withData, withData);
+    }
+
+    /** These, followed by others. */
+    FiredWatches and(FiredWatches others) {
+        List<Watch> all = new ArrayList<>(watches);
+        all.addAll(others.watches);
+        return of(all);
+    }
+}
