@@ -5,7 +5,7 @@ import io.grove.codec.NewerVersionException;
 import io.grove.codec.SnapshotItem;
 import io.grove.collection.PersistentSortedMap;
 import io.grove.command.FeatureLevel;
-import io.grove.machine.Invariants;
+import io.grove.machine.ContentCheck;
 import io.grove.machine.MachineState;
 import io.grove.machine.StateDigest;
 import io.grove.session.RecordedWrite;
@@ -31,7 +31,6 @@ import java.util.List;
 public final class SnapshotReader {
     private final ItemReader items;
     private final StateDigest.OfZnodes znodeTerms = new StateDigest.OfZnodes();
-    private final TreeLoader loader = new TreeLoader(znodeTerms);
     private SessionTable sessions = SessionTable.empty();
     private QuotaTable quotas = QuotaTable.EMPTY;
     private long writeCount;
@@ -90,7 +89,12 @@ public final class SnapshotReader {
         item = next();
         readQuotas();
         readSessions();
-        readZnodes();
+        ContentCheck contents = new ContentCheck(header.zxid(), header.timeMs());
+        TreeLoader loader = new TreeLoader((path, znode) -> {
+            znodeTerms.visit(path, znode);
+            contents.visit(path, znode);
+        });
+        readZnodes(loader);
         if (!(item instanceof SnapshotItem.Footer footer)) {
             throw unexpected("a znode or the footer");
         }
@@ -102,7 +106,7 @@ public final class SnapshotReader {
         if (items.next() != null) {
             throw new FormatException("something stands behind the end of the snapshot");
         }
-        ZnodeTree tree = finished();
+        ZnodeTree tree = finished(loader);
         long contentDigest = StateDigest.contentOf(znodeTerms, sessions, quotas);
         MachineState state = new MachineState(
                 tree, sessions, quotas, header.zxid(), header.timeMs(), contentDigest, header.featureLevel());
@@ -110,7 +114,7 @@ public final class SnapshotReader {
             throw new FormatException(String.format(
                     "the digest of the state is %016x, but should be %016x", state.digest(), header.digest()));
         }
-        checkInvariants(state);
+        checkInvariants(contents);
         return state;
     }
 
@@ -129,7 +133,7 @@ public final class SnapshotReader {
     }
 
     /** The tree. It must have the system znodes, because the machine relies on them. */
-    private ZnodeTree finished() throws FormatException {
+    private static ZnodeTree finished(TreeLoader loader) throws FormatException {
         ZnodeTree tree = loader.finish();
         for (ZnodePath path : SystemPaths.all()) {
             if (tree.find(path) == null) {
@@ -139,9 +143,9 @@ public final class SnapshotReader {
         return tree;
     }
 
-    private static void checkInvariants(MachineState state) throws FormatException {
+    private void checkInvariants(ContentCheck contents) throws FormatException {
         try {
-            Invariants.checkContents(state);
+            contents.finish(sessions);
         } catch (IllegalStateException e) {
             throw new FormatException("the snapshot breaks an invariant, " + e.getMessage(), e);
         }
@@ -176,15 +180,15 @@ public final class SnapshotReader {
         return recorded;
     }
 
-    private void readZnodes() throws IOException {
+    private void readZnodes(TreeLoader loader) throws IOException {
         List<ZnodePath> ancestors = new ArrayList<>();
         while (item instanceof SnapshotItem.OfZnode znode) {
-            add(path(znode, ancestors), znode);
+            add(loader, path(znode, ancestors), znode);
             item = next();
         }
     }
 
-    private void add(ZnodePath path, SnapshotItem.OfZnode znode) throws FormatException {
+    private void add(TreeLoader loader, ZnodePath path, SnapshotItem.OfZnode znode) throws FormatException {
         SessionId owner = znode.stat().ephemeralOwner();
         if (!owner.isNone()) {
             if (sessions.find(owner) == null) {
