@@ -27,13 +27,20 @@ class LauncherFlagsTest {
         }
         Files.copy(Path.of("grove"), home.resolve("bin/grove"));
         Files.writeString(home.resolve("lib/grove-x.jar"), "");
-        Files.writeString(home.resolve("java/release"), "JAVA_VERSION=\"17.0.15\"\n");
+        useJava("17.0.15");
         Path java = Files.writeString(home.resolve("java/bin/java"), """
                 #!/bin/sh
                 case "$*" in *Rehearsal) env > "$0.env" ;; esac
+                for flag; do
+                  case "$flag" in -XX:DumpLoadedClassList=* | -XX:SharedArchiveFile=*) touch "${flag#*=}" ;; esac
+                done
                 printf '%s\\n' "$@"
                 """);
         assertThat(java.toFile().setExecutable(true)).isTrue();
+    }
+
+    private void useJava(String release) throws IOException {
+        Files.writeString(home.resolve("java/release"), "JAVA_VERSION=\"" + release + "\"\n");
     }
 
     @Test
@@ -93,6 +100,30 @@ class LauncherFlagsTest {
                 .content()
                 .contains("PATH=")
                 .doesNotContain("GROVE_CONTEXT");
+    }
+
+    /** To make an archive takes seconds. */
+    @Test
+    void oneArchiveStaysForEachMajorVersionOfJavaUntilTheJarsChange() throws Exception {
+        assertThat(archivesAfterACommandWith("17.0.15")).containsExactly("17.0.15");
+        assertThat(archivesAfterACommandWith("25")).containsExactlyInAnyOrder("17.0.15", "25");
+        assertThat(archivesAfterACommandWith("25.0.3")).containsExactlyInAnyOrder("17.0.15", "25.0.3");
+
+        Files.writeString(home.resolve("lib/grove-x.jar"), "changed");
+
+        assertThat(archivesAfterACommandWith("25.0.3")).containsExactly("25.0.3");
+    }
+
+    /** The releases of Java in the names of the archives. */
+    private List<String> archivesAfterACommandWith(String release) throws Exception {
+        useJava(release);
+        flags(Map.of("GROVE_CDS", "yes"), "get", "/a");
+        try (Stream<Path> files = Files.list(home.resolve("lib"))) {
+            return files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.endsWith(".jsa"))
+                    .map(name -> name.split("-", 3)[1])
+                    .toList();
+        }
     }
 
     private List<String> collectors(Map<String, String> variables, String... arguments) throws Exception {

@@ -133,7 +133,8 @@ public final class QuickReader implements GroveReader {
     }
 
     private Duration attempt() {
-        Duration half = config.requestTimeout().dividedBy(2);
+        // Duration's own division sets up BigDecimal, which takes a twentieth of a command's time.
+        Duration half = Duration.ofMillis(config.requestTimeout().toMillis() / 2);
         return half.compareTo(firstMax) < 0 ? half : firstMax;
     }
 
