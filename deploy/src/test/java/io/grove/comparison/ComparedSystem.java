@@ -21,6 +21,9 @@ interface ComparedSystem extends AutoCloseable {
     /** Waits until all members serve and follow the same leader. */
     void awaitReady(Deadline deadline) throws Exception;
 
+    /** Whether a member is ready for clients, by the system's own probe. It asks no other member. */
+    boolean isReady(String member);
+
     /** The member that leads. */
     String leader() throws Exception;
 

@@ -115,6 +115,11 @@ final class EtcdSystem implements ComparedSystem {
     }
 
     @Override
+    public boolean isReady(String member) {
+        return ReadinessPage.isGood(ports.get(ComparedSystem.members().indexOf(member)));
+    }
+
+    @Override
     public String leader() {
         return ComparedSystem.members().get(indexOfLeader());
     }

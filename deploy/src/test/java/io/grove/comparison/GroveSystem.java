@@ -72,6 +72,11 @@ class GroveSystem implements ComparedSystem {
     }
 
     @Override
+    public boolean isReady(String member) {
+        return ReadinessPage.isGood(ensemble.layout().member(member).admin());
+    }
+
+    @Override
     public String leader() throws Exception {
         return ensemble.awaitLeader(Deadline.after(Duration.ofSeconds(20)));
     }

@@ -73,24 +73,18 @@ final class ScaleComparison implements Callable<Integer> {
     public Integer call() throws Exception {
         Path folder = Files.createTempDirectory("grove-scale");
         StolenTime before = StolenTime.now();
-        JvmTerms terms = new JvmTerms(heap, snapshotEntries);
         for (String name : systems) {
-            try (ComparedSystem system =
-                    ComparedSystem.named(name, folder.resolve(name), new Launcher(launcher), terms)) {
-                // Members must not outlive this process when it is asked to terminate.
-                Runtime.getRuntime().addShutdownHook(new Thread(system::close));
-                system.start();
-                system.awaitReady(Deadline.after(PATIENCE));
-                note(
-                        system,
-                        "CPU of a member from its start until it is ready, s",
-                        allCpu(system).toMillis() / 3e3);
-                EqualTerms.require(system);
+            try (ComparedSystem system = ensembleOf(name, folder.resolve(name))) {
+                start(system);
                 measureSessions(system);
                 measureZnodes(system);
                 measureCommand(system);
                 measureWrites(system);
                 measureRestart(system);
+            }
+            // Last, when this process has compiled the system's client.
+            try (ComparedSystem system = ensembleOf(name, folder.resolve(name + "-new"))) {
+                measureStart(system);
             }
         }
         String result = terms() + "\n" + StolenTime.now().since(before) + "\n\n" + table.markdown();
@@ -99,6 +93,26 @@ final class ScaleComparison implements Callable<Integer> {
             GeneratedSection.write(page, "scale", result);
         }
         return 0;
+    }
+
+    private ComparedSystem ensembleOf(String name, Path folder) throws Exception {
+        return ComparedSystem.named(name, folder, new Launcher(launcher), new JvmTerms(heap, snapshotEntries));
+    }
+
+    /** Returns the CPU time that all members have used until they are ready. */
+    private static Duration start(ComparedSystem system) throws Exception {
+        // Members must not outlive this process when it is asked to terminate.
+        Runtime.getRuntime().addShutdownHook(new Thread(system::close));
+        system.start();
+        system.awaitReady(Deadline.after(PATIENCE));
+        Duration cpu = allCpu(system);
+        EqualTerms.require(system);
+        return cpu;
+    }
+
+    private void measureStart(ComparedSystem system) throws Exception {
+        note(system, "CPU of a new member until it is ready, s", start(system).toMillis() / 3e3);
+        note(system, "sessions opened per second at new members", openingRate(system));
     }
 
     private String terms() {
@@ -121,7 +135,6 @@ final class ScaleComparison implements Callable<Integer> {
     }
 
     private void measureSessions(ComparedSystem system) throws Exception {
-        note(system, "sessions with an ephemeral, opened per second after the start", openingRate(system));
         Deadline limit = Deadline.after(Duration.ofSeconds(WARMING_TIMES * seconds));
         for (boolean isWarm = false; !isWarm && !limit.isOver(); ) {
             Compilers before = Compilers.of(system);
@@ -129,7 +142,7 @@ final class ScaleComparison implements Callable<Integer> {
             openingRate(system);
             isWarm = Compilers.of(system).haveRested(before, begun.elapsed());
         }
-        note(system, "the same when warm", median(ROUNDS, () -> openingRate(system)));
+        note(system, "sessions with an ephemeral, opened per second", median(ROUNDS, () -> openingRate(system)));
         note(system, "members' CPU while idle, without sessions, % of a core", idleCpu(system));
         List<LoadClient> clients = openSessions(system);
         try {
@@ -297,7 +310,9 @@ final class ScaleComparison implements Callable<Integer> {
         system.process(member).kill();
         Deadline begun = Deadline.after(PATIENCE);
         system.restart(member);
+        begun.await(member + " to be ready", () -> system.isReady(member));
+        double elapsed = begun.elapsed().toMillis() / 1e3;
         system.awaitReady(begun);
-        return begun.elapsed().toMillis() / 1e3;
+        return elapsed;
     }
 }

@@ -92,6 +92,11 @@ final class ZooKeeperSystem implements ComparedSystem {
     }
 
     @Override
+    public boolean isReady(String member) {
+        return mode(ComparedSystem.members().indexOf(member)).isPresent();
+    }
+
+    @Override
     public String leader() {
         return ComparedSystem.members().get(indexOfLeader());
     }
