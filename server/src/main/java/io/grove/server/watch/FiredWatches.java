@@ -1,7 +1,9 @@
 package io.grove.server.watch;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The watches of one sink that match an event, and what they need of it together.
@@ -27,10 +29,18 @@ record FiredWatches(List<Watch> watches, List<Long> ids, boolean withStat, boole
         return new FiredWatches(watches, List.of(ids), withStat || withData, withData);
     }
 
-    /** These, followed by others. */
-    FiredWatches and(FiredWatches others) {
-        List<Watch> all = new ArrayList<>(watches);
-        all.addAll(others.watches);
-        return of(all);
+    /** Those of several paths together, by sink, in the order of the paths. */
+    static Map<WatchSink, FiredWatches> joined(List<Map<WatchSink, FiredWatches>> ofPaths) {
+        if (ofPaths.size() <= 1) {
+            return ofPaths.isEmpty() ? Map.of() : ofPaths.get(0);
+        }
+        Map<WatchSink, List<Watch>> bySink = new LinkedHashMap<>();
+        for (Map<WatchSink, FiredWatches> ofPath : ofPaths) {
+            ofPath.forEach((sink, fired) ->
+                    bySink.computeIfAbsent(sink, s -> new ArrayList<>()).addAll(fired.watches));
+        }
+        Map<WatchSink, FiredWatches> joined = new LinkedHashMap<>();
+        bySink.forEach((sink, watches) -> joined.put(sink, of(watches)));
+        return joined;
     }
 }

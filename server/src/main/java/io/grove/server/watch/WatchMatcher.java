@@ -88,24 +88,17 @@ public final class WatchMatcher {
 
     /** The watches that match this event, by sink; one-shot watches are removed. */
     private Map<WatchSink, FiredWatches> fired(WatchableChange watchable) {
-        Map<WatchSink, FiredWatches> fired = table.fire(watchable.path(), watchable);
-        if (watchable.type() != WatchEventType.NODE_CHILDREN_CHANGED && table.hasRecursive()) {
-            for (ZnodePath at = watchable.path(); !at.isRoot(); ) {
-                at = at.parent();
-                fired = joined(fired, table.fire(at, watchable));
-            }
+        if (watchable.type() == WatchEventType.NODE_CHILDREN_CHANGED || !table.hasRecursive()) {
+            return table.fire(watchable.path(), watchable);
         }
-        return fired;
-    }
-
-    private static Map<WatchSink, FiredWatches> joined(
-            Map<WatchSink, FiredWatches> some, Map<WatchSink, FiredWatches> more) {
-        if (some.isEmpty() || more.isEmpty()) {
-            return some.isEmpty() ? more : some;
+        List<Map<WatchSink, FiredWatches>> ofPaths = new ArrayList<>();
+        ofPaths.add(table.fire(watchable.path(), watchable));
+        for (ZnodePath at = watchable.path(); !at.isRoot(); ) {
+            at = at.parent();
+            ofPaths.add(table.fire(at, watchable));
         }
-        Map<WatchSink, FiredWatches> all = new LinkedHashMap<>(some);
-        more.forEach((sink, watches) -> all.merge(sink, watches, FiredWatches::and));
-        return all;
+        ofPaths.removeIf(Map::isEmpty);
+        return FiredWatches.joined(ofPaths);
     }
 
     /** The events of one command for one sink. */

@@ -30,19 +30,7 @@ public final class WatchTable {
     private volatile int count;
     private int recursiveCount;
     private final Turns turns = new Turns();
-
-    /** With fewer watches at a path, looking at each is about as fast as looking up the last match. */
-    static final int REMEMBERED_WATCHES_MIN = 8;
-
-    /** For paths with many watches, until one comes or goes there: the events of a znode are mostly alike. */
-    private final Map<ZnodePath, Match> lastMatches = new HashMap<>();
-
-    /** The watches at one path that match all events of this type for znodes of this depth, at or below that path. */
-    private record Match(WatchEventType type, int depth, Map<WatchSink, FiredWatches> fired) {
-        boolean holdsFor(WatchableChange watchable) {
-            return type == watchable.type() && depth == watchable.path().depth();
-        }
-    }
+    private final LastMatches lastMatches = new LastMatches();
 
     /** Adds a watch; returns false if the sink already has its id. */
     public boolean add(WatchSink sink, Watch watch) {
@@ -53,7 +41,7 @@ public final class WatchTable {
                 watch.path(),
                 Map.of(sink, Map.of(watch.id(), watch)),
                 (atPath, added) -> with(atPath, sink, with(atPath.getOrDefault(sink, Map.of()), watch.id(), watch)));
-        lastMatches.remove(watch.path());
+        lastMatches.forget(watch.path());
         changeCounts(sink, watch, 1);
         if (watch.turn() != null) {
             turns.add(watch.turn());
@@ -169,27 +157,21 @@ public final class WatchTable {
      * among them are removed. Callers must not change the map.
      */
     Map<WatchSink, FiredWatches> fire(ZnodePath path, WatchableChange watchable) {
-        Match last = lastMatches.get(path);
-        if (last != null && last.holdsFor(watchable)) {
-            return last.fired;
+        Map<WatchSink, FiredWatches> known = lastMatches.find(path, watchable);
+        if (known != null) {
+            return known;
         }
         Map<WatchSink, FiredWatches> fired = matching(path, watch -> watch.awaits(watchable));
-        int countBefore = count;
-        int firedCount = 0;
-        for (Map.Entry<WatchSink, FiredWatches> ofSink : fired.entrySet()) {
-            removeOneShots(ofSink.getKey(), ofSink.getValue().watches());
-            firedCount += ofSink.getValue().watches().size();
-        }
-        if (firedCount >= REMEMBERED_WATCHES_MIN && count == countBefore) {
-            lastMatches.put(path, new Match(watchable.type(), watchable.path().depth(), fired));
-        }
+        // Before one-shot watches are removed, so that a match with any of them is forgotten again.
+        lastMatches.offer(path, watchable, fired);
+        fired.forEach((sink, ofSink) -> removeOneShots(sink, ofSink.watches()));
         return fired;
     }
 
     private Map<WatchSink, FiredWatches> matching(ZnodePath path, Predicate<Watch> matches) {
         Map<WatchSink, FiredWatches> fired = new LinkedHashMap<>();
         at(path).forEach((sink, watches) -> {
-            List<Watch> ofSink = new ArrayList<>();
+            List<Watch> ofSink = new ArrayList<>(1);
             for (Watch watch : watches.values()) {
                 if (matches.test(watch)) {
                     ofSink.add(watch);
@@ -236,7 +218,7 @@ public final class WatchTable {
         if (ofSink.isEmpty()) {
             bySink.remove(sink);
         }
-        lastMatches.remove(watch.path());
+        lastMatches.forget(watch.path());
         changeCounts(sink, watch, -1);
         if (watch.turn() != null) {
             turns.remove(watch.turn());

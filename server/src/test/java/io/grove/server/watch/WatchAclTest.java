@@ -103,6 +103,24 @@ class WatchAclTest {
     }
 
     @Test
+    void manyWatchesOfOneZnodeFollowTheRightsOfTheMomentBesideARecursiveOne() {
+        apply(create("/p", OF_ALICE));
+        TestSink alices = new TestSink(Caller.ANONYMOUS.with(ALICE));
+        for (long id = 1; id <= LastMatches.WATCHES_MIN / 2; id++) {
+            table.add(sink, new Watch(id, new ZnodePath("/p"), WatchMode.PERSISTENT));
+            table.add(alices, new Watch(id, new ZnodePath("/p"), WatchMode.PERSISTENT));
+        }
+        table.add(alices, new Watch(9, ZnodePath.ROOT, WatchMode.PERSISTENT_RECURSIVE));
+
+        apply(set("/p", "first"));
+        sink.caller = alices.caller;
+        apply(set("/p", "second"));
+
+        assertThat(sink.texts()).containsExactly("Da /p [1, 2, 3, 4]");
+        assertThat(alices.texts()).containsExactly("Da /p [1, 2, 3, 4, 9]", "Da /p [1, 2, 3, 4, 9]");
+    }
+
+    @Test
     void theListOfThatMomentCounts() {
         watch(1, "/a", WatchMode.PERSISTENT, WatchFilter.NONE);
         apply(create("/a", Acl.OPEN));

@@ -11,7 +11,6 @@ import java.util.OptionalInt;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -62,12 +61,27 @@ class WatchTableTest {
     }
 
     @Test
-    void manyWatchesAreNotSearchedAgainForAnEventOfTheSameKind() {
+    void manyWatchesAreNotSearchedAgainForAnEventOfTheSameKindWhileThereIsRoom() {
         TestSink sink = new TestSink();
-        LongStream.rangeClosed(1, WatchTable.REMEMBERED_WATCHES_MIN).forEach(id -> table.add(sink, watch(id)));
-        WatchableChange set = new WatchableChange(WatchEventType.NODE_DATA_CHANGED, PATH, Acl.OPEN);
+        ZnodePath other = new ZnodePath("/other");
+        for (int i = 1; i <= LastMatches.WATCHES_MAX; i++) {
+            table.add(sink, watch(i));
+        }
+        for (int i = 1; i <= LastMatches.WATCHES_MIN; i++) {
+            table.add(sink, new Watch(-i, other, WatchMode.PERSISTENT));
+        }
 
-        assertThat(table.fire(PATH, set)).containsOnlyKeys(sink).isSameAs(table.fire(PATH, set));
+        assertThat(isRemembered(PATH, sink)).isTrue();
+        assertThat(isRemembered(other, sink)).isFalse();
+        table.remove(sink, new WatchSelection.ById(1));
+        assertThat(isRemembered(other, sink)).isTrue();
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private boolean isRemembered(ZnodePath path, TestSink sink) {
+        WatchableChange set = new WatchableChange(WatchEventType.NODE_DATA_CHANGED, path, Acl.OPEN);
+        FiredWatches first = table.fire(path, set).get(sink);
+        return first == table.fire(path, set).get(sink);
     }
 
     @ParameterizedTest

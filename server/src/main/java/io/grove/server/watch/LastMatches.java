@@ -1,0 +1,60 @@
+package io.grove.server.watch;
+
+import io.grove.tree.ZnodePath;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The watches that matched the last event, for paths at which many did. The events of a znode are mostly alike, and
+ * which watches at a path match one depends only on its type and on the depth of its znode. Guarded by the state lock.
+ */
+final class LastMatches {
+    /** To find fewer watches again takes about as long as to look them up here. */
+    static final int WATCHES_MIN = 8;
+
+    /** Of all paths together. Each takes up to 200 bytes here, which the limit for the size of watches leaves out. */
+    static final int WATCHES_MAX = 50_000;
+
+    private final Map<ZnodePath, Match> byPath = new HashMap<>();
+    private int watchCount;
+
+    private record Match(WatchEventType type, int depth, Map<WatchSink, FiredWatches> fired, int watchCount) {}
+
+    /** The watches at a path that match an event at or below it; null if they are not known. */
+    @Nullable Map<WatchSink, FiredWatches> find(ZnodePath path, WatchableChange watchable) {
+        Match last = byPath.get(path);
+        return last != null
+                        && last.type == watchable.type()
+                        && last.depth == watchable.path().depth()
+                ? last.fired
+                : null;
+    }
+
+    /** Keeps the watches at a path that have matched an event, if they are many and there is room. */
+    void offer(ZnodePath path, WatchableChange watchable, Map<WatchSink, FiredWatches> fired) {
+        int count = 0;
+        for (FiredWatches ofSink : fired.values()) {
+            count += ofSink.watches().size();
+        }
+        if (count < WATCHES_MIN) {
+            return;
+        }
+        forget(path);
+        if (watchCount + count <= WATCHES_MAX) {
+            byPath.put(
+                    path,
+                    new Match(watchable.type(), watchable.path().depth(), Collections.unmodifiableMap(fired), count));
+            watchCount += count;
+        }
+    }
+
+    /** Must be called when a watch comes or goes at a path. */
+    void forget(ZnodePath path) {
+        Match last = byPath.remove(path);
+        if (last != null) {
+            watchCount -= last.watchCount;
+        }
+    }
+}
