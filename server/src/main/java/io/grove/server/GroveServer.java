@@ -290,28 +290,8 @@ public final class GroveServer implements AutoCloseable {
      */
     public void start() throws ServerStartException {
         try {
-            Ports.requireFree(config);
-            certificates.start();
-            startAdmin();
-            // Before the log is read, which may take minutes: a member that is starting counts as alive.
-            scheduler.repeat(this::watchOver, config.get(Settings.TICK));
-            meters.load().start(ticker.nanos());
-            meters.recent().sample(ticker.nanos());
-            scheduler.repeat(() -> meters.recent().sample(ticker.nanos()), RecentEvents.PERIOD_MS);
-            startLog();
-            auditLog.start(scheduler);
-            core.start(log);
-            scheduler.repeat(removal::tick, config.get(Settings.TICK));
-            log.streams().accept(peerService::serviceFor);
-            bind("peer", config.ensemble().selfAddress().peerPort(), peers::start);
-            scheduler.repeat(digests::tick, Divergence.PERIOD_MS);
-            backups.start(scheduler);
-            bind("client", config.ensemble().selfAddress().clientPort(), grpcEndpoint::start);
-            bind("zookeeper", config.get(Settings.ZOOKEEPER_PORT), zookeeperEndpoint::start);
-            bind("secure zookeeper", config.get(Settings.ZOOKEEPER_SECURE_PORT), zookeeperEndpoint::startSecure);
-            if (console != null) {
-                bind("console", config.get(Settings.CONSOLE_PORT), console::start);
-            }
+            startCore();
+            listen();
         } catch (StartRefusedException | TlsFilesException e) {
             close();
             throw new ServerStartException(String.valueOf(e.getMessage()), e);
@@ -331,6 +311,37 @@ public final class GroveServer implements AutoCloseable {
                 config.get(Settings.ZOOKEEPER_PORT),
                 config.get(Settings.ZOOKEEPER_SECURE_PORT));
         reportOpenPorts();
+    }
+
+    /** The first half of the start: the log, and what applies it. */
+    void startCore() throws ServerStartException, StartRefusedException, TlsFilesException {
+        Ports.requireFree(config);
+        certificates.start();
+        startAdmin();
+        // Before the log is read, which may take minutes: a member that is starting counts as alive.
+        scheduler.repeat(this::watchOver, config.get(Settings.TICK));
+        meters.load().start(ticker.nanos());
+        meters.recent().sample(ticker.nanos());
+        scheduler.repeat(() -> meters.recent().sample(ticker.nanos()), RecentEvents.PERIOD_MS);
+        startLog();
+        auditLog.start(scheduler);
+        core.start(log);
+        scheduler.repeat(removal::tick, config.get(Settings.TICK));
+    }
+
+    /** The second half: the ports for members and clients, and what needs them. */
+    void listen() throws ServerStartException {
+        log.streams().accept(peerService::serviceFor);
+        bind("peer", config.ensemble().selfAddress().peerPort(), peers::start);
+        scheduler.repeat(digests::tick, Divergence.PERIOD_MS);
+        backups.start(scheduler);
+        bind("client", config.ensemble().selfAddress().clientPort(), grpcEndpoint::start);
+        bind("zookeeper", config.get(Settings.ZOOKEEPER_PORT), zookeeperEndpoint::start);
+        bind("secure zookeeper", config.get(Settings.ZOOKEEPER_SECURE_PORT), zookeeperEndpoint::startSecure);
+        readiness.listening();
+        if (console != null) {
+            bind("console", config.get(Settings.CONSOLE_PORT), console::start);
+        }
     }
 
     private List<OpenPort> openPorts() {
@@ -411,6 +422,10 @@ public final class GroveServer implements AutoCloseable {
     /** Whether this member is ready for clients. */
     public boolean isReady() {
         return readiness.check().isGood();
+    }
+
+    String notReadyReason() {
+        return readiness.notReadyReason();
     }
 
     /** The feature levels that the programs of the members know, see {@link DigestExchange#knownFeatureLevels}. */

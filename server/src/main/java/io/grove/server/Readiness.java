@@ -8,14 +8,16 @@ import io.grove.server.pipeline.MemberCore;
 import io.grove.server.state.DigestExchange;
 
 /**
- * Whether this member is ready for clients: it has contact with a leader, and has applied at least everything that was
- * committed when it first had. Otherwise a restarted member that lags would show its clients old data.
+ * Whether this member is ready for clients: its ports are open, it has contact with a leader, and it has applied at
+ * least everything that was committed when it first had. Otherwise a restarted member that lags would show its clients
+ * old data.
  */
 final class Readiness implements Probe {
     private final MemberCore core;
     private final ReplicatedLog log;
     private final DigestExchange digests;
     private final Newcomer newcomer;
+    private boolean isListening;
     private boolean isStopping;
 
     Readiness(MemberCore core, ReplicatedLog log, DigestExchange digests, Newcomer newcomer) {
@@ -23,6 +25,11 @@ final class Readiness implements Probe {
         this.digests = digests;
         this.core = core;
         this.log = log;
+    }
+
+    /** The ports for clients are open. */
+    synchronized void listening() {
+        isListening = true;
     }
 
     /** From now on clients should connect to other members. */
@@ -50,6 +57,9 @@ final class Readiness implements Probe {
             return "has applied the log up to " + status.appliedIndex()
                     + ", and not yet all that was committed when a leader was found";
         }
-        return core.isInContact() ? digests.doubt() : "no contact with a leader";
+        if (!core.isInContact()) {
+            return "no contact with a leader";
+        }
+        return isListening ? digests.doubt() : "its ports for clients are not open yet";
     }
 }

@@ -1,0 +1,32 @@
+package io.grove.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.grove.server.config.ConfigLoader;
+import io.grove.server.testing.TestEnsemble;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ReadinessTest {
+    @TempDir
+    Path folder;
+
+    /** A rolling restart would else stop the next member while this one still refuses connections. */
+    @Test
+    void aMemberWithALeaderIsNotReadyBeforeItsPortsAreOpen() throws Exception {
+        try (TestEnsemble ensemble = TestEnsemble.of(folder, 1);
+                GroveServer server =
+                        new GroveServer(ConfigLoader.load(ensemble.flags("m1")).config(), end -> {})) {
+            server.startCore();
+
+            await().atMost(TestEnsemble.LONG)
+                    .untilAsserted(() -> assertThat(server.notReadyReason()).contains("not open yet"));
+
+            server.listen();
+
+            await().atMost(TestEnsemble.LONG).until(server::isReady);
+        }
+    }
+}
