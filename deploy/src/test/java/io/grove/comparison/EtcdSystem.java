@@ -116,7 +116,8 @@ final class EtcdSystem implements ComparedSystem {
 
     @Override
     public boolean isReady(String member) {
-        return ReadinessPage.isGood(ports.get(ComparedSystem.members().indexOf(member)));
+        // All versions have this page. It succeeds when the member can answer a linearizable read.
+        return ReadinessPage.isGood(ports.get(ComparedSystem.members().indexOf(member)), "/health");
     }
 
     @Override

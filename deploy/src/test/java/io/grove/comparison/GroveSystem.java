@@ -73,7 +73,7 @@ class GroveSystem implements ComparedSystem {
 
     @Override
     public boolean isReady(String member) {
-        return ReadinessPage.isGood(ensemble.layout().member(member).admin());
+        return ReadinessPage.isGood(ensemble.layout().member(member).admin(), "/readyz");
     }
 
     @Override

@@ -47,7 +47,7 @@ public final class Invariants {
         check(next);
     }
 
-    /** Checks a state that was just built from its parts, so that its digest needs no check. */
+    /** Checks the znodes and sessions of a state, but not its digest. */
     public static void checkContents(MachineState state) {
         ContentCheck contents = new ContentCheck(state.zxid(), state.timeMs());
         state.tree().forEach(contents);
