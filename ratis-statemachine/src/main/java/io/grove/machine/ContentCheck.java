@@ -1,8 +1,5 @@
 package io.grove.machine;
 
-import static io.grove.machine.Invariants.broken;
-import static io.grove.machine.Invariants.require;
-
 import io.grove.session.Session;
 import io.grove.session.SessionTable;
 import io.grove.tree.NodeKind;
@@ -14,6 +11,7 @@ import io.grove.tree.ZnodeVisitor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -133,5 +131,15 @@ public final class ContentCheck implements ZnodeVisitor {
                     "ZXID_MONOTONIC",
                     () -> "session " + session.id() + " of epoch " + session.attachEpoch() + " at zxid " + zxid);
         }
+    }
+
+    static void require(boolean holds, String invariant, Supplier<String> message) {
+        if (!holds) {
+            throw broken(invariant, message.get());
+        }
+    }
+
+    private static IllegalStateException broken(String invariant, String message) {
+        return new IllegalStateException(invariant + ": " + message);
     }
 }

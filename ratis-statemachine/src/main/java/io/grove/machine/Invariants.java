@@ -1,5 +1,7 @@
 package io.grove.machine;
 
+import static io.grove.machine.ContentCheck.require;
+
 import io.grove.command.Change;
 import io.grove.command.Result;
 import io.grove.session.Session;
@@ -8,7 +10,6 @@ import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Supplier;
 
 /**
  * The invariants of every state and every step, by name. For tests and simulation, because it reads the whole state. A
@@ -110,15 +111,5 @@ public final class Invariants {
                     "APPLIED_ONCE",
                     () -> "a refused or repeated command changed the tree");
         }
-    }
-
-    static void require(boolean holds, String invariant, Supplier<String> message) {
-        if (!holds) {
-            throw broken(invariant, message.get());
-        }
-    }
-
-    static IllegalStateException broken(String invariant, String message) {
-        return new IllegalStateException(invariant + ": " + message);
     }
 }
