@@ -21,7 +21,7 @@ interface ComparedSystem extends AutoCloseable {
     /** Waits until all members serve and follow the same leader. */
     void awaitReady(Deadline deadline) throws Exception;
 
-    /** Whether a member is ready for clients, by the system's own probe. It asks no other member. */
+    /** Whether a member is ready for clients, by the system's own probe. Only that member is probed. */
     boolean isReady(String member);
 
     /** The member that leads. */

@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
  * which watches at a path match one depends only on its type and on the depth of its znode. Guarded by the state lock.
  */
 final class LastMatches {
-    /** To find fewer watches again takes about as long as to look them up here. */
+    /** Most paths have fewer watches, which are quickly found again and not worth the memory. */
     static final int WATCHES_MIN = 8;
 
-    /** Of all paths together. Each takes up to 200 bytes here, which the limit for the size of watches leaves out. */
+    /** Of all paths together. Each may take some 200 bytes here, which {@code watches.bytes.max} leaves out. */
     static final int WATCHES_MAX = 50_000;
 
     private final Map<ZnodePath, Match> byPath = new HashMap<>();
