@@ -554,8 +554,9 @@
                 <forkCount>${test.forks}</forkCount>
                 <reuseForks>false</reuseForks>
                 <argLine>${test.jvm.args} -XX:+EnableDynamicAgentLoading -Xshare:off</argLine>
-                <!-- The corpus that grows and inputs that crash are kept here. -->
-                <workingDirectory>${project.build.directory}/fuzz</workingDirectory>
+                <!-- The corpus that grows and inputs that crash are kept here. The directory must exist already:
+                     forks that start together would each create it, and Surefire fails all but the first. -->
+                <workingDirectory>${project.build.directory}</workingDirectory>
                 <forkedProcessTimeoutInSeconds>${fuzz.fork.timeout.seconds}</forkedProcessTimeoutInSeconds>
                 <environmentVariables>
                   <JAZZER_FUZZ>1</JAZZER_FUZZ>

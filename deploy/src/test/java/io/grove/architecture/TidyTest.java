@@ -188,6 +188,18 @@ class TidyTest {
                 }));
     }
 
+    /** Surefire's forks each create a missing working directory, and all but the first can fail at it. */
+    @Test
+    void forksWorkInDirectoriesThatExist() {
+        report(
+                "use ${project.build.directory} itself",
+                problems -> forEach("pom.xml", (path, text) -> {
+                    if (text.contains("<workingDirectory>${project.build.directory}/")) {
+                        problems.add(path + ": names a working directory that a clean build does not have");
+                    }
+                }));
+    }
+
     @Test
     void markdownHasOneTitleAndNoDeadLinks() {
         report(
