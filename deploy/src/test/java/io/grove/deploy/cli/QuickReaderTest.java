@@ -18,6 +18,8 @@ import io.grove.client.ListOptions;
 import io.grove.client.PageOptions;
 import io.grove.client.ReadOptions;
 import io.grove.server.testing.TestEnsemble;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -125,6 +127,20 @@ class QuickReaderTest {
     private static GroveException refusal(GroveReader reader, String path) {
         return catchThrowableOfType(
                 GroveException.class, () -> reader.blocking().get(path, READ));
+    }
+
+    @Test
+    void turnsToTheLibraryAtTheShortestTimeout() throws Exception {
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            ClientConfig hasty =
+                    ClientConfig.of("127.0.0.1:" + silent.getLocalPort()).withRequestTimeout(Duration.ofMillis(1));
+            try (GroveReader reader = QuickReader.of(hasty, left -> {
+                assertThat(left.requestTimeout()).isEqualTo(hasty.requestTimeout());
+                return Grove.reader(config());
+            })) {
+                assertThat(reader.exists("/app", READ).get().stat()).isPresent();
+            }
+        }
     }
 
     @Test

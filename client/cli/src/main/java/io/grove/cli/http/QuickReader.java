@@ -134,7 +134,7 @@ public final class QuickReader implements GroveReader {
 
     private Duration attempt() {
         // Duration's own division sets up BigDecimal, which takes a twentieth of a command's time.
-        Duration half = Duration.ofMillis(config.requestTimeout().toMillis() / 2);
+        Duration half = Duration.ofMillis(Math.max(1, config.requestTimeout().toMillis() / 2));
         return half.compareTo(firstMax) < 0 ? half : firstMax;
     }
 
