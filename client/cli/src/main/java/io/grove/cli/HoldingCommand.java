@@ -32,6 +32,12 @@ abstract class HoldingCommand extends ConnectedCommand {
     /** Exit code after a signal, before the program was started. */
     private static final int STOPPED = 143;
 
+    /** The least that {@link ClientConfig} accepts. */
+    private static final int SESSION_TIMEOUT_MIN_MS = 100;
+
+    /** What {@link ClientConfig} accepts of a client's name after "grove ". */
+    private static final int NAME_MAX = 194;
+
     private static final int GRACE_DIVISOR = 5;
     private static final int LAST_DIVISOR = 20;
 
@@ -51,7 +57,8 @@ abstract class HoldingCommand extends ConnectedCommand {
     @Option(
             names = "--grace",
             paramLabel = "TIME",
-            description = "Asks the program to end when the session certainly lives only this long."
+            description = "Asks the program to end when the session certainly lives only this long;"
+                    + " below two thirds of the session timeout."
                     + " Default: a fifth of the session timeout",
             converter = ConnectionOptions.Time.class)
     private @Nullable Duration grace;
@@ -86,8 +93,23 @@ abstract class HoldingCommand extends ConnectedCommand {
 
     /** A client with a session of its own, which looks for members until it finds one. */
     final GroveClient connect() {
+        if (sessionTimeout.toMillis() < SESSION_TIMEOUT_MIN_MS) {
+            throw wrongUsage("--session-timeout must be at least " + SESSION_TIMEOUT_MIN_MS + "ms");
+        }
+        if (name().length() > NAME_MAX || name().chars().anyMatch(Character::isISOControl)) {
+            throw wrongUsage("--name must be one line of at most " + NAME_MAX + " characters, without tabs");
+        }
+        checkGrace(sessionTimeout, "the session timeout");
         ClientConfig config = connection().clientConfig();
         return Grove.connect(config.withSessionTimeout(sessionTimeout).withClientName("grove " + name()));
+    }
+
+    /** Heartbeats are a third of the timeout apart, so even a healthy session is certain only for the other two. */
+    private void checkGrace(Duration timeout, String whatItIs) {
+        long certainMs = timeout.toMillis() * 2 / 3;
+        if (grace != null && grace.toMillis() >= certainMs) {
+            throw wrongUsage("--grace must be below " + certainMs + "ms, two thirds of " + whatItIs);
+        }
     }
 
     /** Waits for the outcome, which the signal and the limit cancel. Empty when it was cancelled. */
@@ -141,6 +163,7 @@ abstract class HoldingCommand extends ConnectedCommand {
             return OptionalInt.of(STOPPED);
         }
         Duration timeout = client.connected().join().timeout();
+        checkGrace(timeout, "the session timeout that the ensemble grants (session.timeout.max)");
         LeaseGuard guard = new LeaseGuard(
                 client::leaseRemaining,
                 holding.ended(),

@@ -25,6 +25,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** Programs that run while a lock is held, or a leadership. */
@@ -163,6 +165,38 @@ class LockCommandTest {
         assertThat(run("lock", "/lock", "--shared", "--slots", "2", "--", "true"))
                 .isEqualTo(2);
         assertThat(run("lock", "/lock", "--slots", "0", "--", "true")).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lock", "elect"})
+    void valuesThatNoSessionCanHaveAreErrorsOfUsage(String command) {
+        assertThat(run(command, "/lock", "--session-timeout", "99ms", "--", "true"))
+                .isEqualTo(2);
+        assertThat(errors.toString()).contains("--session-timeout must be at least 100ms");
+
+        assertThat(run(command, "/lock", "--name", "two\nlines", "--", "true")).isEqualTo(2);
+        assertThat(run(command, "/lock", "--name", "x".repeat(195), "--", "true"))
+                .isEqualTo(2);
+        assertThat(errors.toString()).contains("--name must be one line of at most 194 characters");
+        assertThat(run(command, "/lock", "--name", "x".repeat(194), "--", "true"))
+                .isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lock", "elect"})
+    void aGraceThatWouldEndTheProgramInAHealthySessionIsRefused(String command) throws Exception {
+        assertThat(run(command, "/lock", "--session-timeout", "30s", "--grace", "20s", "--", "touch", file.toString()))
+                .isEqualTo(2);
+        assertThat(errors.toString()).contains("--grace must be below 20000ms, two thirds of the session timeout");
+
+        assertThat(run(command, "/lock", "--session-timeout", "600m", "--grace", "50m", "--", "touch", file.toString()))
+                .isEqualTo(2);
+        assertThat(errors.toString()).contains("below 2400000ms, two thirds of the session timeout that the ensemble");
+        assertThat(file).doesNotExist();
+        assertThat(other.blocking().children("/lock")).isEmpty();
+
+        assertThat(run(command, "/lock", "--session-timeout", "60s", "--grace", "20s", "--", "true"))
+                .isZero();
     }
 
     @Test

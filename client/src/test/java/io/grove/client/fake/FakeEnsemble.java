@@ -31,6 +31,10 @@ import java.util.function.Function;
  * Thread-safe by one lock.
  */
 public final class FakeEnsemble {
+    /** Longer session timeouts are lowered to it, as a member lowers them to {@code session.timeout.max}. */
+    private static final com.google.protobuf.Duration TIMEOUT_MAX =
+            com.google.protobuf.Duration.newBuilder().setSeconds(3600).build();
+
     private final FakeTree tree = new FakeTree();
     private final Map<Long, Session> sessions = new HashMap<>();
     private final List<Change> history = new ArrayList<>();
@@ -182,7 +186,7 @@ public final class FakeEnsemble {
     }
 
     synchronized Opened open(com.google.protobuf.Duration timeout) {
-        Session session = new Session(++zxid, timeout);
+        Session session = new Session(++zxid, timeout.getSeconds() < TIMEOUT_MAX.getSeconds() ? timeout : TIMEOUT_MAX);
         sessions.put(session.id, session);
         return opened(session).toBuilder()
                 .setSession(
