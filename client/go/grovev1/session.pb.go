@@ -142,7 +142,7 @@ type ConnectRequest_Requests struct {
 }
 
 type ConnectRequest_Heartbeat struct {
-	// A heartbeat. Every other frame counts as one, too.
+	// A heartbeat. Every other frame keeps the session alive, too, but only the answer to a heartbeat proves it.
 	Heartbeat *Heartbeat `protobuf:"bytes,4,opt,name=heartbeat,proto3,oneof"`
 }
 
@@ -999,7 +999,7 @@ func (x *WhoAmIResponse) GetIdentities() []*Identity {
 	return nil
 }
 
-// A heartbeat.
+// A heartbeat. A client that holds a lock sends one every third of the timeout, whatever else it sends.
 type Heartbeat struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// As in `Requests`.
@@ -1231,7 +1231,8 @@ func (*ConnectResponse_ContactChanged) isConnectResponse_Frame() {}
 
 func (*ConnectResponse_Closed) isConnectResponse_Frame() {}
 
-// The session is open, or attached.
+// The session is open, or attached. It does not expire before its timeout has passed since the client sent `open` or
+// `attach`.
 type Opened struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The session and, when it is new, its secret.
@@ -1252,6 +1253,12 @@ type Opened struct {
 	WatchesMax int32 `protobuf:"varint,8,opt,name=watches_max,json=watchesMax,proto3" json:"watches_max,omitempty"`
 	// Largest number of ephemerals of the session; 0 means no limit.
 	EphemeralsMax int64 `protobuf:"varint,9,opt,name=ephemerals_max,json=ephemeralsMax,proto3" json:"ephemerals_max,omitempty"`
+	// How long the member waits for a leader to confirm a heartbeat before it ends the stream with NO_LEADER. A client
+	// leaves a member that has sent nothing for this time while a heartbeat waited. Not set by members of earlier
+	// versions, which answer heartbeats without a confirmation.
+	ConfirmationLimit *durationpb.Duration `protobuf:"bytes,10,opt,name=confirmation_limit,json=confirmationLimit,proto3" json:"confirmation_limit,omitempty"`
+	// The addresses for clients of all members, as `host:port`. Empty if the caller may not read `/zookeeper/config`.
+	Members       []string `protobuf:"bytes,11,rep,name=members,proto3" json:"members,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1347,6 +1354,20 @@ func (x *Opened) GetEphemeralsMax() int64 {
 		return x.EphemeralsMax
 	}
 	return 0
+}
+
+func (x *Opened) GetConfirmationLimit() *durationpb.Duration {
+	if x != nil {
+		return x.ConfirmationLimit
+	}
+	return nil
+}
+
+func (x *Opened) GetMembers() []string {
+	if x != nil {
+		return x.Members
+	}
+	return nil
 }
 
 // Answers and events in order. Their zxids never decrease along a stream, except for the events with which a watch
@@ -1955,11 +1976,15 @@ func (*Response_WhoAmI) isResponse_Result() {}
 
 func (*Response_Authenticate) isResponse_Result() {}
 
-// Answer to a heartbeat.
+// Answer to the oldest heartbeat without one. A leader has renewed the session, and a majority has confirmed that
+// leader afterwards: the session does not expire before its timeout has passed since the client sent that heartbeat.
+// Answers to requests prove nothing of this kind.
 type HeartbeatAck struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The member has applied everything up to this zxid, and has sent all earlier events of this stream.
-	Zxid          int64 `protobuf:"varint,1,opt,name=zxid,proto3" json:"zxid,omitempty"`
+	Zxid int64 `protobuf:"varint,1,opt,name=zxid,proto3" json:"zxid,omitempty"`
+	// As in `Opened`, if the list differs from the last one on this stream; otherwise empty.
+	Members       []string `protobuf:"bytes,2,rep,name=members,proto3" json:"members,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1999,6 +2024,13 @@ func (x *HeartbeatAck) GetZxid() int64 {
 		return x.Zxid
 	}
 	return 0
+}
+
+func (x *HeartbeatAck) GetMembers() []string {
+	if x != nil {
+		return x.Members
+	}
+	return nil
 }
 
 // The member has lost or regained contact with a leader. Without contact, requests that need a leader wait.
@@ -2267,7 +2299,7 @@ func (x *KeepAliveRequest) GetSession() *SessionCredential {
 	return nil
 }
 
-// The heartbeat was accepted.
+// A leader has confirmed the heartbeat, as described at `HeartbeatAck`.
 type KeepAliveResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Member, term and zxid of the answer.
@@ -2820,7 +2852,7 @@ const file_grove_v1_session_proto_rawDesc = "" +
 	"\rheartbeat_ack\x18\x03 \x01(\v2\x16.grove.v1.HeartbeatAckH\x00R\fheartbeatAck\x12C\n" +
 	"\x0fcontact_changed\x18\x04 \x01(\v2\x18.grove.v1.ContactChangedH\x00R\x0econtactChanged\x12*\n" +
 	"\x06closed\x18\x05 \x01(\v2\x10.grove.v1.ClosedH\x00R\x06closedB\a\n" +
-	"\x05frame\"\xa5\x03\n" +
+	"\x05frame\"\x89\x04\n" +
 	"\x06Opened\x125\n" +
 	"\asession\x18\x01 \x01(\v2\x1b.grove.v1.SessionCredentialR\asession\x123\n" +
 	"\atimeout\x18\x02 \x01(\v2\x19.google.protobuf.DurationR\atimeout\x120\n" +
@@ -2831,7 +2863,10 @@ const file_grove_v1_session_proto_rawDesc = "" +
 	"\x11request_bytes_max\x18\a \x01(\x05R\x0frequestBytesMax\x12\x1f\n" +
 	"\vwatches_max\x18\b \x01(\x05R\n" +
 	"watchesMax\x12%\n" +
-	"\x0eephemerals_max\x18\t \x01(\x03R\rephemeralsMax\"-\n" +
+	"\x0eephemerals_max\x18\t \x01(\x03R\rephemeralsMax\x12H\n" +
+	"\x12confirmation_limit\x18\n" +
+	" \x01(\v2\x19.google.protobuf.DurationR\x11confirmationLimit\x12\x18\n" +
+	"\amembers\x18\v \x03(\tR\amembers\"-\n" +
 	"\x05Items\x12$\n" +
 	"\x05items\x18\x01 \x03(\v2\x0e.grove.v1.ItemR\x05items\"n\n" +
 	"\x04Item\x120\n" +
@@ -2870,9 +2905,10 @@ const file_grove_v1_session_proto_rawDesc = "" +
 	"listQuotas\x124\n" +
 	"\bwho_am_i\x18\x19 \x01(\v2\x18.grove.v1.WhoAmIResponseH\x00R\x06whoAmI\x12D\n" +
 	"\fauthenticate\x18\x1a \x01(\v2\x1e.grove.v1.AuthenticateResponseH\x00R\fauthenticateB\b\n" +
-	"\x06result\"\"\n" +
+	"\x06result\"<\n" +
 	"\fHeartbeatAck\x12\x12\n" +
-	"\x04zxid\x18\x01 \x01(\x03R\x04zxid\"/\n" +
+	"\x04zxid\x18\x01 \x01(\x03R\x04zxid\x12\x18\n" +
+	"\amembers\x18\x02 \x03(\tR\amembers\"/\n" +
 	"\x0eContactChanged\x12\x1d\n" +
 	"\n" +
 	"in_contact\x18\x01 \x01(\bR\tinContact\"\x1c\n" +
@@ -3078,66 +3114,67 @@ var file_grove_v1_session_proto_depIdxs = []int32{
 	34, // 40: grove.v1.Opened.session:type_name -> grove.v1.SessionCredential
 	33, // 41: grove.v1.Opened.timeout:type_name -> google.protobuf.Duration
 	56, // 42: grove.v1.Opened.header:type_name -> grove.v1.ResponseHeader
-	14, // 43: grove.v1.Items.items:type_name -> grove.v1.Item
-	15, // 44: grove.v1.Item.response:type_name -> grove.v1.Response
-	57, // 45: grove.v1.Item.event:type_name -> grove.v1.WatchEvent
-	58, // 46: grove.v1.Response.error:type_name -> grove.v1.Error
-	59, // 47: grove.v1.Response.create:type_name -> grove.v1.CreateResponse
-	60, // 48: grove.v1.Response.delete:type_name -> grove.v1.DeleteResponse
-	61, // 49: grove.v1.Response.set:type_name -> grove.v1.SetResponse
-	62, // 50: grove.v1.Response.commit:type_name -> grove.v1.CommitResponse
-	63, // 51: grove.v1.Response.exists:type_name -> grove.v1.ExistsResponse
-	64, // 52: grove.v1.Response.get:type_name -> grove.v1.GetResponse
-	65, // 53: grove.v1.Response.list_children:type_name -> grove.v1.ListChildrenResponse
-	66, // 54: grove.v1.Response.sync:type_name -> grove.v1.SyncResponse
-	67, // 55: grove.v1.Response.add_watch:type_name -> grove.v1.AddWatchResponse
-	68, // 56: grove.v1.Response.remove_watch:type_name -> grove.v1.RemoveWatchResponse
-	69, // 57: grove.v1.Response.delete_tree:type_name -> grove.v1.DeleteTreeResponse
-	70, // 58: grove.v1.Response.set_acl:type_name -> grove.v1.SetAclResponse
-	71, // 59: grove.v1.Response.set_quota:type_name -> grove.v1.SetQuotaResponse
-	72, // 60: grove.v1.Response.get_acl:type_name -> grove.v1.GetAclResponse
-	73, // 61: grove.v1.Response.scan:type_name -> grove.v1.ScanResponse
-	74, // 62: grove.v1.Response.count_descendants:type_name -> grove.v1.CountDescendantsResponse
-	75, // 63: grove.v1.Response.list_ephemerals:type_name -> grove.v1.ListEphemeralsResponse
-	76, // 64: grove.v1.Response.batch_read:type_name -> grove.v1.BatchReadResponse
-	77, // 65: grove.v1.Response.get_quota:type_name -> grove.v1.GetQuotaResponse
-	78, // 66: grove.v1.Response.list_quotas:type_name -> grove.v1.ListQuotasResponse
-	8,  // 67: grove.v1.Response.who_am_i:type_name -> grove.v1.WhoAmIResponse
-	6,  // 68: grove.v1.Response.authenticate:type_name -> grove.v1.AuthenticateResponse
-	33, // 69: grove.v1.OpenSessionRequest.timeout:type_name -> google.protobuf.Duration
-	31, // 70: grove.v1.OpenSessionRequest.labels:type_name -> grove.v1.OpenSessionRequest.LabelsEntry
-	56, // 71: grove.v1.OpenSessionResponse.header:type_name -> grove.v1.ResponseHeader
-	34, // 72: grove.v1.OpenSessionResponse.session:type_name -> grove.v1.SessionCredential
-	33, // 73: grove.v1.OpenSessionResponse.timeout:type_name -> google.protobuf.Duration
-	34, // 74: grove.v1.KeepAliveRequest.session:type_name -> grove.v1.SessionCredential
-	56, // 75: grove.v1.KeepAliveResponse.header:type_name -> grove.v1.ResponseHeader
-	34, // 76: grove.v1.CloseSessionRequest.session:type_name -> grove.v1.SessionCredential
-	56, // 77: grove.v1.CloseSessionResponse.header:type_name -> grove.v1.ResponseHeader
-	79, // 78: grove.v1.ListSessionsRequest.read:type_name -> grove.v1.ReadOptions
-	32, // 79: grove.v1.SessionDescription.labels:type_name -> grove.v1.SessionDescription.LabelsEntry
-	33, // 80: grove.v1.SessionDescription.timeout:type_name -> google.protobuf.Duration
-	56, // 81: grove.v1.ListSessionsResponse.header:type_name -> grove.v1.ResponseHeader
-	26, // 82: grove.v1.ListSessionsResponse.sessions:type_name -> grove.v1.SessionDescription
-	56, // 83: grove.v1.KillSessionResponse.header:type_name -> grove.v1.ResponseHeader
-	0,  // 84: grove.v1.SessionService.Connect:input_type -> grove.v1.ConnectRequest
-	19, // 85: grove.v1.SessionService.OpenSession:input_type -> grove.v1.OpenSessionRequest
-	21, // 86: grove.v1.SessionService.KeepAlive:input_type -> grove.v1.KeepAliveRequest
-	23, // 87: grove.v1.SessionService.CloseSession:input_type -> grove.v1.CloseSessionRequest
-	7,  // 88: grove.v1.SessionService.WhoAmI:input_type -> grove.v1.WhoAmIRequest
-	25, // 89: grove.v1.SessionService.ListSessions:input_type -> grove.v1.ListSessionsRequest
-	28, // 90: grove.v1.SessionService.KillSession:input_type -> grove.v1.KillSessionRequest
-	11, // 91: grove.v1.SessionService.Connect:output_type -> grove.v1.ConnectResponse
-	20, // 92: grove.v1.SessionService.OpenSession:output_type -> grove.v1.OpenSessionResponse
-	22, // 93: grove.v1.SessionService.KeepAlive:output_type -> grove.v1.KeepAliveResponse
-	24, // 94: grove.v1.SessionService.CloseSession:output_type -> grove.v1.CloseSessionResponse
-	8,  // 95: grove.v1.SessionService.WhoAmI:output_type -> grove.v1.WhoAmIResponse
-	27, // 96: grove.v1.SessionService.ListSessions:output_type -> grove.v1.ListSessionsResponse
-	29, // 97: grove.v1.SessionService.KillSession:output_type -> grove.v1.KillSessionResponse
-	91, // [91:98] is the sub-list for method output_type
-	84, // [84:91] is the sub-list for method input_type
-	84, // [84:84] is the sub-list for extension type_name
-	84, // [84:84] is the sub-list for extension extendee
-	0,  // [0:84] is the sub-list for field type_name
+	33, // 43: grove.v1.Opened.confirmation_limit:type_name -> google.protobuf.Duration
+	14, // 44: grove.v1.Items.items:type_name -> grove.v1.Item
+	15, // 45: grove.v1.Item.response:type_name -> grove.v1.Response
+	57, // 46: grove.v1.Item.event:type_name -> grove.v1.WatchEvent
+	58, // 47: grove.v1.Response.error:type_name -> grove.v1.Error
+	59, // 48: grove.v1.Response.create:type_name -> grove.v1.CreateResponse
+	60, // 49: grove.v1.Response.delete:type_name -> grove.v1.DeleteResponse
+	61, // 50: grove.v1.Response.set:type_name -> grove.v1.SetResponse
+	62, // 51: grove.v1.Response.commit:type_name -> grove.v1.CommitResponse
+	63, // 52: grove.v1.Response.exists:type_name -> grove.v1.ExistsResponse
+	64, // 53: grove.v1.Response.get:type_name -> grove.v1.GetResponse
+	65, // 54: grove.v1.Response.list_children:type_name -> grove.v1.ListChildrenResponse
+	66, // 55: grove.v1.Response.sync:type_name -> grove.v1.SyncResponse
+	67, // 56: grove.v1.Response.add_watch:type_name -> grove.v1.AddWatchResponse
+	68, // 57: grove.v1.Response.remove_watch:type_name -> grove.v1.RemoveWatchResponse
+	69, // 58: grove.v1.Response.delete_tree:type_name -> grove.v1.DeleteTreeResponse
+	70, // 59: grove.v1.Response.set_acl:type_name -> grove.v1.SetAclResponse
+	71, // 60: grove.v1.Response.set_quota:type_name -> grove.v1.SetQuotaResponse
+	72, // 61: grove.v1.Response.get_acl:type_name -> grove.v1.GetAclResponse
+	73, // 62: grove.v1.Response.scan:type_name -> grove.v1.ScanResponse
+	74, // 63: grove.v1.Response.count_descendants:type_name -> grove.v1.CountDescendantsResponse
+	75, // 64: grove.v1.Response.list_ephemerals:type_name -> grove.v1.ListEphemeralsResponse
+	76, // 65: grove.v1.Response.batch_read:type_name -> grove.v1.BatchReadResponse
+	77, // 66: grove.v1.Response.get_quota:type_name -> grove.v1.GetQuotaResponse
+	78, // 67: grove.v1.Response.list_quotas:type_name -> grove.v1.ListQuotasResponse
+	8,  // 68: grove.v1.Response.who_am_i:type_name -> grove.v1.WhoAmIResponse
+	6,  // 69: grove.v1.Response.authenticate:type_name -> grove.v1.AuthenticateResponse
+	33, // 70: grove.v1.OpenSessionRequest.timeout:type_name -> google.protobuf.Duration
+	31, // 71: grove.v1.OpenSessionRequest.labels:type_name -> grove.v1.OpenSessionRequest.LabelsEntry
+	56, // 72: grove.v1.OpenSessionResponse.header:type_name -> grove.v1.ResponseHeader
+	34, // 73: grove.v1.OpenSessionResponse.session:type_name -> grove.v1.SessionCredential
+	33, // 74: grove.v1.OpenSessionResponse.timeout:type_name -> google.protobuf.Duration
+	34, // 75: grove.v1.KeepAliveRequest.session:type_name -> grove.v1.SessionCredential
+	56, // 76: grove.v1.KeepAliveResponse.header:type_name -> grove.v1.ResponseHeader
+	34, // 77: grove.v1.CloseSessionRequest.session:type_name -> grove.v1.SessionCredential
+	56, // 78: grove.v1.CloseSessionResponse.header:type_name -> grove.v1.ResponseHeader
+	79, // 79: grove.v1.ListSessionsRequest.read:type_name -> grove.v1.ReadOptions
+	32, // 80: grove.v1.SessionDescription.labels:type_name -> grove.v1.SessionDescription.LabelsEntry
+	33, // 81: grove.v1.SessionDescription.timeout:type_name -> google.protobuf.Duration
+	56, // 82: grove.v1.ListSessionsResponse.header:type_name -> grove.v1.ResponseHeader
+	26, // 83: grove.v1.ListSessionsResponse.sessions:type_name -> grove.v1.SessionDescription
+	56, // 84: grove.v1.KillSessionResponse.header:type_name -> grove.v1.ResponseHeader
+	0,  // 85: grove.v1.SessionService.Connect:input_type -> grove.v1.ConnectRequest
+	19, // 86: grove.v1.SessionService.OpenSession:input_type -> grove.v1.OpenSessionRequest
+	21, // 87: grove.v1.SessionService.KeepAlive:input_type -> grove.v1.KeepAliveRequest
+	23, // 88: grove.v1.SessionService.CloseSession:input_type -> grove.v1.CloseSessionRequest
+	7,  // 89: grove.v1.SessionService.WhoAmI:input_type -> grove.v1.WhoAmIRequest
+	25, // 90: grove.v1.SessionService.ListSessions:input_type -> grove.v1.ListSessionsRequest
+	28, // 91: grove.v1.SessionService.KillSession:input_type -> grove.v1.KillSessionRequest
+	11, // 92: grove.v1.SessionService.Connect:output_type -> grove.v1.ConnectResponse
+	20, // 93: grove.v1.SessionService.OpenSession:output_type -> grove.v1.OpenSessionResponse
+	22, // 94: grove.v1.SessionService.KeepAlive:output_type -> grove.v1.KeepAliveResponse
+	24, // 95: grove.v1.SessionService.CloseSession:output_type -> grove.v1.CloseSessionResponse
+	8,  // 96: grove.v1.SessionService.WhoAmI:output_type -> grove.v1.WhoAmIResponse
+	27, // 97: grove.v1.SessionService.ListSessions:output_type -> grove.v1.ListSessionsResponse
+	29, // 98: grove.v1.SessionService.KillSession:output_type -> grove.v1.KillSessionResponse
+	92, // [92:99] is the sub-list for method output_type
+	85, // [85:92] is the sub-list for method input_type
+	85, // [85:85] is the sub-list for extension type_name
+	85, // [85:85] is the sub-list for extension extendee
+	0,  // [0:85] is the sub-list for field type_name
 }
 
 func init() { file_grove_v1_session_proto_init() }

@@ -43,7 +43,8 @@ type SessionServiceClient interface {
 	// Opens a session for a client that makes unary calls, which must keep it alive with `KeepAlive`.
 	OpenSession(ctx context.Context, in *OpenSessionRequest, opts ...grpc.CallOption) (*OpenSessionResponse, error)
 	// Keeps sessions alive: each message is a heartbeat of the session that it names. Send one at least every third of
-	// the timeout. Errors: SESSION_EXPIRED, WRONG_SECRET.
+	// the timeout. A heartbeat is answered when a leader has confirmed it. Errors: SESSION_EXPIRED, WRONG_SECRET, and
+	// NO_LEADER when the member gets no confirmation in time: continue at another member.
 	KeepAlive(ctx context.Context, opts ...grpc.CallOption) (grpc.BidiStreamingClient[KeepAliveRequest, KeepAliveResponse], error)
 	// Closes a session and deletes its ephemerals, at one zxid. Errors: SESSION_EXPIRED, WRONG_SECRET.
 	CloseSession(ctx context.Context, in *CloseSessionRequest, opts ...grpc.CallOption) (*CloseSessionResponse, error)
@@ -154,7 +155,8 @@ type SessionServiceServer interface {
 	// Opens a session for a client that makes unary calls, which must keep it alive with `KeepAlive`.
 	OpenSession(context.Context, *OpenSessionRequest) (*OpenSessionResponse, error)
 	// Keeps sessions alive: each message is a heartbeat of the session that it names. Send one at least every third of
-	// the timeout. Errors: SESSION_EXPIRED, WRONG_SECRET.
+	// the timeout. A heartbeat is answered when a leader has confirmed it. Errors: SESSION_EXPIRED, WRONG_SECRET, and
+	// NO_LEADER when the member gets no confirmation in time: continue at another member.
 	KeepAlive(grpc.BidiStreamingServer[KeepAliveRequest, KeepAliveResponse]) error
 	// Closes a session and deletes its ephemerals, at one zxid. Errors: SESSION_EXPIRED, WRONG_SECRET.
 	CloseSession(context.Context, *CloseSessionRequest) (*CloseSessionResponse, error)
