@@ -5,6 +5,7 @@ import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -30,6 +31,8 @@ public final class DistributedLock {
 
     private final GroveClient client;
     private final String path;
+    private final Role role;
+    private final Naming naming;
     private final LockNote note;
     private final Function<Contenders, Turn> turn;
 
@@ -41,19 +44,34 @@ public final class DistributedLock {
      * @param path a znode for this lock only
      */
     public DistributedLock(GroveClient client, String path) {
-        this(client, path, LockNote.EXCLUSIVE, Turn::ofFirst);
+        this(client, path, Role.LOCK, Naming.GROVE, LockNote.EXCLUSIVE, Turn::ofFirst);
     }
 
-    DistributedLock(GroveClient client, String path, LockNote note, Function<Contenders, Turn> turn) {
+    DistributedLock(
+            GroveClient client, String path, Role role, Naming naming, LockNote note, Function<Contenders, Turn> turn) {
         this.client = client;
         this.path = path;
+        this.role = role;
+        this.naming = naming;
         this.note = note;
         this.turn = turn;
     }
 
     /** The same lock, whose contenders others see under this name. */
     public DistributedLock withName(String name) {
-        return new DistributedLock(client, path, note.withName(name), turn);
+        return new DistributedLock(client, path, role, naming, note.withName(name), turn);
+    }
+
+    /**
+     * The same lock, whose znodes are named so that Curator or kazoo wait for them. The permit of a semaphore with
+     * several permits has only {@link Naming#GROVE}, and throws {@link IllegalArgumentException} for the others.
+     */
+    public DistributedLock withNaming(Naming other) {
+        if (Objects.requireNonNull(other, "naming") != Naming.GROVE && note.isPermit()) {
+            throw new IllegalArgumentException(
+                    "a semaphore cannot have the naming " + other + ": that library has semaphores of another design");
+        }
+        return new DistributedLock(client, path, role, other, note, turn);
     }
 
     /**
@@ -67,7 +85,7 @@ public final class DistributedLock {
     }
 
     private QueuePlace place() {
-        return new QueuePlace(client, path, PREFIX, note.data(), turn);
+        return new QueuePlace(client, path, role.prefix(naming), note.data(), turn);
     }
 
     private static CompletableFuture<Held> held(QueuePlace place) {

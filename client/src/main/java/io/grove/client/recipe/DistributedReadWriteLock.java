@@ -1,6 +1,7 @@
 package io.grove.client.recipe;
 
 import io.grove.client.GroveClient;
+import java.util.Objects;
 
 /**
  * A lock that either several readers share or one writer holds alone, granted in the order of the requests: a reader
@@ -12,6 +13,7 @@ import io.grove.client.GroveClient;
 public final class DistributedReadWriteLock {
     private final GroveClient client;
     private final String path;
+    private final Naming naming;
 
     /**
      * A lock at this path, which is created as for {@link DistributedLock}.
@@ -20,18 +22,33 @@ public final class DistributedReadWriteLock {
      * @param path a znode for this lock only
      */
     public DistributedReadWriteLock(GroveClient client, String path) {
+        this(client, path, Naming.GROVE);
+    }
+
+    private DistributedReadWriteLock(GroveClient client, String path, Naming naming) {
         this.client = client;
         this.path = path;
+        this.naming = naming;
+    }
+
+    /** The same lock, whose znodes are named so that the read-write lock of Curator or kazoo waits for them. */
+    public DistributedReadWriteLock withNaming(Naming other) {
+        return new DistributedReadWriteLock(client, path, Objects.requireNonNull(other, "naming"));
     }
 
     /** The lock that readers share. */
     public DistributedLock readLock() {
         return new DistributedLock(
-                client, path, new LockNote(LockNote.SHARED_BY_ALL, ""), contenders -> contenders::exclusiveBefore);
+                client,
+                path,
+                Role.READER,
+                naming,
+                new LockNote(LockNote.SHARED_BY_ALL, ""),
+                contenders -> contenders::exclusiveBefore);
     }
 
     /** The lock that one writer holds. */
     public DistributedLock writeLock() {
-        return new DistributedLock(client, path);
+        return new DistributedLock(client, path, Role.WRITER, naming, LockNote.EXCLUSIVE, Turn::ofFirst);
     }
 }

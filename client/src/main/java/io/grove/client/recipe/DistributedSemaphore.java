@@ -37,7 +37,7 @@ public final class DistributedSemaphore {
 
     /** One permit, to acquire and release like a lock. */
     public DistributedLock permit() {
-        return new DistributedLock(client, path, new LockNote(permits, ""), contenders -> new Turn() {
+        return new DistributedLock(client, path, Role.LOCK, Naming.GROVE, new LockNote(permits, ""), contenders -> new Turn() {
             @Override
             public CompletableFuture<Optional<String>> awaited(String name) {
                 return contenders.lastOfFirst(permits, name);

@@ -3,6 +3,7 @@ package io.grove.client.recipe;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException.Reason;
 import io.grove.client.ReadOptions;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -14,11 +15,10 @@ import java.util.concurrent.CompletableFuture;
  * {@link Leadership#fencingToken()} lower than the highest they have seen.
  */
 public final class LeaderElection {
-    private static final String PREFIX = "candidate-";
-
     private final GroveClient client;
     private final String path;
     private final byte[] name;
+    private final Naming naming;
 
     /**
      * A candidate for the election at this path. If the path is missing, it is created with its parents, as containers:
@@ -29,9 +29,19 @@ public final class LeaderElection {
      * @param name the leader's name, for others to read
      */
     public LeaderElection(GroveClient client, String path, byte[] name) {
+        this(client, path, name.clone(), Naming.GROVE);
+    }
+
+    private LeaderElection(GroveClient client, String path, byte[] name, Naming naming) {
         this.client = client;
         this.path = path;
-        this.name = name.clone();
+        this.name = name;
+        this.naming = naming;
+    }
+
+    /** The same candidate, whose znode is named so that Curator or kazoo wait for it. */
+    public LeaderElection withNaming(Naming other) {
+        return new LeaderElection(client, path, name, Objects.requireNonNull(other, "naming"));
     }
 
     /**
@@ -39,13 +49,13 @@ public final class LeaderElection {
      * completing it in any other way. It survives and fails like {@link DistributedLock#acquireAsync()}.
      */
     public CompletableFuture<Leadership> campaign() {
-        QueuePlace place = new QueuePlace(client, path, PREFIX, name);
+        QueuePlace place = new QueuePlace(client, path, Role.CANDIDATE.prefix(naming), name);
         return place.whenFirst(token -> new Leadership(place, token));
     }
 
     /** The name of the current leader, as far as this client's member knows; empty when there is no candidate. */
     public CompletableFuture<Optional<byte[]>> leader() {
-        return new Contenders(client, path, PREFIX)
+        return new Contenders(client, path, Role.CANDIDATE.prefix(naming))
                 .first()
                 .exceptionally(failure -> Failures.without(Reason.NO_NODE, failure, Optional.empty()))
                 .thenCompose(first ->

@@ -23,6 +23,10 @@ record LockNote(int holders, String name) {
         return holders == SHARED_BY_ALL;
     }
 
+    boolean isPermit() {
+        return holders > 1 && !isShared();
+    }
+
     LockNote withName(String other) {
         return new LockNote(holders, other);
     }

@@ -1,0 +1,17 @@
+package io.grove.client.recipe;
+
+/**
+ * How a lock or election names the znodes of its contenders. This library waits for contenders of every naming, but
+ * Curator and kazoo see only their own names, and so do Grove's clients of earlier releases.
+ */
+public enum Naming {
+    /** Grove's own names, which its clients of every release respect. */
+    GROVE,
+    /**
+     * Names that Curator respects: for a lock {@code InterProcessMutex} and {@code LeaderSelector}, for a read-write
+     * lock {@code InterProcessReadWriteLock}, for an election {@code LeaderLatch}.
+     */
+    CURATOR,
+    /** Names that kazoo respects: its {@code Lock}, {@code ReadLock}, {@code WriteLock} and {@code Election}. */
+    KAZOO
+}
