@@ -8,12 +8,11 @@ import io.grove.client.GroveException.Reason;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Processes answers and events: updates window, watches and lease, and collects the callbacks. Used on the loop. */
+/** Processes answers and events: updates window and watches, and collects the callbacks. Used on the loop. */
 final class ItemIntake {
     private final RequestWindow window;
     private final WatchRegistry watches;
     private final SessionStatus status;
-    private final Lease lease;
     private final Admission admission;
     private final CredentialStore credentials;
 
@@ -21,14 +20,12 @@ final class ItemIntake {
             RequestWindow window,
             WatchRegistry watches,
             SessionStatus status,
-            Lease lease,
             Admission admission,
             CredentialStore credentials) {
         this.credentials = credentials;
         this.window = window;
         this.watches = watches;
         this.status = status;
-        this.lease = lease;
         this.admission = admission;
     }
 
@@ -70,9 +67,6 @@ final class ItemIntake {
         }
         window.answered(request);
         admission.leave(request);
-        if (request.sent != null) {
-            lease.confirmed(request.sent);
-        }
         status.saw(response.getZxid());
         watches.completeUpTo(response.getZxid());
         if (request.template().hasAuthenticate() && !response.hasError()) {

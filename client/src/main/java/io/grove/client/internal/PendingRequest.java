@@ -26,8 +26,6 @@ final class PendingRequest<T> {
 
     long deadlineNanos;
 
-    @Nullable Moment sent;
-
     long xid;
     long writeNumber;
     boolean answered;

@@ -65,7 +65,7 @@ final class RequestWindow {
      * @param refuse receives requests that can never be sent, with the reason
      * @return null when nothing may be sent
      */
-    @Nullable Requests nextFrame(Moment now, BiConsumer<PendingRequest<?>, GroveException> refuse) {
+    @Nullable Requests nextFrame(BiConsumer<PendingRequest<?>, GroveException> refuse) {
         Requests.Builder frame = Requests.newBuilder();
         int bytes = 0;
         for (PendingRequest<?> next = outgoing.peek(); next != null; next = outgoing.peek()) {
@@ -83,7 +83,6 @@ final class RequestWindow {
                 continue;
             }
             number(next);
-            next.sent = now;
             inFlight.put(next.xid, next);
             writesInFlight += next.isWrite() ? 1 : 0;
             bytes += next.bytes();

@@ -1,6 +1,7 @@
 package io.grove.client.internal;
 
 import io.grove.api.v1.ConnectRequest;
+import io.grove.api.v1.HeartbeatAck;
 import io.grove.api.v1.Items;
 import io.grove.api.v1.Opened;
 import io.grove.api.v1.Requests;
@@ -92,7 +93,7 @@ final class SessionConnection implements StreamAttempt.Owner {
         this.admission = new Admission(config.limits());
         this.arrivals = new Arrivals(config, loop, admission, watches, status, callbackQueue, this::takeArrivals);
         this.credentials = new CredentialStore(config.identity().credentials());
-        this.intake = new ItemIntake(window, watches, status, lease, admission, credentials);
+        this.intake = new ItemIntake(window, watches, status, admission, credentials);
         this.handshake = new SessionHandshake(config);
         config.identity().session().ifPresent(session -> {
             status.saw(session.zxid());
@@ -329,7 +330,7 @@ final class SessionConnection implements StreamAttempt.Owner {
             return;
         }
         while (present.isReady()) {
-            Requests frame = window.nextFrame(loop.now(), this::giveUp);
+            Requests frame = window.nextFrame(this::giveUp);
             if (frame == null) {
                 break;
             }
@@ -337,6 +338,7 @@ final class SessionConnection implements StreamAttempt.Owner {
         }
         if (life.state() == State.CLOSING && window.isAllSent() && !closeSent) {
             closeSent = true;
+            lease.ended();
             present.send(handshake.last());
         }
     }
@@ -354,20 +356,23 @@ final class SessionConnection implements StreamAttempt.Owner {
             return;
         }
         long now = loop.nowNanos();
-        boolean wasStalled = ticks.lateNanos() > lease.timeoutNanos() / 6;
+        boolean wasPaused = ticks.lateNanos() > lease.timeoutNanos() / 6;
         inDelivery.giveRoom();
         String detail = life.state() == State.CONNECTED ? "" : "; " + tried;
         window.giveUpLate(now, detail, this::giveUp);
-        if (wasStalled) {
-            lease.forgive(now); // This process was paused; process the received frames before judging the member.
-        }
         if (ticks.takeProgress(now)) {
             callbackQueue.post(watches.progress());
         }
-        if (attempt != null && (life.state() == State.CONNECTED || life.state() == State.CLOSING)) {
-            attempt.tick(now, rotation.size() > 1 && life.state() == State.CONNECTED);
+        if (attempt != null) {
+            attempt.tick(wasPaused);
         }
-        ticks.next(life.state() == State.CONNECTED && window.isEmpty() && inDelivery.isAmple());
+        ticks.next(calmNanos());
+    }
+
+    /** The time in which no tick is needed; only an idle client has any. */
+    private long calmNanos() {
+        boolean isIdle = life.state() == State.CONNECTED && window.isEmpty() && inDelivery.isAmple();
+        return isIdle && attempt != null ? attempt.calmNanos() : 0;
     }
 
     private long closeTimeoutMs() {
@@ -377,9 +382,8 @@ final class SessionConnection implements StreamAttempt.Owner {
     }
 
     @Override
-    public void opened(Opened answer, Moment asked) {
+    public void opened(Opened answer) {
         Duration timeout = ResponseMapping.duration(answer.getTimeout());
-        lease.granted(timeout.toNanos(), asked, loop.nowNanos());
         window.allow(answer.getWritesInFlightMax(), answer.getDataBytesMax(), answer.getRequestBytesMax());
         status.saw(answer.getHeader().getZxid());
         status.servedAs(new SessionInfo(handshake.opened(answer), timeout, rotation.current()));
@@ -409,9 +413,10 @@ final class SessionConnection implements StreamAttempt.Owner {
     }
 
     @Override
-    public void complete(long zxid) {
-        status.saw(zxid);
-        watches.completeUpTo(zxid);
+    public void acknowledged(HeartbeatAck answer) {
+        status.saw(answer.getZxid());
+        watches.completeUpTo(answer.getZxid());
+        ticks.restLonger(calmNanos());
     }
 
     @Override

@@ -3,11 +3,10 @@ package io.grove.client.internal;
 import io.grove.api.v1.ConnectRequest;
 import io.grove.api.v1.ConnectResponse;
 import io.grove.api.v1.Heartbeat;
+import io.grove.api.v1.HeartbeatAck;
 import io.grove.api.v1.Items;
 import io.grove.api.v1.Opened;
 import io.grove.client.MemberAddress;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +25,6 @@ final class StreamAttempt implements Dialer.Listener {
     private final ClientRuntime runtime;
     private final Lease lease;
     private final Owner owner;
-    private final Deque<Moment> heartbeatsSent = new ArrayDeque<>();
     private final DeliveryWindow callbackQueue;
     private long openMs;
     private Loop.Timer limit = () -> {};
@@ -34,8 +32,10 @@ final class StreamAttempt implements Dialer.Listener {
     private Dialer.@Nullable MemberStream stream;
     private Moment asked = new Moment(0, 0);
     private boolean connected;
-    private boolean opened;
     private boolean isAsked;
+
+    /** Null until the member has opened or attached the session. */
+    private @Nullable Heartbeats heartbeats;
 
     /**
      * Time limits for the member.
@@ -47,14 +47,14 @@ final class StreamAttempt implements Dialer.Listener {
 
     /** Receives the events of the stream. */
     interface Owner {
-        /** The member has opened or attached the session, which was requested at this time. */
-        void opened(Opened answer, Moment asked);
+        /** The member has opened or attached the session. */
+        void opened(Opened answer);
 
         /** Answers and events have arrived. The member may send a further frame when {@link #takeMore} is called. */
         void items(Items items);
 
-        /** All events up to this zxid have arrived. */
-        void complete(long zxid);
+        /** The member has answered a heartbeat. */
+        void acknowledged(HeartbeatAck answer);
 
         /** The member has closed the session. */
         void closed();
@@ -121,7 +121,6 @@ final class StreamAttempt implements Dialer.Listener {
     void send(ConnectRequest frame) {
         if (stream != null) {
             stream.send(frame);
-            lease.sent(runtime.loop().nowNanos());
         }
     }
 
@@ -132,7 +131,7 @@ final class StreamAttempt implements Dialer.Listener {
         }
         if (!connected) {
             connected = true;
-            if (!opened) {
+            if (heartbeats == null) {
                 limit(openMs, "has not opened the session");
             }
         }
@@ -146,11 +145,16 @@ final class StreamAttempt implements Dialer.Listener {
             return;
         }
         long now = runtime.loop().nowNanos();
-        lease.received(now);
-        if (opened == frame.hasOpened()) {
+        if ((heartbeats != null) == frame.hasOpened()) {
             end("has sent a frame out of place: " + frame.getFrameCase());
             return;
         }
+        if (heartbeats == null) {
+            present.takeMore();
+            opened(frame.getOpened(), now);
+            return;
+        }
+        heartbeats.received(now);
         if (frame.hasItems()) {
             callbackQueue.received();
             owner.items(frame.getItems());
@@ -158,26 +162,27 @@ final class StreamAttempt implements Dialer.Listener {
         }
         present.takeMore();
         switch (frame.getFrameCase()) {
-            case OPENED -> {
-                opened = true;
-                limit.cancel();
-                turn.end();
-                owner.opened(frame.getOpened(), asked);
-            }
             case HEARTBEAT_ACK -> {
-                Moment sent = heartbeatsSent.poll();
-                if (sent != null) {
-                    lease.confirmed(sent);
-                }
-                owner.complete(frame.getHeartbeatAck().getZxid());
+                heartbeats.answered();
+                owner.acknowledged(frame.getHeartbeatAck());
             }
             case CONTACT_CHANGED -> {
-                lease.contactChanged(frame.getContactChanged().getInContact(), now);
+                heartbeats.contactChanged(frame.getContactChanged().getInContact(), now);
                 owner.contactChanged();
             }
             case CLOSED -> owner.closed();
-            case ITEMS, FRAME_NOT_SET -> {} // A frame of a later version.
+            case OPENED, ITEMS, FRAME_NOT_SET -> {} // A frame of a later version.
         }
+    }
+
+    private void opened(Opened answer, long nowNanos) {
+        limit.cancel();
+        turn.end();
+        lease.granted(ResponseMapping.duration(answer.getTimeout()).toNanos(), asked);
+        long limitNanos =
+                ResponseMapping.duration(answer.getConfirmationLimit()).toNanos();
+        heartbeats = new Heartbeats(lease, limitNanos, asked, nowNanos);
+        owner.opened(answer);
     }
 
     @Override
@@ -187,39 +192,55 @@ final class StreamAttempt implements Dialer.Listener {
         }
     }
 
-    /** Checks the timers of an open session: sends a heartbeat, or ends the stream. */
-    void tick(long nowNanos, boolean hasOthers) {
-        if (callbackQueue.isFull() && stream != null) {
-            if (stream.isLost()) {
+    /**
+     * Checks the timers of an open session: sends a heartbeat, or ends the stream.
+     *
+     * @param wasPaused whether this process has not run for a while
+     */
+    void tick(boolean wasPaused) {
+        Dialer.MemberStream present = stream;
+        Heartbeats beats = heartbeats;
+        if (present == null || beats == null) {
+            return;
+        }
+        Moment now = runtime.loop().now();
+        if (wasPaused) {
+            beats.paused(now.nanos());
+        }
+        if (callbackQueue.isFull()) {
+            if (present.isLost()) {
                 end("has broken the connection");
                 return;
             }
-            askPast(stream, nowNanos);
+            beats.notListening(now.nanos());
+            askPast(present, beats, now.nanos());
         }
-        if (lease.isMemberSilent(nowNanos)) {
+        if (beats.checkSilence(now.nanos())) {
             end("is silent");
-        } else if (hasOthers && lease.isMemberUseless(nowNanos)) {
+        } else if (beats.isMemberUseless(now.nanos())) {
             end("is out of contact with the ensemble");
-        } else if (lease.isHeartbeatDue(nowNanos) || (lease.isQuiet(nowNanos) && heartbeatsSent.isEmpty())) {
-            heartbeatsSent.add(runtime.loop().now());
+        } else if (beats.takeDue(now)) {
             send(ConnectRequest.newBuilder()
                     .setHeartbeat(Heartbeat.newBuilder().setAcknowledgedWriteNumber(owner.acknowledgedWriteNumber()))
                     .build());
         }
     }
 
-    private void askPast(Dialer.MemberStream present, long nowNanos) {
-        if (isAsked || !lease.isQuiet(nowNanos)) {
+    /** The time in which {@link #tick} has nothing to do. */
+    long calmNanos() {
+        return heartbeats == null ? 0 : heartbeats.calmNanos(runtime.loop().now());
+    }
+
+    private void askPast(Dialer.MemberStream present, Heartbeats beats, long nowNanos) {
+        if (isAsked || !beats.isQuiet(nowNanos)) {
             return;
         }
         isAsked = true;
         present.ask(isInContact -> {
             isAsked = false;
-            if (stream == present) {
-                long now = runtime.loop().nowNanos();
-                lease.received(now);
-                isInContact.ifPresent(contact -> lease.contactChanged(contact, now));
-            }
+            long now = runtime.loop().nowNanos();
+            beats.received(now);
+            isInContact.ifPresent(contact -> beats.probed(contact, now));
         });
     }
 

@@ -40,16 +40,22 @@ final class Ticks {
         return Math.max(0, lease.timeoutNanos() / 3 - (nowNanos - progressNanos));
     }
 
-    /** Plans the next tick; that of an idle client is the one for its heartbeat, or for the progress of watches. */
-    void next(boolean isIdle) {
-        long nowNanos = loop.nowNanos();
-        after(isIdle ? Math.min(lease.calmNanos(nowNanos), nanosToProgress(nowNanos)) : 0);
+    /** Plans the next tick: after this time, in which the stream needs none, or for the progress of watches. */
+    void next(long calmNanos) {
+        after(Math.min(calmNanos, nanosToProgress(loop.nowNanos())));
+    }
+
+    /** A time limit for which a resting client would wake up no longer applies. */
+    void restLonger(long calmNanos) {
+        if (isResting) {
+            next(calmNanos);
+        }
     }
 
     /** Plans the first tick after this time, in which nothing can be due. */
     private void after(long restNanos) {
         long nowNanos = loop.nowNanos();
-        long period = lease.tickMs();
+        long period = Math.max(5, Math.min(100, TimeUnit.NANOSECONDS.toMillis(lease.timeoutNanos()) / 12));
         long restMs = TimeUnit.NANOSECONDS.toMillis(restNanos);
         long delayMs = restMs + period - Math.floorMod(TimeUnit.NANOSECONDS.toMillis(nowNanos) + restMs, period);
         isResting = delayMs > period;

@@ -37,21 +37,22 @@ public final class DistributedSemaphore {
 
     /** One permit, to acquire and release like a lock. */
     public DistributedLock permit() {
-        return new DistributedLock(client, path, Role.LOCK, Naming.GROVE, new LockNote(permits, ""), contenders -> new Turn() {
-            @Override
-            public CompletableFuture<Optional<String>> awaited(String name) {
-                return contenders.lastOfFirst(permits, name);
-            }
+        return new DistributedLock(
+                client, path, Role.LOCK, Naming.GROVE, new LockNote(permits, ""), contenders -> new Turn() {
+                    @Override
+                    public CompletableFuture<Optional<String>> awaited(String name) {
+                        return contenders.lastOfFirst(permits, name);
+                    }
 
-            @Override
-            public int places() {
-                return permits;
-            }
+                    @Override
+                    public int places() {
+                        return permits;
+                    }
 
-            @Override
-            public boolean dependsOnAll() {
-                return true;
-            }
-        });
+                    @Override
+                    public boolean dependsOnAll() {
+                        return true;
+                    }
+                });
     }
 }

@@ -7,6 +7,7 @@ import io.grove.client.GroveException;
 import io.grove.client.MemberAddress;
 import io.grove.client.fake.FakeEnsemble;
 import io.grove.client.fake.FakeStream;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -31,6 +32,12 @@ final class FakeDialer implements Dialer {
 
     /** Members that say, when asked, that they have lost the ensemble. */
     final Set<MemberAddress> outOfContact = new HashSet<>();
+
+    /** Members that answer everything but heartbeats. */
+    final Set<MemberAddress> unconfirmed = new HashSet<>();
+
+    /** What members name as their limit; zero for members of an earlier version. */
+    Duration confirmationLimit = Duration.ZERO;
 
     /** All streams ever begun, to look at. */
     final List<Stream> begun = new ArrayList<>();
@@ -143,7 +150,7 @@ final class FakeDialer implements Dialer {
                     return;
                 }
                 arrived.add(frame);
-                if (!mute.contains(member)) {
+                if (!mute.contains(member) && !(frame.hasHeartbeat() && unconfirmed.contains(member))) {
                     stream.take(frame);
                 }
             });
@@ -184,7 +191,8 @@ final class FakeDialer implements Dialer {
         }
 
         @Override
-        public void frame(ConnectResponse frame) {
+        public void frame(ConnectResponse plain) {
+            ConnectResponse frame = described(plain);
             boolean lost = random.nextDouble() < loss;
             boolean twice = random.nextDouble() < duplication
                     && frame.getItems().getItemsCount() == 1
@@ -199,6 +207,15 @@ final class FakeDialer implements Dialer {
                     arrive(frame);
                 }
             });
+        }
+
+        /** Adds what the ensemble does not know about this member. */
+        private ConnectResponse described(ConnectResponse plain) {
+            ConnectResponse.Builder frame = plain.toBuilder();
+            if (frame.hasOpened() && !confirmationLimit.isZero()) {
+                frame.getOpenedBuilder().setConfirmationLimit(RequestMapping.duration(confirmationLimit));
+            }
+            return frame.build();
         }
 
         private void arrive(ConnectResponse frame) {

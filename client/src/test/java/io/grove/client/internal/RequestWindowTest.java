@@ -25,7 +25,7 @@ class RequestWindowTest {
 
         window.overloaded();
         window.broken();
-        Requests frame = window.nextFrame(new Moment(0, 0), (request, error) -> {});
+        Requests frame = window.nextFrame((request, error) -> {});
         assertThat(frame.getRequestsCount()).isEqualTo(20);
         assertThat(sent()).isZero();
 
@@ -34,7 +34,7 @@ class RequestWindowTest {
     }
 
     private int sent() {
-        Requests frame = window.nextFrame(new Moment(0, 0), (request, error) -> {});
+        Requests frame = window.nextFrame((request, error) -> {});
         return frame == null ? 0 : frame.getRequestsCount();
     }
 }

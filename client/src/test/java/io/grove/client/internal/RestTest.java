@@ -17,12 +17,11 @@ class RestTest {
     void ticksAreLeftOutUntilSomethingHappens() {
         TestLoop loop = new TestLoop();
         AtomicInteger count = new AtomicInteger();
-        Lease lease = new Lease(1);
-        lease.granted(TimeUnit.SECONDS.toNanos(10), loop.now(), loop.nowNanos());
+        Lease lease = new Lease(TimeUnit.SECONDS.toNanos(10));
         Ticks ticks = new Ticks(loop, lease, count::incrementAndGet);
         ticks.start();
 
-        ticks.next(true);
+        ticks.next(TimeUnit.SECONDS.toNanos(3));
         loop.advance(2_000);
         assertThat(count).hasValue(0);
 
