@@ -1,7 +1,7 @@
-import { OutcomeUnknownError, refusalOf, RequestTimeoutError, type GroveError } from "./errors.js";
+import { addressesOf } from "./address.js";
+import { OutcomeUnknownError, refusalOf, RequestTimeoutError, withCaller, type GroveError } from "./errors.js";
 import type { Response } from "./generated/grove/v1/session.js";
 import {
-  ChildOrder,
   ExistsRequest,
   GetRequest,
   ListChildrenRequest,
@@ -9,15 +9,17 @@ import {
   type ListChildrenResponse,
 } from "./generated/grove/v1/tree.js";
 import { AddWatchRequest, WatchMode } from "./generated/grove/v1/watch.js";
-import { addressesOf, Dialer, type TlsOptions } from "./dialer.js";
+import { Dialer, type TlsOptions } from "./dialer.js";
 import { Election } from "./election.js";
 import { Group } from "./group.js";
-import { Held, Lock } from "./lock.js";
+import type { Lease } from "./lease.js";
+import { contend, type Held, type LockOptions } from "./lock.js";
 import { Members } from "./members.js";
 import {
   aclEntriesOf,
   aclOf,
   int64,
+  parentOf,
   quotaOf,
   readOf,
   refused,
@@ -43,7 +45,7 @@ import type {
 import * as operations from "./operations.js";
 import type { Condition, Operation } from "./operations.js";
 import { Session } from "./session.js";
-import { waitFor } from "./waiting.js";
+import { onAbort, waitFor } from "./waiting.js";
 import { eventTypeOf, type ChangeType, type Watch } from "./watches.js";
 import { Pending } from "./window.js";
 
@@ -57,6 +59,11 @@ export interface ClientOptions extends CallOptions {
   readonly requestTimeoutMs?: number | undefined;
   /** A name for administrators, at most 200 characters. */
   readonly name?: string | undefined;
+  /**
+   * Whether the client also uses the addresses that members name; true by default. With false, it connects only to the
+   * given ones, such as a proxy.
+   */
+  readonly learnMembers?: boolean | undefined;
   /** Secures the connections. */
   readonly tls?: TlsOptions | undefined;
   /** Proves an identity of scheme `digest`. */
@@ -106,17 +113,18 @@ export class Client implements AsyncDisposable {
    * `RequestTimeoutError` when no member opens it in time.
    */
   static async connect(servers: string | readonly string[], options: ClientOptions = {}): Promise<Client> {
+    const { signal, learnMembers = true } = options;
     const { sessionTimeoutMs = 10_000, requestTimeoutMs = 30_000, name = "typescript", user, password = "" } = options;
     for (const timeout of [sessionTimeoutMs, requestTimeoutMs]) {
       if (!(timeout > 0 && timeout < 2 ** 31)) {
         throw refused(`${String(timeout)} is no timeout: a positive number of milliseconds, below 2^31`);
       }
     }
-    const members = new Members(addressesOf(servers));
+    const members = new Members(addressesOf(servers), learnMembers);
     const dialer = new Dialer(options.tls);
     const proof = Buffer.from(`${user ?? ""}:${password}`).toString("base64");
     const headers: Record<string, string> = user === undefined ? {} : { authorization: `Basic ${proof}` };
-    options.signal?.throwIfAborted();
+    signal?.throwIfAborted();
     const seconds = Math.floor(sessionTimeoutMs / 1_000);
     const timeout = { seconds: BigInt(seconds), nanos: Math.floor((sessionTimeoutMs - seconds * 1_000) * 1e6) };
     const open = { timeout, clientName: text(name), labels: {} };
@@ -124,21 +132,23 @@ export class Client implements AsyncDisposable {
     const late = (): Error =>
       new RequestTimeoutError(`no session in time: ${session.problem.message}`, "REQUEST_TIMEOUT");
     try {
-      await waitFor(session.opened, requestTimeoutMs, late, options.signal);
+      await waitFor(session.opened, requestTimeoutMs, late, signal);
     } catch (failure) {
       await session.close(0);
-      throw failure;
+      throw withCaller(failure, signal);
     }
     return new Client(session, requestTimeoutMs);
   }
 
   /**
-   * Ends the session, and with it its ephemerals. Requests that were made before are still answered. Takes no longer
-   * than the timeout of the session; no socket and no timer is left then. May be called repeatedly.
+   * Ends the session, and with it its ephemerals. Requests that were made before are still answered. Without a
+   * connection it looks for a member while the lease lasts; if it finds none, `ended.reason.metadata.unconfirmed` is
+   * set, and the session expires by itself. Takes no longer than the timeout of the session, and the signal ends the
+   * waiting without an error; no socket and no timer is left then. May be called repeatedly.
    */
-  async close(): Promise<void> {
+  async close(options: CallOptions = {}): Promise<void> {
     const limit = this.#session.lease.timeoutMs;
-    await this.#session.close(Math.min(limit, (this.#requestTimeoutMs ?? limit) * 0.9));
+    await this.#session.close(Math.min(limit, (this.#requestTimeoutMs ?? limit) * 0.9), options.signal);
   }
 
   /** Closes the client. */
@@ -161,7 +171,10 @@ export class Client implements AsyncDisposable {
     return this.#session.end.signal;
   }
 
-  /** Milliseconds for which the session, its ephemerals and locks certainly live on; 0 when nothing is certain. */
+  /**
+   * Milliseconds for which the session, its ephemerals and locks certainly live on; 0 when nothing is certain. Only the
+   * answer to a heartbeat extends this time.
+   */
   leaseRemainingMs(): number {
     return this.#session.lease.remainingMs();
   }
@@ -194,7 +207,7 @@ export class Client implements AsyncDisposable {
     commit: readonly [...{ [I in keyof T]: Operation<T[I]> }],
     options: CallOptions = {},
   ): Promise<T> {
-    const list: readonly Operation<unknown>[] = commit;
+    const list: readonly Operation<unknown>[] = [...commit];
     const value = { operations: list.map(({ request }) => ({ operation: request })) };
     const { result } = await this.#ask({ $case: "commit", value }, options);
     const { results } = valueOf(result, "commit");
@@ -218,18 +231,16 @@ export class Client implements AsyncDisposable {
 
   /** Returns the names of all children, sorted, from one state. */
   async children(path: string, options: ReadOptions = {}): Promise<string[]> {
-    const request = listing(path, { read: readOf(options) });
-    const names: string[] = [];
-    do {
-      const page = await this.#list(request, options);
-      names.push(...page.names);
-      request.pageToken = page.nextPageToken;
-    } while (request.pageToken !== "");
-    return names;
+    return this.names(path, { read: readOf(options) }, options.signal);
   }
 
   /** Reads a znode and its descendants in their state at one zxid: parents before children, children sorted. */
-  async *scan(path: string, options: ScanOptions = {}): AsyncGenerator<ScannedZnode, void, undefined> {
+  scan(path: string, options: ScanOptions = {}): AsyncGenerator<ScannedZnode, void, undefined> {
+    const { depth, withData, consistency, minZxid, signal } = options; // The generator reads them later.
+    return this.#scan(path, { depth, withData, consistency, minZxid, signal });
+  }
+
+  async *#scan(path: string, options: ScanOptions): AsyncGenerator<ScannedZnode, void, undefined> {
     const { depth, withData = true } = options;
     let pageToken = "";
     do {
@@ -288,29 +299,31 @@ export class Client implements AsyncDisposable {
     const { recursive = false, types = [], withData = false, signal } = options;
     const mode = recursive ? WatchMode.WATCH_MODE_PERSISTENT_RECURSIVE : WatchMode.WATCH_MODE_PERSISTENT;
     const filter = { types: types.map(eventTypeOf), withData };
-    return this.#session.watches.add(AddWatchRequest.fromPartial({ path: text(path), mode, filter }), signal);
+    const request = AddWatchRequest.fromPartial({ path: text(path), mode, filter });
+    return this.#session.watches.add(request, this.#session.lastZxid, signal);
   }
 
   /**
    * Waits for the lock at this path, which one client holds, in the order of the requests:
-   * `await using lock = await client.lock("/x")`. What gives up waiting leaves no znode behind. Not reentrant.
+   * `await using lock = await client.lock("/x")`. What gives up waiting leaves no znode behind. Not reentrant. Fails
+   * with `BadArgumentsError` when the path is in use as an election or a semaphore.
    */
-  async lock(path: string, options: CallOptions = {}): Promise<Held> {
-    return new Lock(this.#patient(), path, "lock-").acquire(undefined, options.signal);
+  async lock(path: string, options: LockOptions = {}): Promise<Held> {
+    return contend(this.patient(), parentOf(path), "lock", undefined, options);
   }
 
   /** Returns the election at this path. */
   election(path: string): Election {
-    return new Election(this.#patient(), path);
+    return new Election(this, path);
   }
 
   /** Returns the group at this path. */
   group(path: string): Group {
-    return new Group(this.#patient(), path);
+    return new Group(this, path);
   }
 
-  /** The same client, whose requests wait as long as the session lives. */
-  #patient(): Client {
+  /** The same client, whose requests wait as long as the session lives. @internal */
+  patient(): Client {
     return new Client(this.#session, undefined);
   }
 
@@ -319,19 +332,36 @@ export class Client implements AsyncDisposable {
     return this.#ask(operation, {});
   }
 
-  /** Calls `lost` as soon as the session is no longer certain; the returned function ends that. @internal */
-  guard(lost: () => void): () => void {
-    return this.#session.lease.guard(lost);
+  /** How long the session is certain. @internal */
+  get lease(): Lease {
+    return this.#session.lease;
   }
 
-  /** Returns the last child between two names. @internal */
-  async lastChild(path: string, after: string, before: string, signal?: AbortSignal): Promise<string | undefined> {
-    const selected = { after, before, pageSize: 1, order: ChildOrder.CHILD_ORDER_DESCENDING };
-    return (await this.#list(listing(path, selected), { signal })).names[0];
+  /** Returns the selected children, page by page, until a page has a name that is enough. @internal */
+  async names(
+    path: string,
+    selected: Partial<ListChildrenRequest>,
+    signal: AbortSignal | undefined,
+    isEnough: (name: string) => boolean = () => false,
+  ): Promise<string[]> {
+    const names: string[] = [];
+    let pageToken = "";
+    do {
+      const page = await this.list(path, { ...selected, pageToken }, signal);
+      names.push(...page.names);
+      pageToken = page.names.some(isEnough) ? "" : page.nextPageToken;
+    } while (pageToken !== "");
+    return names;
   }
 
-  async #list(request: ListChildrenRequest, options: CallOptions): Promise<ListChildrenResponse> {
-    const { result } = await this.#ask({ $case: "listChildren", value: { ...request } }, options);
+  /** Returns one page of children. @internal */
+  async list(
+    path: string,
+    selected: Partial<ListChildrenRequest>,
+    signal: AbortSignal | undefined,
+  ): Promise<ListChildrenResponse> {
+    const value = ListChildrenRequest.fromPartial({ ...selected, path: text(path) });
+    const { result } = await this.#ask({ $case: "listChildren", value }, { signal });
     return valueOf(result, "listChildren");
   }
 
@@ -353,21 +383,32 @@ export class Client implements AsyncDisposable {
   }
 
   /** Sends a request and waits for its answer. If the caller gives up, `late` receives it, unless it is an error. */
-  #ask(operation: SessionOperation, { signal }: CallOptions, late?: (answer: Response) => void): Promise<Response> {
+  async #ask(
+    operation: SessionOperation,
+    { signal }: CallOptions,
+    late?: (answer: Response) => void,
+  ): Promise<Response> {
+    try {
+      return await this.#send(operation, signal, late);
+    } catch (failure) {
+      throw withCaller(failure, signal);
+    }
+  }
+
+  #send(operation: SessionOperation, signal?: AbortSignal, late?: (answer: Response) => void): Promise<Response> {
     return new Promise((resolve, reject) => {
       signal?.throwIfAborted();
       const session = this.#session;
       let timer: NodeJS.Timeout | undefined;
       const settled = (): void => {
         clearTimeout(timer);
-        signal?.removeEventListener("abort", onAbort);
+        forgetSignal();
       };
       const giveUp = (why: unknown): void => {
         pending.isAbandoned = true;
         settled();
         reject(why);
       };
-      const onAbort = (): void => giveUp(signal?.reason);
       const answered = (answer: Response): void => {
         const { result } = answer;
         if (pending.isAbandoned) {
@@ -387,7 +428,7 @@ export class Client implements AsyncDisposable {
         settled();
         reject(why);
       });
-      signal?.addEventListener("abort", onAbort);
+      const forgetSignal = onAbort(signal, () => giveUp(signal?.reason));
       if (this.#requestTimeoutMs !== undefined) {
         timer = setTimeout(() => giveUp(this.#late(pending)), this.#requestTimeoutMs);
       }
@@ -406,8 +447,4 @@ export class Client implements AsyncDisposable {
       ? new OutcomeUnknownError(text, "OUTCOME_UNKNOWN", {}, true)
       : new RequestTimeoutError(text, "REQUEST_TIMEOUT");
   }
-}
-
-function listing(path: string, selected: Partial<ListChildrenRequest>): ListChildrenRequest {
-  return ListChildrenRequest.fromPartial({ ...selected, path: text(path) });
 }

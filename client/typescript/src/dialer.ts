@@ -1,8 +1,10 @@
 import { readFileSync, type PathLike } from "node:fs";
+import { connect, isIP, type Socket } from "node:net";
+import { connect as connectSecurely, createSecureContext, type SecureContext } from "node:tls";
 
+import type { Address } from "./address.js";
+import { TlsError } from "./errors.js";
 import { refused } from "./model.js";
-
-const ADDRESS = /^(\[[0-9a-fA-F:.]+\]|[\p{L}\p{N}._-]+):([0-9]{1,5})$/u;
 
 /** Secures the connections, with files in PEM format, which are read again for each connection. */
 export interface TlsOptions {
@@ -14,52 +16,46 @@ export interface TlsOptions {
   readonly key?: PathLike | undefined;
 }
 
-/** Returns the addresses of members, each once. */
-export function addressesOf(servers: string | readonly string[]): string[] {
-  const addresses = (typeof servers === "string" ? servers.split(",") : servers).map((address) => address.trim());
-  for (const address of addresses) {
-    const port = Number(ADDRESS.exec(address)?.[2] ?? 0);
-    if (port < 1 || port > 65_535 || !URL.canParse(`http://${address}`)) {
-      throw refused(`${JSON.stringify(address)} is no address of a member, host:port`);
-    }
-  }
-  if (addresses.length === 0) {
-    throw refused("at least one address of a member is needed");
-  }
-  return [...new Set(addresses)];
-}
-
-/** A member, and how to connect to it. */
-export interface Address {
-  readonly member: string;
-  readonly url: string;
-  readonly tls: Readonly<Record<"ca" | "cert" | "key", Buffer | undefined>> | undefined;
-}
-
-/** Knows how to connect to members. */
+/** Makes the sockets to members. @internal */
 export class Dialer {
-  #tls: Address["tls"];
+  /** The authorities, the certificate and the key; empty without TLS. */
+  readonly #files: readonly (PathLike | undefined)[];
+  #context: SecureContext | undefined;
 
-  constructor(private readonly options: TlsOptions | undefined) {
+  constructor(options: TlsOptions | undefined) {
     if ((options?.certificate === undefined) !== (options?.key === undefined)) {
       throw refused("a client's certificate and its key are given together or not at all");
     }
-    this.#tls = this.#read();
-  }
-
-  addressOf(member: string): Address {
+    this.#files = options ? [options.ca, options.certificate, options.key].map(copyOf) : [];
     try {
-      this.#tls = this.#read();
-    } catch {
-      // A file that is being renewed: the last ones still apply.
+      this.#context = options && this.#read();
+    } catch (failure) {
+      const text = `the files for TLS (${this.#files.filter(Boolean).join(", ")}) cannot be used: ${String(failure)}`;
+      throw new TlsError(text.includes("mismatch") ? `the key is not the certificate's: ${text}` : text, "TLS_FAILED");
     }
-    return { member, url: `${this.#tls ? "https" : "http"}://${member}`, tls: this.#tls };
   }
 
-  #read(): Address["tls"] {
-    const file = (name: PathLike | undefined): Buffer | undefined =>
-      name === undefined ? undefined : readFileSync(name);
-    const { ca, certificate, key } = this.options ?? {};
-    return this.options && { ca: file(ca), cert: file(certificate), key: file(key) };
+  /** Begins a new connection. */
+  dial({ host, port, lookup }: Address): Socket {
+    const options = { host, port, lookup, autoSelectFamily: false };
+    if (!this.#context) {
+      return connect(options);
+    }
+    try {
+      this.#context = this.#read();
+    } catch {
+      // Files that are being renewed: the last ones still apply.
+    }
+    const name = isIP(host) ? {} : { servername: host };
+    return connectSecurely({ ...options, ...name, secureContext: this.#context, ALPNProtocols: ["h2"] });
   }
+
+  #read(): SecureContext {
+    const [ca, cert, key] = this.#files.map((name) => (name === undefined ? undefined : readFileSync(name)));
+    return createSecureContext({ ca, cert, key });
+  }
+}
+
+function copyOf(name: PathLike | undefined): PathLike | undefined {
+  return name instanceof URL ? new URL(name) : Buffer.isBuffer(name) ? Buffer.from(name) : name;
 }

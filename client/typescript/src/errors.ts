@@ -24,7 +24,7 @@ export class GroveError extends Error {
     super(message);
     this.name = new.target.name;
     this.reason = reason;
-    this.metadata = metadata;
+    this.metadata = { ...metadata };
     this.mayBeApplied = mayBeApplied;
   }
 }
@@ -103,6 +103,31 @@ export function errorOf(
   return new (CLASSES[reason] ?? GroveError)(message, reason, metadata, mayBeApplied);
 }
 
+/**
+ * Returns a failure with the stack of the calls that await it, in place of that of a socket's event. The reason of the
+ * caller's signal stays as it is.
+ */
+export function withCaller(failure: unknown, signal: AbortSignal | undefined): unknown {
+  if (!(failure instanceof GroveError) || failure === signal?.reason) {
+    return failure;
+  }
+  const copy = errorOf(failure.reason, failure.message, failure.metadata, failure.mayBeApplied);
+  Error.captureStackTrace(copy, withCaller);
+  return copy;
+}
+
+/** Returns the result of a call that has this signal; undefined when its znode does not exist. */
+export async function unlessMissing<T>(call: Promise<T>, signal: AbortSignal | undefined): Promise<T | undefined> {
+  try {
+    return await call;
+  } catch (failure) {
+    if (!(failure instanceof NoNodeError) || failure === signal?.reason) {
+      throw failure; // The signal of a lock that is lost has such a reason, too.
+    }
+    return undefined;
+  }
+}
+
 /** Converts the refusal of one request. */
 export function refusalOf(error: Refusal): GroveError {
   const name = ErrorReason[error.reason] as string | undefined; // A later version may have more of them.
@@ -116,9 +141,16 @@ export function refusalOf(error: Refusal): GroveError {
 /** Converts the end of a stream: the failure of a connection, or gRPC's status in the headers of HTTP/2. */
 export function endOf(member: string, end: Error | IncomingHttpHeaders): GroveError {
   if (end instanceof Error) {
-    const text = "code" in end ? `${String(end.code)}: ${end.message}` : end.message;
-    const isTls = /ssl|tls|cert|INADEQUATE_SECURITY/i.test(text);
-    return errorOf(isTls ? "TLS_FAILED" : "REQUEST_TIMEOUT", `member ${member}: ${text}`);
+    const text = "code" in end ? `${String(end.code)}: ${end.message.trim()}` : end.message;
+    const isUnreached = "syscall" in end && (end.syscall === "getaddrinfo" || end.syscall === "connect");
+    if (isUnreached || !/ssl|tls|cert|INADEQUATE_SECURITY/i.test(text)) {
+      return errorOf("REQUEST_TIMEOUT", `member ${member}: ${text}`);
+    }
+    const isRefused = /ALERT_(CERTIFICATE|BAD_CERTIFICATE|UNKNOWN_CA)/.test(text);
+    const hint = isRefused
+      ? " needs a client certificate that it trusts, see the options tls.certificate and tls.key"
+      : "";
+    return errorOf("TLS_FAILED", `member ${member}${hint}: ${text}`);
   }
   const text = (name: string): string => String(end[name] ?? "");
   const status = Status.decode(Buffer.from(text("grpc-status-details-bin"), "base64"));

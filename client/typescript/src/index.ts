@@ -25,7 +25,7 @@ export {
   TooLargeError,
 } from "./errors.js";
 export type { Group } from "./group.js";
-export type { Held } from "./lock.js";
+export type { Held, LockOptions, Naming } from "./lock.js";
 export type {
   AclEntry,
   CallOptions,

@@ -1,4 +1,6 @@
 const CHECK_MS_MAX = 1_000;
+/** The share of the timeout that counts: the clocks of client and leader may run at different rates. */
+const CERTAIN_SHARE = 1 - 1 / 50;
 
 /** A moment by two clocks, in milliseconds: one stops while the machine is suspended, the other can be set. */
 export interface Moment {
@@ -11,25 +13,39 @@ export function now(): Moment {
   return { steady: performance.now(), wall: Date.now() };
 }
 
-/** How long the session lives in any case: its timeout, from the last frame on that a member has answered. */
+/** How long the session lives in any case: its timeout, from the sending of the last frame that a leader confirmed. */
 export class Lease {
-  isInContact = true;
   #since: Moment | undefined;
+  #isEnded = false;
   readonly #guards = new Set<() => void>();
   #timer: NodeJS.Timeout | undefined;
+  #change: Promise<void> | undefined;
+  #announce: (() => void) | undefined;
 
   constructor(public timeoutMs: number) {}
 
-  /** A member has answered what was sent then. Without contact to a leader it cannot keep the session alive. */
-  confirmed(sent: Moment | undefined): void {
-    if (sent && this.isInContact && sent.steady > (this.#since?.steady ?? -1)) {
-      this.#since = sent;
+  /** The open, attach or heartbeat that was sent then is answered. No answer to a request proves as much. */
+  confirmed(sent: Moment): void {
+    if (!this.#isEnded) {
+      this.#set(sent);
     }
   }
 
-  /** The session has ended. */
+  /** The session has ended, or is about to. */
   ended(): void {
-    this.#since = undefined;
+    this.#isEnded = true;
+    this.#set(undefined);
+  }
+
+  /** Resolves at the next confirmation, or when the session has ended. */
+  changed(): Promise<void> {
+    return this.#isEnded ? Promise.resolve() : (this.#change ??= new Promise((resolve) => (this.#announce = resolve)));
+  }
+
+  #set(since: Moment | undefined): void {
+    this.#since = since;
+    this.#announce?.();
+    this.#change = undefined;
     this.#check();
   }
 
@@ -40,7 +56,7 @@ export class Lease {
     }
     const present = now();
     const elapsed = Math.max(present.steady - this.#since.steady, present.wall - this.#since.wall);
-    return Math.max(0, this.timeoutMs - elapsed);
+    return Math.max(0, this.timeoutMs * CERTAIN_SHARE - elapsed);
   }
 
   /** Calls `lost` once as soon as nothing is certain; the returned function ends that. */

@@ -1,40 +1,53 @@
-import { setTimeout as sleep } from "node:timers/promises";
-
 import type { Client } from "./client.js";
+import { Contenders, type Kind } from "./contenders.js";
 import { BadVersionError, ClosedError, GroveError, NoNodeError, SessionExpiredError } from "./errors.js";
-import { text, type CallOptions, type Created, type Data } from "./model.js";
+import { choice, type CallOptions, type Created, type Data } from "./model.js";
 import * as operations from "./operations.js";
+import { abortable, patiently, pause, RETRY_DELAY_MS, sharedController } from "./waiting.js";
 
-const DIGITS = 10;
-const RETRY_DELAY_MS = 1_000;
+const PREFIXES = {
+  grove: { lock: "lock-", election: "candidate-" },
+  curator: { lock: "lock-", election: "latch-" },
+  kazoo: { lock: "grove__lock__", election: "grove__lock__" },
+} as const;
+
+/** The library whose contenders on the same path must respect this one: it decides the name of the znode. */
+export type Naming = keyof typeof PREFIXES;
+
+/** How to contend for a lock or a leadership. */
+export interface LockOptions extends CallOptions {
+  /** `grove` by default. Whatever it is, this contender waits for earlier ones of Grove, Curator and kazoo. */
+  readonly naming?: Naming | undefined;
+}
 
 /** A lock that is held, or a leadership. */
 export class Held implements AsyncDisposable {
-  /** Path of the holder's znode: with `operations.check(held.path)`, a commit fails once the lock is lost. */
+  /** Path of the holder's znode. A later holder may get the same path, so a commit needs {@link Held.check}. */
   readonly path: string;
   /** Grows with every holder. The protected resource refuses a token lower than the highest it has seen. */
   readonly fencingToken: bigint;
   readonly #client: Client;
-  readonly #lost = new AbortController();
+  readonly #lost = sharedController();
   #unguard = (): void => undefined;
-  #released: Promise<void> | undefined;
+  #removed: Promise<void> | undefined;
 
   /** @internal */
   constructor(client: Client, { path, stat }: Created) {
     this.path = path;
     this.fencingToken = stat.czxid;
     this.#client = client;
-    this.#unguard = client.guard(() => this.#lose());
+    this.#unguard = client.lease.guard(() => void this.#lose());
     void this.#watch();
   }
 
   /**
    * Aborted when the lock is no longer certain: the lease of the session ran out, or another client has deleted the
-   * znode. A reconnect within the lease does no harm. Also aborted by the release.
+   * znode. A reconnect within the lease does no harm. Also aborted by the release. A lock that is lost stays lost:
+   * the client deletes its znode as soon as it can.
    */
   get signal(): AbortSignal {
     if (this.#client.leaseRemainingMs() === 0) {
-      this.#lose(); // After the process was suspended, its timers may come too late.
+      void this.#lose(); // After the process was suspended, its timers may come too late.
     }
     return this.#lost.signal;
   }
@@ -44,96 +57,101 @@ export class Held implements AsyncDisposable {
     return !this.signal.aborted;
   }
 
+  /** Returns the operation with which a commit fails once the ensemble no longer counts this client as the holder. */
+  check(): operations.Operation<void> {
+    return operations.check(this.path, { mzxid: this.fencingToken });
+  }
+
   /** Releases the lock; resolves when the next contender has it. Later writes take effect after the release. */
   async release(options: CallOptions = {}): Promise<void> {
-    this.#released ??= remove(this.#client, this.path, this.fencingToken);
-    this.#lose();
-    const { signal } = options;
-    await (signal ? abortable(this.#released, signal) : this.#released);
+    await abortable(this.#lose(), options.signal);
   }
 
   /** Releases the lock without waiting for the answer. */
   [Symbol.asyncDispose](): Promise<void> {
-    void this.release();
+    void this.#lose();
     return Promise.resolve();
   }
 
-  #lose(): void {
-    this.#unguard();
-    this.#lost.abort(new NoNodeError(`the lock ${this.path} is not held any longer`, "NO_NODE"));
+  /** Resolves when the znode is gone. */
+  #lose(): Promise<void> {
+    // The deletion is sent after this turn of the event loop, so the signal comes first.
+    const removed = (this.#removed ??= remove(this.#client, this.path, this.fencingToken));
+    if (!this.#lost.signal.aborted) {
+      this.#unguard();
+      this.#lost.abort(new NoNodeError(`the lock ${this.path} is not held any longer`, "NO_NODE"));
+    }
+    return removed;
   }
 
   async #watch(): Promise<void> {
-    try {
-      await using changes = this.#client.watch(this.path, { types: ["deleted"], signal: this.#lost.signal });
-      while (await isThere(this.#client, this.path, this.fencingToken, this.#lost.signal)) {
+    const [client, signal] = [this.#client, this.#lost.signal];
+    const whileThere = async (): Promise<void> => {
+      await using changes = client.watch(this.path, { types: ["deleted"], signal });
+      while (await isThere(client, this.path, this.fencingToken, signal)) {
         await changes.next();
       }
-      this.#lose();
-    } catch {
-      this.#lose(); // Released, or the end of the session, which is the end of the znode.
-    }
+    };
+    // It fails at the release, and at the end of the session, which is the end of the znode.
+    await patiently(whileThere, client.ended, signal).catch(() => undefined);
+    await this.#lose();
   }
 }
 
-/** Contenders for one lock or leadership, which take turns in the order of their znodes. @internal */
-export class Lock {
-  /** Path of the parent of the contenders. */
-  readonly path: string;
+/** Takes a place in the queue at this path, and waits for its turn. The client's requests have no limit. @internal */
+export async function contend(
+  client: Client,
+  path: string,
+  kind: Kind,
+  data: Data | undefined,
+  { naming = "grove", signal }: LockOptions,
+): Promise<Held> {
+  const prefix = choice(PREFIXES, naming, "naming")[kind];
+  const abandon = (created: Created): void => void remove(client, created.path, created.stat.czxid);
+  const creation = operations.create(`${path}/${prefix}`, data, { mode: "ephemeralSequential", parents: "container" });
+  const own = await client.createOrUndo(creation, abandon, signal);
+  const contenders = new Contenders(client, path, signal);
 
-  constructor(
-    private readonly client: Client,
-    path: string,
-    private readonly prefix: string,
-  ) {
-    this.path = text(path).replace(/\/+$/, "");
-  }
-
-  async acquire(data: Data | undefined, signal: AbortSignal | undefined): Promise<Held> {
-    const abandon = ({ path, stat }: Created): void => void remove(this.client, path, stat.czxid);
-    const path = `${this.path}/${this.prefix}`;
-    const creation = operations.create(path, data, { mode: "ephemeralSequential", parents: "container" });
-    const created = await this.client.createOrUndo(creation, abandon, signal);
-    try {
-      await this.#waitForTurn(created, signal);
-      return new Held(this.client, created);
-    } catch (failure) {
-      abandon(created);
-      throw failure;
+  /** It is read after other contenders: if it is still the same znode, they were those of its own queue. */
+  const checkOwn = async (): Promise<void> => {
+    if (!(await isThere(client, own.path, own.stat.czxid, signal))) {
+      throw new NoNodeError(`the znode ${own.path} was deleted by another client`, "NO_NODE", { path: own.path });
     }
-  }
+  };
 
-  async #waitForTurn({ path, stat }: Created, signal: AbortSignal | undefined): Promise<void> {
-    const name = path.slice(this.path.length + 1);
-    for (let before = await this.#before(name, signal); before; before = await this.#before(name, signal)) {
-      await using changes = this.client.watch(`${this.path}/${before}`, { types: ["deleted"], signal });
-      if (await this.client.exists(`${this.path}/${before}`, { signal })) {
-        await changes.next();
+  /** Returns whether it is the turn of the own znode; if not, only after something has changed. */
+  const isTurn = async (): Promise<boolean> => {
+    const earlier = await contenders.before(prefix, own.path.slice(path.length + 1));
+    const nearest = earlier.at(-1);
+    if (nearest === undefined) {
+      await checkOwn();
+      return true;
+    }
+    await using changes = client.watch(`${path}/${nearest}`, { types: ["deleted"], signal });
+    const [isWaitedFor] = await Promise.all([
+      client.exists(`${path}/${nearest}`, { signal }),
+      contenders.refuseOtherKinds(kind, earlier),
+      checkOwn(),
+    ]);
+    if (isWaitedFor) {
+      await changes.next();
+    }
+    return false;
+  };
+
+  try {
+    for (;;) {
+      if (await patiently(isTurn, client.ended, signal)) {
+        if (client.leaseRemainingMs() > 0) {
+          return new Held(client, own);
+        }
+        await abortable(client.lease.changed(), signal);
       }
     }
-    if (!(await isThere(this.client, path, stat.czxid, signal))) {
-      throw new NoNodeError(`the znode ${path} was deleted by another client`, "NO_NODE", { path });
-    }
+  } catch (failure) {
+    abandon(own);
+    throw failure;
   }
-
-  /** The contender just before this one: one name is read, as long as numbers are sorted like text. */
-  async #before(name: string, signal: AbortSignal | undefined): Promise<string | undefined> {
-    if (name.length === this.prefix.length + DIGITS) {
-      const nearest = await this.client.lastChild(this.path, this.prefix, name, signal);
-      return nearest?.startsWith(this.prefix) ? nearest : undefined;
-    }
-    return (await this.contenders(signal)).filter((other) => numberOf(other) < numberOf(name)).at(-1);
-  }
-
-  /** Returns the names of all contenders, as they take turns. */
-  async contenders(signal: AbortSignal | undefined): Promise<string[]> {
-    const names = await this.client.children(this.path, { signal });
-    return names.filter((name) => name.startsWith(this.prefix)).sort((a, b) => numberOf(a) - numberOf(b));
-  }
-}
-
-function numberOf(name: string): number {
-  return Number(name.slice(name.lastIndexOf("-") + 1));
 }
 
 /** Whether this is still the same znode: numbers start again when the parent was deleted. */
@@ -143,18 +161,17 @@ async function isThere(client: Client, path: string, czxid: bigint, signal: Abor
 
 /** Deletes an own znode, even if another client has set its data, however long it takes. Never fails. */
 async function remove(client: Client, path: string, czxid: bigint): Promise<void> {
-  let mzxid = czxid;
+  let isChanged = false;
   while (!client.ended.aborted) {
     try {
-      await client.delete(path, { mzxid });
+      const stat = isChanged ? await client.exists(path) : { czxid, mzxid: czxid };
+      if (stat?.czxid === czxid) {
+        await client.delete(path, { mzxid: stat.mzxid });
+      }
       return;
     } catch (failure) {
       if (failure instanceof BadVersionError) {
-        const stat = await client.exists(path).catch(() => undefined);
-        if (stat?.czxid !== czxid) {
-          return;
-        }
-        mzxid = stat.mzxid;
+        isChanged = true;
       } else if (
         failure instanceof NoNodeError ||
         failure instanceof SessionExpiredError ||
@@ -163,20 +180,8 @@ async function remove(client: Client, path: string, czxid: bigint): Promise<void
       ) {
         return;
       } else {
-        await sleep(RETRY_DELAY_MS, undefined, { signal: client.ended }).catch(() => undefined);
+        await pause(RETRY_DELAY_MS, client.ended);
       }
     }
   }
-}
-
-function abortable(promise: Promise<void>, signal: AbortSignal): Promise<void> {
-  return new Promise((resolve, reject) => {
-    signal.throwIfAborted();
-    const onAbort = (): void => reject(signal.reason);
-    signal.addEventListener("abort", onAbort);
-    void promise.then(() => {
-      signal.removeEventListener("abort", onAbort);
-      resolve();
-    });
-  });
 }

@@ -1,46 +1,118 @@
+import { Address, isAddress } from "./address.js";
+
 const FIRST_DELAY_MS = 50;
 const DELAY_MS_MAX = 1_000;
-const SHARE_MS_MIN = 200;
+const LIMIT_MS_MIN = 200;
 
-/** Which member to try next, and how long. */
+/**
+ * Which address to try next, and how long.
+ *
+ * The program's addresses always stay. Those that only members have named may be unreachable from here, or lead to
+ * another ensemble, so the two kinds alternate.
+ */
 export class Members {
-  readonly #order: readonly string[];
-  #place = 0;
-  /** Attempts since a member has served the session. */
-  failures = 0;
+  /** Each list has the address that has waited longest at its front. */
+  readonly #configured: Address[];
+  #learned: Address[] = [];
+  /** How many members the ensemble has named, configured ones included. */
+  #named = 0;
+  #current: Address;
+  /** Learned addresses that do not know the session. */
+  readonly #deniers = new Set<Address>();
+  readonly #untrusted = new Set<Address>();
+  #isServing = false;
+  #failures = 0;
 
-  /** In a random but fixed order, so that the clients of a failed member do not all move to the same. */
-  constructor(addresses: readonly string[]) {
-    this.#order = addresses
-      .map((address) => ({ address, key: Math.random() }))
-      .sort((a, b) => a.key - b.key)
-      .map(({ address }) => address);
+  constructor(
+    addresses: readonly string[],
+    private readonly isLearning: boolean,
+  ) {
+    this.#configured = shuffled(addresses.map((text) => new Address(text, true)));
+    this.#current = rotate(this.#configured);
   }
 
-  get count(): number {
-    return this.#order.length;
+  get current(): Address {
+    return this.#current;
   }
 
-  get current(): string {
-    return this.#order[this.#place] ?? "";
+  /** How often all addresses have failed since a member has served the session. */
+  get rounds(): number {
+    const all = [...this.#configured, ...this.#learned];
+    return Math.floor(this.#failures / all.reduce((sum, { size }) => sum + size, 0));
   }
 
-  /** Milliseconds to connect, and then to open or attach the session: all have a turn before it expires. */
+  /** The current address serves the session. */
+  served(): void {
+    this.#isServing = true;
+    this.#failures = 0;
+    this.#deniers.clear();
+  }
+
+  /** Takes the member list of the current member. An empty one, as of an earlier version, says nothing. */
+  learn(texts: readonly string[]): void {
+    if (!this.isLearning || texts.length === 0) {
+      return;
+    }
+    const named = [...new Set(texts)]
+      .filter(isAddress)
+      .map((text) => new Address(text, false))
+      .filter(({ isLocal }) => !isLocal || this.#current.isLocal);
+    const isIn = (list: readonly Address[]) => (address: Address) => list.some(({ text }) => text === address.text);
+    const isKnown = isIn([...this.#configured, ...this.#learned]);
+    this.#learned = [...shuffled(named.filter((address) => !isKnown(address))), ...this.#learned.filter(isIn(named))];
+    this.#named = named.length;
+  }
+
+  /**
+   * The current address, a learned one, does not know the session. Returns whether that can be believed: a majority of
+   * the named members say so, and no configured address has served the session in a whole round.
+   */
+  denied(): boolean {
+    this.#deniers.add(this.#current);
+    return this.#deniers.size > this.#named / 2 && this.rounds > 0;
+  }
+
+  /** TLS has failed with the current address. Returns whether it has with all configured ones. */
+  distrusted(): boolean {
+    this.#untrusted.add(this.#current);
+    return this.#configured.every((address) => this.#untrusted.has(address));
+  }
+
+  /** Milliseconds to connect, and then to open or attach the session: several have a turn before it expires. */
   limitsMs(timeoutMs: number, hasSession: boolean): { connect: number; open: number } {
-    const share = Math.max(SHARE_MS_MIN, timeoutMs / this.count);
     const longest = (timeoutMs * 2) / 3;
-    return { connect: share, open: hasSession ? Math.min(longest, share * this.#backoff()) : longest };
+    const share = Math.min(longest, Math.max(LIMIT_MS_MIN, timeoutMs / 6) * this.#backoff());
+    return { connect: share, open: hasSession ? share : longest };
   }
 
-  /** Moves to the next member; returns the milliseconds to wait before. */
+  /** Moves to the next address; returns the milliseconds to wait before. */
   failed(): number {
-    this.#place = (this.#place + 1) % this.count;
     const most = Math.min(DELAY_MS_MAX, FIRST_DELAY_MS * this.#backoff());
-    this.failures++;
+    this.#failures += this.#isServing ? 0 : 1;
+    this.#isServing = false;
+    this.#current = rotate(this.#current.isConfigured && this.#learned.length > 0 ? this.#learned : this.#configured);
     return Math.random() * most;
   }
 
   #backoff(): number {
-    return 2 ** Math.min(Math.floor(this.failures / this.count), 10);
+    return 2 ** Math.min(this.rounds, 10);
   }
+}
+
+/** In a random order, so that the clients of a failed member do not all move to the same. */
+function shuffled(addresses: readonly Address[]): Address[] {
+  return addresses
+    .map((address) => ({ address, key: Math.random() }))
+    .sort((a, b) => a.key - b.key)
+    .map(({ address }) => address);
+}
+
+/** Moves the first address to the end, and returns it. */
+function rotate(addresses: Address[]): Address {
+  const first = addresses.shift();
+  if (!first) {
+    throw new Error("there is no address");
+  }
+  addresses.push(first);
+  return first;
 }

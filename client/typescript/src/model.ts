@@ -94,7 +94,7 @@ export interface CreateOptions {
   readonly ttlMs?: number | undefined;
 }
 
-/** The metadata of a znode. */
+/** The metadata of a znode. `JSON.stringify` writes its `bigint` fields as decimal text. */
 export interface Stat {
   /** Zxid of the write that created it. */
   readonly czxid: bigint;
@@ -199,8 +199,18 @@ export function valueOf<A extends { readonly $case: string; readonly value: unkn
 }
 
 /** Returns an error about an argument. */
-export function refused(text: string): BadArgumentsError {
-  return new BadArgumentsError(text, "BAD_ARGUMENTS");
+export function refused(text: string, metadata: Record<string, string> = {}): BadArgumentsError {
+  return new BadArgumentsError(text, "BAD_ARGUMENTS", metadata);
+}
+
+function toJSON(this: object): unknown {
+  const fields: [string, unknown][] = Object.entries(this);
+  return Object.fromEntries(fields.map(([name, value]) => [name, typeof value === "bigint" ? String(value) : value]));
+}
+
+/** Lets `JSON.stringify` write the `bigint` fields of a new object as decimal text. The object stays a plain one. */
+export function withJson<T extends object>(value: T): T {
+  return Object.defineProperty(value, "toJSON", { value: toJSON });
 }
 
 /** Converts a count, a size or a time; undefined stays. */
@@ -217,6 +227,11 @@ export function text(value: string): string {
     throw refused(`a text in Unicode is needed, not ${JSON.stringify(value)}`);
   }
   return value;
+}
+
+/** Returns the path of a recipe, to which a slash and the name of a child can be appended. */
+export function parentOf(path: string): string {
+  return text(path).replace(/\/+$/, "");
 }
 
 /** Copies data, which the program may change while the request waits. */
@@ -273,7 +288,7 @@ export function statOf(stat: StatMessage | undefined): Stat {
   if (!stat) {
     throw new Error("a member has left out the metadata of a znode");
   }
-  return {
+  return withJson({
     czxid: stat.czxid,
     mzxid: stat.mzxid,
     pzxid: stat.pzxid,
@@ -287,7 +302,7 @@ export function statOf(stat: StatMessage | undefined): Stat {
     numChildren: stat.numChildren,
     kind: KINDS[stat.kind] ?? "unknown",
     ttlMs: Number(stat.ttlMs),
-  };
+  });
 }
 
 /** Converts the answer to a read. */

@@ -1,19 +1,21 @@
-import { setTimeout as sleep } from "node:timers/promises";
-
+import type { Address } from "./address.js";
 import type { Dialer } from "./dialer.js";
 import { ClosedError, GroveError, refusalOf, RequestTimeoutError, SessionExpiredError } from "./errors.js";
+import type { Duration } from "./generated/google/protobuf/duration.js";
 import type { SessionCredential } from "./generated/grove/v1/common.js";
 import type { ConnectResponse, Item, Open, Opened } from "./generated/grove/v1/session.js";
+import { Heartbeats } from "./heartbeats.js";
 import { Lease, now, type Moment } from "./lease.js";
 import type { Members } from "./members.js";
 import { Stream } from "./stream.js";
+import { onAbort, pause, sharedController } from "./waiting.js";
 import { Watches } from "./watches.js";
 import { Pending, Window, type Operation } from "./window.js";
 
-const CONTACT_GRACE_MS = 1_000;
 const NO_ANSWER = "no member has answered yet: are the addresses right, and does the client use TLS if the members do?";
 // These concern the session or the stream, not the request, which is sent again.
 const ENDS_STREAM = new Set(["SESSION_EXPIRED", "SESSION_MOVED", "WRITE_OUT_OF_ORDER"]);
+const ENDS_SESSION = new Set(["SESSION_EXPIRED", "WRONG_SECRET"]);
 const IS_TRIED_AGAIN = new Set(["OVERLOADED", "NO_LEADER", "OUTCOME_UNKNOWN"]);
 
 /**
@@ -29,23 +31,24 @@ export class Session {
   /** Settled when the session is open, or has ended before. */
   readonly opened: Promise<void>;
   /** Aborted when the session has ended, by the error that says why. */
-  readonly end = new AbortController();
+  readonly end = sharedController();
   /** Why the last stream has ended. */
   problem: GroveError = new RequestTimeoutError(NO_ANSWER, "REQUEST_TIMEOUT");
   #confirmOpened!: () => void;
   #refuseOpened!: (why: GroveError) => void;
   #credential: SessionCredential | undefined;
+  #cluster: string | undefined;
   #lastZxid = 0n;
   #stream: Stream | undefined;
-  #isConnected = false;
+  /** Present while a member serves the session. */
+  #heartbeats: Heartbeats | undefined;
+  /** Whether the member of the last stream has served the session. */
+  #wasServed = false;
   #hasSentClose = false;
   #isScheduled = false;
-  #tlsFailures = 0;
-  /** Failures of members when the client began to close. */
-  #closingSince: number | undefined;
+  /** Once the client closes: it looks for a member at least until this time, and until this round has failed. */
+  #closing: { readonly until: number; round: number } | undefined;
   readonly #stopped = new AbortController();
-  #heartbeat: NodeJS.Timeout | undefined;
-  #heartbeats: Moment[] = [];
   readonly #task: Promise<void>;
 
   constructor(
@@ -72,14 +75,19 @@ export class Session {
   }
 
   get isConnected(): boolean {
-    return this.#isConnected;
+    return this.#heartbeats !== undefined;
+  }
+
+  /** The highest zxid that the client has seen. */
+  get lastZxid(): bigint {
+    return this.#lastZxid;
   }
 
   /** Sends a request when its turn comes. */
   send(pending: Pending): void {
     if (this.end.signal.aborted) {
       pending.fail(this.end.signal.reason as GroveError);
-    } else if (this.#closingSince !== undefined) {
+    } else if (this.#closing) {
       pending.fail(new ClosedError("the client is being closed", "CLOSED"));
     } else {
       this.window.add(pending);
@@ -89,22 +97,27 @@ export class Session {
 
   /** Sends a request that concerns the present stream only, if there is one. */
   #sendOfStream(operation: Operation, answered: Pending["answered"], failed: Pending["failed"]): void {
-    if (this.#isConnected && this.#closingSince === undefined) {
+    if (this.isConnected && !this.#closing) {
       this.window.add(new Pending(operation, answered, failed, true));
       this.#wake();
     }
   }
 
-  /** Lets what was sent be answered, closes the session, and ends after this time whatever happens. */
-  async close(limitMs: number): Promise<void> {
-    this.#closingSince ??= this.members.failures;
+  /**
+   * Lets what was sent be answered, and closes the session, at another member if necessary. Ends after this time, or
+   * with the signal, whatever happens.
+   */
+  async close(limitMs: number, signal?: AbortSignal): Promise<void> {
+    this.#closing ??= { until: performance.now() + this.lease.remainingMs(), round: this.members.rounds + 1 };
     this.#wake();
-    if (!this.#isConnected && !(this.#credential && this.window.isWaitedFor)) {
+    if (!this.#credential || signal?.aborted) {
       this.#stop();
     }
     const limit = setTimeout(() => this.#stop(), limitMs);
+    const forget = onAbort(signal, () => this.#stop());
     await this.#task;
     clearTimeout(limit);
+    forget();
   }
 
   #stop(): void {
@@ -114,17 +127,13 @@ export class Session {
 
   /** Serves the session until it ends; returns why. */
   async #run(): Promise<GroveError> {
-    const closed = new ClosedError("the client is closed", "CLOSED");
-    for (;;) {
+    while (!this.#stopped.signal.aborted) {
       try {
         await this.#serve(this.members.current);
-        return closed;
+        return new ClosedError("the client is closed", "CLOSED");
       } catch (failure) {
         if (!(failure instanceof GroveError)) {
           throw failure;
-        }
-        if (this.#stopped.signal.aborted) {
-          return closed;
         }
         this.problem = failure;
       }
@@ -138,22 +147,25 @@ export class Session {
       }
       this.window.broken();
       const delay = Math.max(this.members.failed(), Number(this.problem.metadata["retry_after_ms"] ?? 0));
-      if (this.#closingSince !== undefined && this.members.failures - this.#closingSince > this.members.count) {
-        return closed;
+      if (this.#closing && performance.now() > this.#closing.until && this.members.rounds > this.#closing.round) {
+        break;
       }
-      try {
-        await sleep(delay, undefined, { signal: this.#stopped.signal });
-      } catch {
-        return closed;
-      }
+      await pause(delay, this.#stopped.signal);
     }
+    const text = "the client is closed, but no member has confirmed it: the session may remain until its timeout";
+    return new ClosedError(text, "CLOSED", { unconfirmed: "true" });
   }
 
-  #isFinal(problem: GroveError): boolean {
-    this.#tlsFailures = problem.reason === "TLS_FAILED" ? this.#tlsFailures + 1 : 0;
-    return this.#credential
-      ? ["SESSION_EXPIRED", "WRONG_SECRET"].includes(problem.reason)
-      : ["BAD_ARGUMENTS", "AUTH_FAILED"].includes(problem.reason) || this.#tlsFailures >= this.members.count;
+  #isFinal({ reason }: GroveError): boolean {
+    if (!this.#credential) {
+      return reason === "TLS_FAILED" ? this.members.distrusted() : ["BAD_ARGUMENTS", "AUTH_FAILED"].includes(reason);
+    }
+    if (!ENDS_SESSION.has(reason)) {
+      return false;
+    }
+    // An address that only a member has named may lead to another ensemble, which knows nothing of the session.
+    const isOwn = this.members.current.isConfigured || this.#wasServed;
+    return isOwn || (this.members.denied() && this.lease.remainingMs() === 0);
   }
 
   #finish(end: GroveError): void {
@@ -165,35 +177,35 @@ export class Session {
   }
 
   /** Opens a stream to this member and uses it until the session is closed; is rejected when the stream ends before. */
-  async #serve(member: string): Promise<void> {
+  async #serve(address: Address): Promise<void> {
     const limits = this.members.limitsMs(this.lease.timeoutMs, this.#credential !== undefined);
-    let asked: Moment | undefined;
-    const stream = new Stream(this.dialer.addressOf(member), this.headers, {
+    let asked = now();
+    this.#wasServed = false;
+    const stream = new Stream(address.text, this.dialer.dial(address), this.headers, {
       connected: () => {
-        stream.limit(limits.open, "does not open the session");
+        stream.patience.limit(limits.open, "does not open the session");
         asked = now();
         stream.write(this.#firstFrame());
       },
       received: (frame) => {
-        if (this.#isConnected) {
-          this.#take(frame, stream);
+        if (this.#heartbeats) {
+          this.#take(frame, stream, this.#heartbeats);
         } else if (frame.frame?.$case === "opened") {
-          this.#attached(frame.frame.value, asked);
-          this.#expect(stream);
+          this.#attached(frame.frame.value, stream, asked);
         } else {
-          throw new GroveError(`member ${member} has sent a frame out of place`);
+          throw new GroveError(`member ${address.text} has sent a frame out of place`);
         }
       },
       drained: () => this.#wake(),
     });
     this.#stream = stream;
-    stream.limit(limits.connect, "does not answer");
+    stream.patience.limit(limits.connect, "does not answer");
     try {
       await stream.ended;
     } finally {
-      this.#isConnected = false;
+      this.#heartbeats?.stop();
+      this.#heartbeats = undefined;
       this.#stream = undefined;
-      clearInterval(this.#heartbeat);
       await stream.closed;
     }
   }
@@ -204,28 +216,34 @@ export class Session {
       : { $case: "open", value: this.open };
   }
 
-  #attached(answer: Opened, asked: Moment | undefined): void {
+  #attached(answer: Opened, stream: Stream, asked: Moment): void {
+    const { text, isConfigured } = this.members.current;
+    const cluster = answer.header?.cluster;
+    if (!isConfigured && cluster !== this.#cluster) {
+      throw new GroveError(`member ${text} belongs to the ensemble ${String(cluster)}, not ${String(this.#cluster)}`);
+    }
+    this.#cluster = cluster;
     this.#credential ??= answer.session;
-    this.lease.timeoutMs = Number(answer.timeout?.seconds ?? 0n) * 1_000 + (answer.timeout?.nanos ?? 0) / 1e6;
-    this.lease.isInContact = true;
-    this.lease.confirmed(asked);
+    this.lease.timeoutMs = millisecondsOf(answer.timeout);
     this.window.writesMax = Math.max(1, answer.writesInFlightMax);
     this.window.requestBytesMax = answer.requestBytesMax;
-    this.members.failures = 0;
-    if (this.#closingSince !== undefined) {
-      this.#closingSince = 0;
+    this.watches.max = answer.watchesMax;
+    this.members.served();
+    this.members.learn(answer.members);
+    if (this.#closing) {
+      this.#closing.round = 0;
     }
     this.window.addFirst(this.watches.carryOver());
     this.#saw(answer.header?.zxid ?? 0n);
     this.#hasSentClose = false;
-    this.#heartbeats = [];
-    this.#heartbeat = setInterval(() => this.#beat(), this.lease.timeoutMs / 3);
-    this.#isConnected = true;
+    this.#wasServed = true;
+    const limitMs = millisecondsOf(answer.confirmationLimit);
+    this.#heartbeats = new Heartbeats(stream, this.lease, asked, limitMs, () => this.window.acknowledged);
     this.#confirmOpened();
     this.#wake();
   }
 
-  #take({ frame }: ConnectResponse, stream: Stream): void {
+  #take({ frame }: ConnectResponse, stream: Stream, heartbeats: Heartbeats): void {
     switch (frame?.$case) {
       case "items":
         frame.value.items.forEach((item) => this.#takeItem(item));
@@ -234,29 +252,18 @@ export class Session {
       case "heartbeatAck":
         this.#saw(frame.value.zxid);
         this.watches.completeUpTo(frame.value.zxid);
-        this.lease.confirmed(this.#heartbeats.shift());
+        this.members.learn(frame.value.members);
+        heartbeats.answered();
         break;
       case "contactChanged":
-        this.lease.isInContact = frame.value.inContact;
-        if (!frame.value.inContact && this.members.count > 1) {
-          stream.limit(Math.min(CONTACT_GRACE_MS, this.lease.timeoutMs / 3), "has lost contact with the ensemble");
-        }
+        heartbeats.contactChanged(frame.value.inContact);
         break;
       case "closed":
-        if (this.#closingSince === undefined) {
+        if (!this.#closing) {
           throw new SessionExpiredError("the session was closed by another client", "SESSION_EXPIRED");
         }
         stream.finish();
-        return;
     }
-    if (this.lease.isInContact || this.members.count === 1) {
-      this.#expect(stream);
-    }
-  }
-
-  /** The member has to send its next frame within two thirds of the timeout. */
-  #expect(stream: Stream): void {
-    stream.limit((this.lease.timeoutMs * 2) / 3, "is silent");
   }
 
   #takeItem({ item }: Item): void {
@@ -278,7 +285,6 @@ export class Session {
       }
     }
     this.window.answered(pending);
-    this.lease.confirmed(pending.sent);
     this.#saw(response.zxid);
     this.watches.completeUpTo(response.zxid);
     pending.answered(response);
@@ -292,7 +298,7 @@ export class Session {
 
   /** Sends what is waiting, in one frame with all that the program requests before it waits. */
   #wake(): void {
-    if (!this.#isScheduled && this.#isConnected) {
+    if (!this.#isScheduled && this.isConnected) {
       this.#isScheduled = true;
       setImmediate(() => {
         this.#isScheduled = false;
@@ -303,16 +309,16 @@ export class Session {
 
   #flush(): void {
     const stream = this.#stream;
-    if (!stream || !this.#isConnected || this.#hasSentClose) {
+    if (!stream || !this.isConnected || this.#hasSentClose) {
       return;
     }
     while (!stream.isBlocked) {
       const requests = this.window.nextFrame();
       if (requests) {
-        this.#heartbeat?.refresh();
         stream.write({ $case: "requests", value: requests });
       } else {
-        if (this.#closingSince !== undefined && this.window.isEmpty) {
+        if (this.#closing && this.window.isEmpty) {
+          this.lease.ended(); // The session may end long before the answer arrives.
           stream.write({ $case: "close", value: { linger: undefined } });
           this.#hasSentClose = true;
         }
@@ -320,9 +326,8 @@ export class Session {
       }
     }
   }
+}
 
-  #beat(): void {
-    this.#heartbeats.push(now());
-    this.#stream?.write({ $case: "heartbeat", value: { acknowledgedWriteNumber: this.window.acknowledged } });
-  }
+function millisecondsOf(duration: Duration | undefined): number {
+  return Number(duration?.seconds ?? 0n) * 1_000 + (duration?.nanos ?? 0) / 1e6;
 }

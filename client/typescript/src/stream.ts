@@ -3,7 +3,7 @@ import type { Socket } from "node:net";
 
 import { endOf, GroveError, RequestTimeoutError } from "./errors.js";
 import { ConnectRequest, ConnectResponse } from "./generated/grove/v1/session.js";
-import type { Address } from "./dialer.js";
+import { Patience } from "./patience.js";
 
 const PREFIX_BYTES = 5;
 const MESSAGE_BYTES_MAX = 64 * 1024 * 1024;
@@ -32,17 +32,19 @@ export class Stream {
   /** Resolves when the socket is closed, after `ended`. */
   readonly closed: Promise<void>;
   readonly #connection: ClientHttp2Session;
-  #socket: Socket | undefined;
   #call: ClientHttp2Stream | undefined;
-  #limit: NodeJS.Timeout | undefined;
+  /** When the member is given up. */
+  readonly patience: Patience;
   #isOver = false;
   /** Bytes that are no whole message yet, and how many are needed for the next step. */
   #unread: Buffer[] = [];
   #unreadBytes = 0;
   #neededBytes = PREFIX_BYTES;
 
+  /** The socket may still be connecting. It is closed with the stream. */
   constructor(
-    private readonly address: Address,
+    private readonly member: string,
+    private readonly socket: Socket,
     headers: Readonly<Record<string, string>>,
     private readonly events: StreamEvents,
   ) {
@@ -50,11 +52,13 @@ export class Stream {
       this.#resolve = resolve;
       this.#reject = reject;
     });
+    this.patience = new Patience(socket, (what) => this.fail(this.#late(what)));
     const settings = { enablePush: false, initialWindowSize: WINDOW_BYTES };
-    this.#connection = connect(address.url, { ...address.tls, settings });
-    this.closed = new Promise((resolve) => this.#connection.once("close", resolve));
-    this.#connection.once("connect", (_, socket) => (this.#socket = socket));
-    this.#connection.on("error", (failure: Error) => this.fail(endOf(address.member, failure)));
+    this.closed = new Promise((resolve) => socket.once("close", () => resolve()));
+    socket.on("error", (failure) => this.fail(endOf(member, failure)));
+    const url = `${"encrypted" in socket ? "https" : "http"}://${member}`;
+    this.#connection = connect(url, { createConnection: () => socket, settings });
+    this.#connection.on("error", (failure: Error) => this.fail(endOf(member, failure)));
     this.#connection.on("close", () => this.fail(this.#late("has closed the connection")));
     this.#connection.once("remoteSettings", () => this.#attempt(() => this.#begin(headers)));
   }
@@ -71,8 +75,8 @@ export class Stream {
     let end: IncomingHttpHeaders = {};
     call.on("response", (response) => (end = response)); // It has the status when the call has failed at once.
     call.on("trailers", (trailers: IncomingHttpHeaders) => (end = trailers));
-    call.on("error", (failure: Error) => this.fail(endOf(this.address.member, failure)));
-    call.on("end", () => this.fail(endOf(this.address.member, end)));
+    call.on("error", (failure: Error) => this.fail(endOf(this.member, failure)));
+    call.on("end", () => this.fail(endOf(this.member, end)));
     call.on("data", (chunk: Buffer) => this.#attempt(() => this.#read(chunk)));
     call.on("drain", () => this.#attempt(() => this.events.drained()));
     this.#call = call;
@@ -81,13 +85,14 @@ export class Stream {
 
   /** Each message follows a byte that says whether it is compressed, and its length in four bytes. */
   #read(chunk: Buffer): void {
+    this.patience.arrived();
     this.#unread.push(chunk);
     this.#unreadBytes += chunk.length;
     while (this.#unreadBytes >= this.#neededBytes && !this.#isOver) {
       const bytes = this.#unread.length === 1 ? (this.#unread[0] ?? chunk) : Buffer.concat(this.#unread);
       const end = PREFIX_BYTES + bytes.readUInt32BE(1);
       if (bytes[0] !== 0 || end > MESSAGE_BYTES_MAX) {
-        throw new GroveError(`member ${this.address.member} has sent something that is no message for this client`);
+        throw new GroveError(`member ${this.member} has sent something that is no message for this client`);
       }
       const isWhole = bytes.length >= end;
       this.#unread = [isWhole ? bytes.subarray(end) : bytes];
@@ -97,18 +102,6 @@ export class Stream {
         this.events.received(ConnectResponse.decode(bytes.subarray(PREFIX_BYTES, end)));
       }
     }
-  }
-
-  /** Breaks the stream unless the next limit is set within this time. */
-  limit(milliseconds: number, what: string): void {
-    clearTimeout(this.#limit);
-    if (this.#isOver) {
-      return;
-    }
-    // A program that was busy first reads what has arrived meanwhile.
-    const isLast = (): boolean => this.#limit === limit;
-    const limit = setTimeout(() => setImmediate(() => isLast() && this.fail(this.#late(what))), milliseconds);
-    this.#limit = limit;
   }
 
   /** Sends a frame. */
@@ -148,12 +141,12 @@ export class Stream {
 
   #over(): void {
     this.#isOver = true;
-    clearTimeout(this.#limit);
+    this.patience.stop();
     this.#connection.destroy();
-    this.#socket?.destroy(); // HTTP/2 alone would first wait until a silent member takes what was written.
+    this.socket.destroy(); // HTTP/2 alone would first wait until a silent member answers, or takes what was written.
   }
 
   #late(what: string): GroveError {
-    return new RequestTimeoutError(`member ${this.address.member} ${what}`, "REQUEST_TIMEOUT");
+    return new RequestTimeoutError(`member ${this.member} ${what}`, "REQUEST_TIMEOUT");
   }
 }

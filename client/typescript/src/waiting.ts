@@ -1,4 +1,58 @@
-/** Waits for a promise, for a limited time, or until the signal is aborted; leaves no timer and no listener. */
+import { setMaxListeners } from "node:events";
+
+import { GroveError } from "./errors.js";
+
+/** The time before a refused request of a recipe is sent again. */
+export const RETRY_DELAY_MS = 1_000;
+/** Refusals that concern the state of a member, not the request. */
+const IS_PASSING = new Set(["OVERLOADED", "NO_LEADER", "STALE_READ_REFUSED", "COMPACTED"]);
+
+const actionsOf = new WeakMap<AbortSignal, Set<() => void>>();
+
+function runActions(this: AbortSignal): void {
+  actionsOf.get(this)?.forEach((action) => action());
+}
+
+/**
+ * Calls `action` when the signal is aborted later; the returned function ends that. All calls that wait for a signal
+ * share one listener, because Node warns of more than ten, and the limit of a caller's signal is not ours to change.
+ */
+export function onAbort(signal: AbortSignal | undefined, action: () => void): () => void {
+  if (!signal) {
+    return () => undefined;
+  }
+  const actions = actionsOf.get(signal) ?? new Set();
+  actionsOf.set(signal, actions.add(action));
+  if (actions.size === 1) {
+    signal.addEventListener("abort", runActions);
+  }
+  return () => {
+    if (actions.delete(action) && actions.size === 0) {
+      signal.removeEventListener("abort", runActions);
+    }
+  };
+}
+
+/** Returns a controller whose signal a program may pass to any number of calls of any library. */
+export function sharedController(): AbortController {
+  const controller = new AbortController();
+  setMaxListeners(Infinity, controller.signal);
+  return controller;
+}
+
+/** Waits for a promise, or until the signal is aborted; leaves no listener. */
+export async function abortable<T>(promise: Promise<T>, signal: AbortSignal | undefined): Promise<T> {
+  signal?.throwIfAborted();
+  let forget: (() => void) | undefined;
+  const givenUp = new Promise<never>((_, reject) => (forget = onAbort(signal, () => reject(signal?.reason))));
+  try {
+    return await Promise.race([promise, givenUp]);
+  } finally {
+    forget?.();
+  }
+}
+
+/** Like `abortable`, for a limited time; leaves no timer. */
 export async function waitFor<T>(
   promise: Promise<T>,
   limitMs: number,
@@ -6,18 +60,44 @@ export async function waitFor<T>(
   signal: AbortSignal | undefined,
 ): Promise<T> {
   let timer: NodeJS.Timeout | undefined;
-  let onAbort: (() => void) | undefined;
-  const givenUp = new Promise<never>((_, reject) => {
-    timer = setTimeout(() => reject(late()), limitMs);
-    onAbort = () => reject(signal?.reason);
-    signal?.addEventListener("abort", onAbort);
-  });
+  const limit = new Promise<never>((_, reject) => (timer = setTimeout(() => reject(late()), limitMs)));
   try {
-    return await Promise.race([promise, givenUp]);
+    return await abortable(Promise.race([promise, limit]), signal);
   } finally {
     clearTimeout(timer);
-    if (onAbort) {
-      signal?.removeEventListener("abort", onAbort);
+  }
+}
+
+/** Waits for this time, or until one of the signals is aborted. Never fails. */
+export function pause(milliseconds: number, ...signals: readonly (AbortSignal | undefined)[]): Promise<void> {
+  return new Promise((resolve) => {
+    const end = (): void => {
+      clearTimeout(timer);
+      forgets.forEach((forget) => forget());
+      resolve();
+    };
+    const timer = setTimeout(end, milliseconds);
+    const forgets = signals.map((signal) => onAbort(signal, end));
+    if (signals.some((signal) => signal?.aborted)) {
+      end();
     }
+  });
+}
+
+/** Repeats the reads of a recipe while a member refuses them for a passing reason. `ended` is that of the client. */
+export async function patiently<T>(
+  reads: () => Promise<T>,
+  ended: AbortSignal,
+  signal: AbortSignal | undefined,
+): Promise<T> {
+  for (;;) {
+    try {
+      return await reads();
+    } catch (failure) {
+      if (!(failure instanceof GroveError && IS_PASSING.has(failure.reason)) || failure === signal?.reason) {
+        throw failure;
+      }
+    }
+    await pause(RETRY_DELAY_MS, ended, signal);
   }
 }

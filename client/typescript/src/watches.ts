@@ -1,10 +1,12 @@
-import { OverloadedError, refusalOf, type GroveError } from "./errors.js";
+import { OverloadedError, refusalOf, withCaller, type GroveError } from "./errors.js";
 import { EventType, type AddWatchRequest, type WatchEvent } from "./generated/grove/v1/watch.js";
-import { choice, statOf, type Stat } from "./model.js";
+import { choice, statOf, withJson, type Stat } from "./model.js";
 import { Queue } from "./queue.js";
+import { onAbort } from "./waiting.js";
 import { Pending, type Operation } from "./window.js";
 
 const UNREAD_MAX = 10_000;
+const UNREAD_BYTES_MAX = 16 * 1024 * 1024;
 const TYPES = {
   /** The znode was created. */
   created: EventType.EVENT_TYPE_NODE_CREATED,
@@ -27,7 +29,7 @@ export function eventTypeOf(type: ChangeType): EventType {
   return choice(TYPES, type, "type of change");
 }
 
-/** A change of a znode. */
+/** A change of a znode. `JSON.stringify` writes its zxid as decimal text. */
 export interface Change {
   /** What happened. */
   readonly type: ChangeType;
@@ -35,10 +37,31 @@ export interface Change {
   readonly path: string;
   /** Zxid of the write that caused it. */
   readonly zxid: bigint;
-  /** With `withData`: the data after the change; null when the znode has none, or is gone. */
+  /** With `withData`: the data after the change; null when the znode has none or is gone, or with `isDataMissing`. */
   readonly data: Buffer | null;
-  /** With `withData`: the metadata after the change; undefined when the znode is gone. */
+  /** With `withData`: the metadata after the change; undefined when the znode is gone, or with `isDataMissing`. */
   readonly stat: Stat | undefined;
+  /**
+   * With `withData`: true when `data` and `stat` say nothing about the znode, which has to be read. The member no
+   * longer keeps the state after this change, or the same commit has deleted the znode, or the type is `resync`.
+   */
+  readonly isDataMissing?: boolean;
+}
+
+/** Returns a change for one watch, which shares nothing with that of another. */
+function changeOf(
+  type: ChangeType,
+  { path, zxid, node }: Pick<WatchEvent, "path" | "zxid" | "node">,
+  { filter }: AddWatchRequest,
+): Change {
+  const own = filter?.withData ? node : undefined;
+  const [data, stat] = [own?.data ? Buffer.from(own.data) : null, own?.stat && statOf(own.stat)];
+  const isDataMissing = filter?.withData && !own && type !== "deleted";
+  return withJson({ type, path, zxid, data, stat, ...(isDataMissing ? { isDataMissing } : {}) });
+}
+
+function bytesOf({ path, data }: Change): number {
+  return path.length + (data?.length ?? 0);
 }
 
 const ignore = (): void => undefined;
@@ -55,51 +78,52 @@ type End = { readonly why: unknown } | "removed";
  *
  * It is registered when it is made, before all later requests of its client: a state that is read afterwards, and the
  * changes, have no gap in between. It is removed at the end of its loop, or of its block with `await using`. It fails
- * with the error of the session when this one ends. A program that leaves 10,000 changes unread receives one `resync`
- * instead of them.
+ * with the error of the session when this one ends. A program that leaves 10,000 changes or 16 MiB unread receives one
+ * `resync` instead of them.
  */
 export class Watch implements AsyncIterableIterator<Change, undefined>, AsyncDisposable {
   #unread = new Queue<Change>();
+  #unreadBytes = 0;
   readonly #readers = new Queue<Reader>();
   #end: End | undefined;
   readonly #remove: () => void;
   readonly #signal: AbortSignal | undefined;
-  readonly #onAbort = (): void => {
-    this.#remove();
-    this.#unread = new Queue();
-    this.fail(this.#signal?.reason);
-  };
+  readonly #forgetSignal: () => void;
 
   /** @internal */
   constructor(
-    private readonly path: string,
-    remove: (watch: Watch) => void,
+    private readonly request: AddWatchRequest,
+    remove: () => void,
     signal: AbortSignal | undefined,
   ) {
-    this.#remove = () => remove(this);
+    this.#remove = remove;
     this.#signal = signal;
-    signal?.addEventListener("abort", this.#onAbort, { once: true });
+    this.#forgetSignal = onAbort(signal, () => this.#cancel({ why: signal?.reason }));
   }
 
   /** Waits for the next change. */
-  next(): Promise<IteratorResult<Change, undefined>> {
-    return new Promise((resolve, reject) => {
-      const change = this.#unread.shift();
-      if (change) {
-        resolve({ done: false, value: change });
-      } else if (this.#end) {
-        this.#settle({ resolve, reject }, this.#end);
-      } else {
-        this.#readers.push({ resolve, reject });
-      }
-    });
+  async next(): Promise<IteratorResult<Change, undefined>> {
+    const change = this.#unread.shift();
+    if (change) {
+      this.#unreadBytes -= bytesOf(change);
+      return { done: false, value: change };
+    }
+    try {
+      return await new Promise((resolve, reject) => {
+        if (this.#end) {
+          this.#settle({ resolve, reject }, this.#end);
+        } else {
+          this.#readers.push({ resolve, reject });
+        }
+      });
+    } catch (failure) {
+      throw withCaller(failure, this.#signal);
+    }
   }
 
   /** Removes the watch. */
   return(): Promise<IteratorResult<Change, undefined>> {
-    this.#remove();
-    this.#unread = new Queue();
-    this.#finish("removed");
+    this.#cancel("removed");
     return Promise.resolve({ done: true, value: undefined });
   }
 
@@ -120,10 +144,11 @@ export class Watch implements AsyncIterableIterator<Change, undefined>, AsyncDis
       reader.resolve({ done: false, value: change });
       return;
     }
-    if (this.#unread.length >= UNREAD_MAX) {
-      this.#unread = new Queue();
-      change = { type: "resync", path: this.path, zxid: change.zxid, data: null, stat: undefined };
+    if (this.#unread.length >= UNREAD_MAX || this.#unreadBytes >= UNREAD_BYTES_MAX) {
+      this.#dropUnread();
+      change = changeOf("resync", { path: this.request.path, zxid: change.zxid, node: undefined }, this.request);
     }
+    this.#unreadBytes += bytesOf(change);
     this.#unread.push(change);
   }
 
@@ -132,8 +157,19 @@ export class Watch implements AsyncIterableIterator<Change, undefined>, AsyncDis
     this.#finish({ why });
   }
 
+  #dropUnread(): void {
+    this.#unread = new Queue();
+    this.#unreadBytes = 0;
+  }
+
+  #cancel(end: End): void {
+    this.#remove();
+    this.#dropUnread();
+    this.#finish(end);
+  }
+
   #finish(end: End): void {
-    this.#signal?.removeEventListener("abort", this.#onAbort);
+    this.#forgetSignal();
     this.#end ??= end;
     for (let reader = this.#readers.shift(); reader; reader = this.#readers.shift()) {
       this.#settle(reader, this.#end);
@@ -151,20 +187,23 @@ export class Watch implements AsyncIterableIterator<Change, undefined>, AsyncDis
 
 /** Where a watch resumes: events up to `zxid` were received, and `atZxid` of them had this very zxid. */
 class Place {
-  isRegistered = false;
-  #isMoving = false;
-  #fromZxid = 0n;
+  /** No member has confirmed the watch since it was made, or since its last stream ended. */
+  #isMoving = true;
+  #fromZxid: bigint;
   #zxid = 0n;
   #atZxid = 0;
   #toSkip = 0;
 
+  /** `seen` is the highest zxid that the client had seen when the watch was made. */
   constructor(
     readonly watch: Watch,
     readonly request: AddWatchRequest,
-  ) {}
+    seen: bigint,
+  ) {
+    this.#fromZxid = seen;
+  }
 
   registered(): void {
-    this.isRegistered = true;
     this.#isMoving = false;
   }
 
@@ -211,6 +250,8 @@ class Place {
  */
 export class Watches {
   readonly #all = new Map<bigint, Place>();
+  /** How many a stream may have; 0 means no limit. */
+  max = 0;
   #lastId = 0n;
   #complete = 0n;
   #end: GroveError | undefined;
@@ -219,16 +260,21 @@ export class Watches {
     private readonly send: (operation: Operation, answered: Pending["answered"], failed: Pending["failed"]) => void,
   ) {}
 
-  /** Registers a watch, now or as soon as there is a stream. */
-  add(request: AddWatchRequest, signal: AbortSignal | undefined): Watch {
+  /** Registers a watch. If its stream ends before the answer, or there is none, the watch resumes from `seen`. */
+  add(request: AddWatchRequest, seen: bigint, signal: AbortSignal | undefined): Watch {
     signal?.throwIfAborted();
     const id = ++this.#lastId;
-    const watch = new Watch(request.path, () => this.#remove(id), signal);
+    const watch = new Watch(request, () => this.#remove(id), signal);
     if (this.#end) {
       watch.fail(this.#end);
       return watch;
     }
-    const place = new Place(watch, { ...request, watchId: id });
+    if (this.max > 0 && this.#all.size >= this.max) {
+      // Every member would refuse it, and end each stream that tries again.
+      watch.fail(new OverloadedError(`the client has ${this.max} watches`, "OVERLOADED", { limit: String(this.max) }));
+      return watch;
+    }
+    const place = new Place(watch, { ...request, watchId: id }, seen);
     this.send({ $case: "addWatch", value: place.request }, this.#follow(id, place), (why) => watch.fail(why));
     this.#all.set(id, place);
     return watch;
@@ -274,15 +320,14 @@ export class Watches {
     if (type !== "resync") {
       this.completeUpTo(event.zxid - 1n);
     }
-    const { path, zxid, node } = event;
-    const change: Change = { type, path, zxid, data: node?.data ?? null, stat: node?.stat && statOf(node.stat) };
+    const { zxid } = event;
     for (const id of event.watchIds) {
       const place = this.#all.get(id);
       if (type === "resync") {
         place?.resynced(zxid);
       }
       if (type === "resync" || place?.isNew(zxid)) {
-        place?.watch.put(change);
+        place?.watch.put(changeOf(type, event, place.request));
       }
     }
   }
@@ -290,8 +335,7 @@ export class Watches {
   /** Returns the requests that register the watches at a new stream. */
   carryOver(): Pending[] {
     return [...this.#all].map(([id, place]) => {
-      const fromZxid = place.isRegistered ? place.moved(this.#complete) : undefined;
-      const request = { ...place.request, fromZxid };
+      const request = { ...place.request, fromZxid: place.moved(this.#complete) };
       const failed = (why: GroveError): void => place.watch.fail(why);
       return new Pending({ $case: "addWatch", value: request }, this.#follow(id, place), failed, true);
     });

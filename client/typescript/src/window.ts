@@ -1,6 +1,5 @@
 import { errorOf, OverloadedError, type GroveError } from "./errors.js";
 import { Request, type Requests, type Response } from "./generated/grove/v1/session.js";
-import { now, type Moment } from "./lease.js";
 import { Queue } from "./queue.js";
 
 const FRAME_BYTES_MAX = 256 * 1024;
@@ -24,7 +23,6 @@ export class Pending {
   readonly isWrite: boolean;
   readonly size: number;
   readonly request: Request;
-  sent: Moment | undefined;
   /** The caller has given up. A numbered write is sent nevertheless, since later ones cannot take effect before it. */
   isAbandoned = false;
 
@@ -49,7 +47,7 @@ export class Pending {
 
   fail(why: GroveError): void {
     const mayBeApplied = this.isWrite && this.isNumbered;
-    this.failed(errorOf(why.reason, why.message, { ...why.metadata }, mayBeApplied));
+    this.failed(errorOf(why.reason, why.message, why.metadata, mayBeApplied));
   }
 }
 
@@ -88,15 +86,9 @@ export class Window {
     return this.#outgoing.length === 0;
   }
 
-  /** Whether a caller waits for an answer. */
-  get isWaitedFor(): boolean {
-    return this.#all().some((pending) => !pending.isAbandoned && !pending.isOfStream);
-  }
-
   /** Takes the requests that may be sent now. */
   nextFrame(): Requests | undefined {
     const requests: Request[] = [];
-    const sent = now();
     let size = 0;
     for (let pending = this.#outgoing.first; pending; pending = this.#outgoing.first) {
       if (pending.isAbandoned && !(pending.isWrite && pending.isNumbered)) {
@@ -114,7 +106,6 @@ export class Window {
         continue;
       }
       this.#number(pending);
-      pending.sent = sent;
       this.#inFlight.set(pending.request.xid, pending);
       this.#writesInFlight += Number(pending.isWrite);
       requests.push(pending.request);

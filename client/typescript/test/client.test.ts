@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { once } from "node:events";
+import { getEventListeners, once } from "node:events";
 import { createServer, type AddressInfo } from "node:net";
 import { test } from "node:test";
 
@@ -118,7 +118,7 @@ void test("giving up leaves the client usable", async () => {
 
 void test("a watch resumes without a gap", async () => {
   await using line = await Line.to(servers()[0] ?? "");
-  await using one = await grove.Client.connect(line.address);
+  await using one = await line.client();
   await using other = await client();
   await one.create("/watched");
   await using changes = one.watch("/watched", { recursive: true, withData: true });
@@ -152,6 +152,90 @@ void test("a program that does not read its changes gets a resync", async () => 
   const reading = changes.next();
   await one.delete("/unread");
   assert.equal((await reading).value?.type, "deleted");
+});
+
+void test("unread changes are limited by their bytes, too", async () => {
+  await using one = await client();
+  await one.create("/large");
+  await using changes = one.watch("/large", { withData: true });
+  for (let number = 0; number < 18; number++) {
+    await one.set("/large", Buffer.alloc(1_000_000));
+  }
+  const { value } = await changes.next();
+  assert.deepEqual([value?.type, value?.isDataMissing], ["resync", true]);
+  await one.delete("/large");
+});
+
+void test("a watch begins with the call, also when the stream breaks before its answer", async () => {
+  await using line = await Line.to(servers()[0] ?? "");
+  await using one = await line.client();
+  await using other = await client();
+  await using asked = other.watch("/question");
+  await other.sync();
+  line.dropAnswers();
+  await using answers = one.watch("/answer", { signal: AbortSignal.timeout(SESSION_TIMEOUT_MS) });
+  const asking = one.create("/question");
+  await asked.next();
+  await other.create("/answer");
+  line.cut();
+  line.mend();
+  await asking;
+  assert.equal((await answers.next()).value?.type, "created");
+});
+
+void test("without a connection, calls keep their time limit, and close waits for a member", async () => {
+  await using line = await Line.to(servers()[0] ?? "");
+  await using one = await line.client();
+  await using other = await client();
+  await one.create("/closing", null, { mode: "ephemeral" });
+  await using hasty = await line.client({ requestTimeoutMs: 2_000 });
+  line.cut();
+  const calls = [hasty.group("/closing").members(), hasty.election("/closing").leader()];
+  await Promise.all(calls.map((call) => assert.rejects(call, grove.RequestTimeoutError)));
+  const closing = one.close();
+  line.mend();
+  await closing;
+  assert.deepEqual((one.ended.reason as grove.ClosedError).metadata, {});
+  assert.equal(await other.exists("/closing", { consistency: "linearizable" }), undefined);
+});
+
+void test("the caller's values are neither kept nor changed", async () => {
+  await using one = await client();
+  await one.create("/values/child", null, { parents: "persistent" });
+  await using first = one.watch("/values", { withData: true });
+  await using second = one.watch("/values", { withData: true });
+  const data = Buffer.from("a");
+  const set = op.set("/values", data);
+  const [list, options, controller] = [[set, set], { depth: 0 }, new AbortController()];
+  const commits = [one.commit(list, controller), one.commit(list, controller)];
+  const scan = one.scan("/values", options);
+  const reads = Array.from({ length: 20 }, () => one.get("/values", controller));
+  assert.equal(getEventListeners(controller.signal, "abort").length, 1);
+  data.fill("b");
+  list.length = 0;
+  options.depth = 1;
+  assert.deepEqual(
+    (await Promise.all(commits)).flat().map(({ version }) => version),
+    [1, 2, 3, 4],
+  );
+  await Promise.all(reads);
+  assert.equal(getEventListeners(controller.signal, "abort").length, 0);
+  assert.deepEqual([(await scan.next()).value?.path, (await scan.next()).done], ["/values", true]);
+  (await first.next()).value?.data?.fill("c");
+  assert.equal(String((await second.next()).value?.data), "a");
+});
+
+void test("errors show their caller, and results can be written as JSON", async () => {
+  await using one = await client();
+  async function theCaller(): Promise<void> {
+    await one.delete("/json/none");
+  }
+  await assert.rejects(theCaller, (error: Error) => /^NoNodeError.*theCaller/s.test(error.stack ?? ""));
+  await using changes = one.watch("/json", { withData: true });
+  const { stat } = await one.create("/json");
+  const json = JSON.parse(JSON.stringify((await changes.next()).value)) as { zxid: string; stat: { czxid: string } };
+  assert.deepEqual([json.zxid, json.stat.czxid], [String(stat.czxid), String(stat.czxid)]);
+  assert.deepEqual(stat, { ...stat });
 });
 
 void test("gives up on a member that is silent", async () => {

@@ -63,6 +63,11 @@ export class Line implements AsyncDisposable {
     return `127.0.0.1:${(this.server.address() as AddressInfo).port}`;
   }
 
+  /** Connects a client that has no other way to the ensemble. */
+  client(options: ClientOptions = {}): Promise<Client> {
+    return Client.connect(this.address, { sessionTimeoutMs: SESSION_TIMEOUT_MS, learnMembers: false, ...options });
+  }
+
   #connected(near: Socket): void {
     if (this.#isCut) {
       near.destroy();
@@ -97,6 +102,7 @@ export class Line implements AsyncDisposable {
 
   mend(): void {
     this.#isCut = false;
+    this.#dropsAnswers = false;
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

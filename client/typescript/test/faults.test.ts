@@ -21,8 +21,9 @@ async function loadUnder(fault: (typeof FAULTS)[number]): Promise<History> {
   await using third = await Line.to(two);
   [second, third].forEach((line) => line.cut());
   await using client = await Client.connect([used.address, second.address, third.address], {
-    sessionTimeoutMs: fault === "paused" ? 10_000 : SESSION_TIMEOUT_MS, // A silent member is left after two thirds.
+    sessionTimeoutMs: fault === "paused" ? 10_000 : SESSION_TIMEOUT_MS, // A silent member is left within it.
     requestTimeoutMs: LIMIT_MS,
+    learnMembers: false,
   });
   [second, third].forEach((line) => line.mend());
   await using witness = await Client.connect(one, { sessionTimeoutMs: SESSION_TIMEOUT_MS });

@@ -1,4 +1,6 @@
 /** All tests, in one process, since they share an ensemble. The last one kills a member. */
+import "./addresses.test.js";
+import "./lease.test.js";
 import "./installed.test.js";
 import "./recipes.test.js";
 import "./process.test.js";

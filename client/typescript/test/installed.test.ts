@@ -5,23 +5,34 @@ import { join, resolve } from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
 
-import { servers } from "./ensemble.js";
+import { client, servers } from "./ensemble.js";
 
 const ROOT = resolve(import.meta.dirname, "../..");
 const run = promisify(execFile);
 /** Projects into which CI has installed the package, separated by colons. */
 const projects = (process.env["GROVE_INSTALLED"] ?? "").split(":").filter(Boolean);
 
-for (const project of projects) {
-  void test(`the first example of the README works in ${project}`, async () => {
-    const example = /^```ts\n(.*?)^```$/ms.exec(readFileSync(join(ROOT, "README.md"), "utf8"))?.[1] ?? "";
-    const program = example.replace(/"127.*?"/, JSON.stringify(servers().join()));
-    const rest = "async function writeReport(token: bigint): Promise<void> {\n  console.log(typeof token);\n}\n";
-    writeFileSync(join(project, "app.ts"), `${program}\n${rest}`);
+/** Returns all examples as one program. That for TLS is only compiled: this ensemble has no certificates. */
+function examples(root: string): string {
+  const blocks = [...readFileSync(join(ROOT, "README.md"), "utf8").matchAll(/^```ts\n(.*?)^```$/gms)];
+  const [first = "", ...others] = blocks.map(([, code = ""]) =>
+    code.replace(/"127.*?"/, JSON.stringify(servers().join())).replaceAll(/(["`])\//g, `$1${root}/`),
+  );
+  const imports = /^import .*$/gm;
+  const calls = others.map((code) => `${code.includes("tls") ? "if (false) " : ""}{\n${code.replace(imports, "")}}`);
+  return [...(others.join("").match(imports) ?? []), first, ...calls].join("\n");
+}
+
+for (const [place, project] of projects.entries()) {
+  void test(`the examples of the README work in ${project}`, async () => {
+    await using own = await client();
+    writeFileSync(join(project, "app.ts"), examples((await own.create(`/readme-${place}`)).path));
     const types = ["--types", "node", "--typeRoots", join(ROOT, "node_modules/@types")];
     const options = ["--strict", "--target", "es2022", "--lib", "es2022,esnext.disposable", "--module", "nodenext"];
     const tsc = join(ROOT, "node_modules/typescript/bin/tsc");
     await run(process.execPath, [tsc, ...options, ...types, "app.ts"], { cwd: project });
-    assert.equal((await run(process.execPath, ["app.js"], { cwd: project })).stdout, "bigint\n");
+    const { stdout, stderr } = await run(process.execPath, ["app.js"], { cwd: project });
+    assert.match(stdout, /^holds the lock with token \d+\n.*\[ 'host-1' \]\n$/s);
+    assert.equal(stderr, "");
   });
 }

@@ -1,0 +1,68 @@
+import { lookup } from "node:dns";
+import type { LookupFunction } from "node:net";
+
+import { refused } from "./model.js";
+
+const ADDRESS = /^(\[[0-9a-fA-F:.]+\]|[\p{L}\p{N}._-]+):([0-9]{1,5})$/u;
+/** Loopback and wildcard hosts, in the normal form of a URL or of the resolver. */
+const LOCAL = /^(127(\.\d+){3}|0\.0\.0\.0|::1?|::ffff:(7f..:.*|127\..*)|(.*\.)?localhost\.?)$/;
+
+/** Whether a text is `host:port`. */
+export function isAddress(text: string): boolean {
+  const port = Number(ADDRESS.exec(text)?.[2] ?? 0);
+  return port >= 1 && port <= 65_535 && URL.canParse(`http://${text}`);
+}
+
+/** Returns the addresses of members, each once. */
+export function addressesOf(servers: string | readonly string[]): string[] {
+  const addresses = (typeof servers === "string" ? servers.split(",") : servers).map((address) => address.trim());
+  for (const address of addresses) {
+    if (!isAddress(address)) {
+      throw refused(`${JSON.stringify(address)} is no address of a member, host:port`);
+    }
+  }
+  if (addresses.length === 0) {
+    throw refused("at least one address of a member is needed");
+  }
+  return [...new Set(addresses)];
+}
+
+/** One `host:port`. A name is resolved again for each connection, and its IP addresses take turns. */
+export class Address {
+  readonly host: string;
+  readonly port: number;
+  /** How many IP addresses the name had when it was last resolved. */
+  size = 1;
+  /** The IP addresses that have had their turn, the latest at the end. */
+  #tried: string[] = [];
+
+  /** `isConfigured`: the program has named it; otherwise only a member has. */
+  constructor(
+    readonly text: string,
+    readonly isConfigured: boolean,
+  ) {
+    this.host = new URL(`http://${text}`).hostname.replace(/^\[|\]$/g, "");
+    this.port = Number(text.slice(text.lastIndexOf(":") + 1));
+  }
+
+  /** Whether it leads to the client's own machine. */
+  get isLocal(): boolean {
+    return LOCAL.test(this.#tried.at(-1) ?? this.host);
+  }
+
+  /** The resolver for a socket: it answers with the one IP address whose turn it is. */
+  readonly lookup: LookupFunction = (host, { hints }, done) => {
+    lookup(host, { all: true, hints }, (failure, found) => {
+      if (failure) {
+        done(failure, "");
+        return;
+      }
+      this.size = found.length;
+      // The one that has waited longest; among new ones, the one that the system prefers.
+      const [next] = found.toSorted((a, b) => this.#tried.indexOf(a.address) - this.#tried.indexOf(b.address));
+      const { address = "", family } = next ?? {};
+      this.#tried = [...this.#tried.filter((ip) => ip !== address), address].slice(-found.length);
+      done(null, address, family);
+    });
+  };
+}

@@ -1,0 +1,78 @@
+import { now, type Lease, type Moment } from "./lease.js";
+import type { Stream } from "./stream.js";
+
+const CONTACT_GRACE_MS = 1_000;
+
+/** The heartbeats of one stream: they extend the lease, and their answers decide when the member is left. */
+export class Heartbeats {
+  /** When those without an answer were sent. */
+  readonly #waiting: Moment[] = [];
+  #timer: NodeJS.Timeout;
+  #isInContact = true;
+
+  /**
+   * `asked` is when the open or attach was sent. `confirmationLimitMs` is 0 for a member of an earlier version, which
+   * answers by itself and says when it has no contact with a leader.
+   */
+  constructor(
+    private readonly stream: Stream,
+    private readonly lease: Lease,
+    asked: Moment,
+    private readonly confirmationLimitMs: number,
+    private readonly acknowledged: () => bigint,
+  ) {
+    lease.confirmed(asked);
+    this.#timer = this.#beatAfter(asked);
+    this.#expect();
+  }
+
+  /** The oldest heartbeat was answered. */
+  answered(): void {
+    const sent = this.#waiting.shift();
+    if (sent && this.#isInContact) {
+      this.lease.confirmed(sent);
+    }
+    this.#expect();
+  }
+
+  contactChanged(isInContact: boolean): void {
+    this.#isInContact = isInContact;
+    if (!isInContact) {
+      this.stream.patience.limit(
+        Math.min(CONTACT_GRACE_MS, this.lease.timeoutMs / 3),
+        "has lost contact with the ensemble",
+      );
+    }
+    this.#expect();
+  }
+
+  stop(): void {
+    clearTimeout(this.#timer);
+  }
+
+  #beatAfter(last: Moment): NodeJS.Timeout {
+    return setTimeout(() => this.#beat(), Math.max(0, last.steady + this.lease.timeoutMs / 3 - performance.now()));
+  }
+
+  #beat(): void {
+    const sent = now();
+    this.stream.write({ $case: "heartbeat", value: { acknowledgedWriteNumber: this.acknowledged() } });
+    this.#timer = this.#beatAfter(sent);
+    if (this.#waiting.push(sent) === 1 && this.confirmationLimitMs > 0) {
+      this.#expect();
+    }
+  }
+
+  #expect(): void {
+    if (!this.#isInContact) {
+      return;
+    }
+    if (this.confirmationLimitMs === 0) {
+      this.stream.patience.limitSilence((this.lease.timeoutMs * 2) / 3);
+    } else if (this.#waiting.length > 0) {
+      this.stream.patience.limitSilence(this.confirmationLimitMs);
+    } else {
+      this.stream.patience.unlimit();
+    }
+  }
+}

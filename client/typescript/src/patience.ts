@@ -1,0 +1,94 @@
+import type { Socket } from "node:net";
+
+/** A timer that is late by this share of its time shows that the process was paused or busy. */
+const PAUSED_SHARE = 0.5;
+
+interface Limit {
+  readonly milliseconds: number;
+  readonly what: string;
+  /** Whether all that arrives restarts it. */
+  readonly isOfSilence: boolean;
+  began: number;
+  bytesRead: number;
+  wasPaused: boolean;
+}
+
+/** The time limit of one connection. Each limit replaces the one before. */
+export class Patience {
+  #limit: Limit | undefined;
+  #timer: NodeJS.Timeout | undefined;
+  #isStopped = false;
+
+  constructor(
+    private readonly socket: Socket,
+    private readonly giveUp: (what: string) => void,
+  ) {}
+
+  /** Gives the member up after this time. */
+  limit(milliseconds: number, what: string): void {
+    this.#set(milliseconds, what, false);
+  }
+
+  /** Gives the member up when nothing at all arrives for this time. */
+  limitSilence(milliseconds: number): void {
+    this.#set(milliseconds, "is silent", true);
+  }
+
+  /** Removes the limit. */
+  unlimit(): void {
+    clearTimeout(this.#timer);
+    this.#limit = undefined;
+  }
+
+  /** Removes the limit, and ignores later ones. */
+  stop(): void {
+    this.unlimit();
+    this.#isStopped = true;
+  }
+
+  /** Bytes of a message have arrived. */
+  arrived(): void {
+    if (this.#limit?.isOfSilence) {
+      this.#restart(this.#limit, false);
+    }
+  }
+
+  #set(milliseconds: number, what: string, isOfSilence: boolean): void {
+    if (!this.#isStopped) {
+      const [began, bytesRead] = [performance.now(), this.socket.bytesRead];
+      this.#limit = { milliseconds, what, isOfSilence, began, bytesRead, wasPaused: false };
+      this.#checkIn(milliseconds);
+    }
+  }
+
+  #restart(limit: Limit, wasPaused: boolean): void {
+    limit.began = performance.now();
+    limit.bytesRead = this.socket.bytesRead;
+    limit.wasPaused = wasPaused;
+  }
+
+  #checkIn(milliseconds: number): void {
+    clearTimeout(this.#timer);
+    // A program that was busy first reads what has arrived meanwhile.
+    this.#timer = setTimeout(() => setImmediate(() => this.#check()), milliseconds);
+  }
+
+  #check(): void {
+    const limit = this.#limit;
+    if (!limit) {
+      return;
+    }
+    const lateMs = (): number => performance.now() - limit.began - limit.milliseconds;
+    if (lateMs() >= 0) {
+      if (limit.isOfSilence && this.socket.bytesRead > limit.bytesRead) {
+        this.#restart(limit, false); // Frames of HTTP/2 itself, as when the member takes a long request.
+      } else if (!limit.wasPaused && lateMs() > limit.milliseconds * PAUSED_SHARE) {
+        this.#restart(limit, true); // What was written before the pause may only now be sent.
+      } else {
+        this.giveUp(limit.what);
+        return;
+      }
+    }
+    this.#checkIn(Math.max(0, -lateMs()));
+  }
+}

@@ -1,0 +1,113 @@
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { test } from "node:test";
+
+import { ErrorReason } from "../src/generated/grove/v1/common.js";
+import type { DeleteRequest } from "../src/generated/grove/v1/tree.js";
+import { EventType } from "../src/generated/grove/v1/watch.js";
+import { Client, OverloadedError } from "../src/index.js";
+import { PlayedMember } from "./played.js";
+
+const LIMIT = { timeout: 60_000 };
+
+void test("only the answer to a heartbeat extends the lease, from its sending on", LIMIT, async () => {
+  await using member = await PlayedMember.start({ timeoutMs: 900, answersHeartbeats: false });
+  let heartbeats = 0;
+  member.on("heartbeat", () => heartbeats++);
+  await using client = await Client.connect(member.address);
+  assert.ok(client.leaseRemainingMs() <= 900 - 900 / 50);
+  while (heartbeats < 5) {
+    await client.sync(); // Traffic neither replaces heartbeats nor counts as one.
+  }
+  assert.equal(client.leaseRemainingMs(), 0);
+  member.send({ $case: "heartbeatAck", value: {} }); // For the first one, which is older than the timeout.
+  await client.sync();
+  assert.equal(client.leaseRemainingMs(), 0);
+});
+
+void test("a lock waits for a lease, and its znode is deleted when the lease runs out", LIMIT, async () => {
+  await using member = await PlayedMember.start({ timeoutMs: 600, answersHeartbeats: false });
+  await using client = await Client.connect(member.address);
+  while (client.leaseRemainingMs() > 0) {
+    await once(member, "heartbeat");
+  }
+  const locking = client.lock("/x");
+  await once(member, "exists");
+  assert.equal(await Promise.race([locking, client.sync().then(() => "waits")]), "waits");
+  const deleted = once(member, "delete");
+  member.hangUp(); // The attach gives one more lease.
+  const lock = await locking;
+  const [{ path, expectedMzxid }] = (await deleted) as [DeleteRequest];
+  assert.deepEqual([path, expectedMzxid, lock.isCertain], [lock.path, lock.fencingToken, false]);
+  await lock.release();
+});
+
+void test("nothing is certain once the close is sent", LIMIT, async () => {
+  await using member = await PlayedMember.start();
+  const client = await Client.connect(member.address);
+  const lock = await client.lock("/x");
+  let seen: unknown;
+  member.on("close", () => (seen = [client.leaseRemainingMs(), lock.isCertain]));
+  await client.close();
+  assert.deepEqual(seen, [0, false]);
+});
+
+void test("a client dials its only address again when a heartbeat has no answer", LIMIT, async () => {
+  await using member = await PlayedMember.start({ timeoutMs: 900, confirmationLimitMs: 50, answersHeartbeats: false });
+  await using client = await Client.connect(member.address);
+  await once(member, "attach");
+  assert.ok(member.connections > 1);
+  assert.ok(await client.exists("/"));
+});
+
+void test("a client leaves its only member, of an earlier version, when that has no contact", LIMIT, async () => {
+  await using member = await PlayedMember.start({ timeoutMs: 900, confirmationLimitMs: 0 });
+  await using client = await Client.connect(member.address);
+  member.send({ $case: "contactChanged", value: { inContact: false } });
+  await once(member, "attach");
+  assert.ok(await client.exists("/"));
+});
+
+void test("a pause of the client's own process is not the member's silence", LIMIT, async () => {
+  await using member = await PlayedMember.start({ timeoutMs: 1_500, confirmationLimitMs: 600 });
+  await using client = await Client.connect(member.address);
+  member.answersHeartbeats = false;
+  await once(member, "heartbeat");
+  const connections = member.connections;
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1_000);
+  await once(member, "heartbeat"); // The limit has passed, and its timer has run.
+  member.answersHeartbeats = true;
+  await client.sync();
+  assert.equal(member.connections, connections);
+});
+
+void test("a lock repeats reads that a member refuses for the moment", LIMIT, async () => {
+  await using member = await PlayedMember.start();
+  await using client = await Client.connect(member.address);
+  member.answersToReads.push({ $case: "error", value: { reason: ErrorReason.ERROR_REASON_STALE_READ_REFUSED } });
+  await using lock = await client.lock("/x");
+  assert.ok(lock.isCertain);
+});
+
+void test("a change says when its data is no longer kept; watches have a limit", LIMIT, async () => {
+  await using member = await PlayedMember.start();
+  await using client = await Client.connect(member.address);
+  await using changes = client.watch("/a", { withData: true });
+  const events = [
+    { zxid: 1n, type: EventType.EVENT_TYPE_NODE_CREATED, node: { stat: {} } },
+    { zxid: 2n, type: EventType.EVENT_TYPE_NODE_DATA_CHANGED },
+    { zxid: 3n, type: EventType.EVENT_TYPE_NODE_DELETED },
+    { zxid: 4n, type: EventType.EVENT_TYPE_RESYNC },
+  ];
+  for (const event of events) {
+    const value = { ...event, watchIds: [1n] };
+    member.send({ $case: "items", value: { items: [{ item: { $case: "event", value } }] } });
+  }
+  const received = await Promise.all(events.map(() => changes.next()));
+  assert.deepEqual(
+    received.map(({ value }) => value?.isDataMissing),
+    [undefined, true, undefined, true],
+  );
+  client.watch("/b");
+  await assert.rejects(client.watch("/c").next(), OverloadedError);
+});

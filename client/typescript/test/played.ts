@@ -1,0 +1,137 @@
+/** Members that behave as a test says, and a host that is off: what a real ensemble on loopback cannot show. */
+import { EventEmitter, once } from "node:events";
+import { createServer, type ServerHttp2Stream } from "node:http2";
+import { connect, type AddressInfo, type Socket } from "node:net";
+import { Worker } from "node:worker_threads";
+
+import { Stat } from "../src/generated/grove/v1/common.js";
+import { ConnectRequest, ConnectResponse, type Opened, Response } from "../src/generated/grove/v1/session.js";
+import type { Request } from "../src/generated/grove/v1/session.js";
+import { ErrorInfo, Status } from "../src/generated/status.js";
+
+type Frame = NonNullable<Parameters<typeof ConnectResponse.fromPartial>[0]["frame"]>;
+type Result = NonNullable<Parameters<typeof Response.fromPartial>[0]["result"]>;
+
+function durationOf(milliseconds: number): Opened["timeout"] {
+  return { seconds: BigInt(Math.floor(milliseconds / 1_000)), nanos: (milliseconds % 1_000) * 1e6 };
+}
+
+/** It emits the kind of each frame and request that it receives. Every lock is free. */
+export class PlayedMember extends EventEmitter implements AsyncDisposable {
+  timeoutMs = 30_000;
+  /** 0 plays a member of an earlier version. */
+  confirmationLimitMs = 30_000;
+  cluster = "own";
+  members: string[] = [];
+  /** The reason with which it refuses an attach. */
+  refusal: string | undefined;
+  answersHeartbeats = true;
+  /** Answers that are given to the next reads in place of the true ones. */
+  readonly answersToReads: Result[] = [];
+  connections = 0;
+  readonly #sockets = new Set<Socket>();
+  readonly #server = createServer();
+  #stream: ServerHttp2Stream | undefined;
+
+  static async start(settings: Partial<PlayedMember> = {}): Promise<PlayedMember> {
+    const member = Object.assign(new PlayedMember(), settings);
+    member.#server.on("connection", (socket: Socket) => {
+      member.connections++;
+      member.#sockets.add(socket);
+    });
+    member.#server.on("stream", (stream) => member.#serve(stream));
+    await once(member.#server.listen(0, "127.0.0.1"), "listening");
+    return member;
+  }
+
+  get address(): string {
+    return `127.0.0.1:${(this.#server.address() as AddressInfo).port}`;
+  }
+
+  send(frame: Frame): void {
+    const message = ConnectResponse.encode(ConnectResponse.fromPartial({ frame })).finish();
+    const prefix = Buffer.alloc(5);
+    prefix.writeUInt32BE(message.length, 1);
+    if (this.#stream?.writable) {
+      this.#stream.write(Buffer.concat([prefix, message]));
+    }
+  }
+
+  /** Breaks all connections. */
+  hangUp(): void {
+    this.#sockets.forEach((socket) => socket.destroy());
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    const closed = new Promise((resolve) => this.#server.close(resolve));
+    this.hangUp();
+    await closed;
+  }
+
+  #serve(stream: ServerHttp2Stream): void {
+    let unread = Buffer.alloc(0);
+    stream.on("error", () => undefined);
+    stream.on("data", (chunk: Buffer) => {
+      unread = Buffer.concat([unread, chunk]);
+      while (!stream.destroyed && unread.length >= 5 && unread.length >= 5 + unread.readUInt32BE(1)) {
+        const end = 5 + unread.readUInt32BE(1);
+        this.#stream = stream;
+        this.#take(ConnectRequest.decode(unread.subarray(5, end)), stream);
+        unread = unread.subarray(end);
+      }
+    });
+  }
+
+  #take({ frame }: ConnectRequest, stream: ServerHttp2Stream): void {
+    if (frame?.$case === "attach" && this.refusal) {
+      const value = ErrorInfo.encode(ErrorInfo.fromPartial({ reason: this.refusal, domain: "grove" })).finish();
+      const details = [{ typeUrl: "type.googleapis.com/google.rpc.ErrorInfo", value: Buffer.from(value) }];
+      const status = Buffer.from(Status.encode(Status.fromPartial({ details })).finish()).toString("base64");
+      stream.respond({ "grpc-status": "9", "grpc-status-details-bin": status }, { endStream: true });
+    } else if (frame?.$case === "open" || frame?.$case === "attach") {
+      stream.respond();
+      const [timeout, confirmationLimit] = [this.timeoutMs, this.confirmationLimitMs].map(durationOf);
+      const { cluster, members } = this;
+      const value = { session: { sessionId: 1n }, header: { cluster }, timeout, confirmationLimit, members };
+      this.send({ $case: "opened", value: { ...value, writesInFlightMax: 100, watchesMax: 2 } });
+    } else if (frame?.$case === "heartbeat" && this.answersHeartbeats) {
+      this.send({ $case: "heartbeatAck", value: { members: this.members } });
+    } else if (frame?.$case === "requests") {
+      frame.value.requests.forEach((request) => this.#answer(request));
+    }
+    this.emit(frame?.$case ?? "");
+    if (frame?.$case === "close") {
+      this.send({ $case: "closed", value: {} });
+    }
+  }
+
+  #answer({ xid, writeNumber, operation }: Request): void {
+    const stat = Stat.fromPartial({ czxid: 7n, mzxid: 7n });
+    const path = operation?.$case === "create" ? `${operation.value.path}0000000000` : "";
+    const given = writeNumber === 0n ? this.answersToReads.shift() : undefined;
+    const result = given ?? ({ $case: operation?.$case, value: { path, stat } } as Result);
+    const value = Response.fromPartial({ xid, result });
+    this.send({ $case: "items", value: { items: [{ item: { $case: "response", value } }] } });
+    this.emit(operation?.$case ?? "", operation?.value);
+  }
+}
+
+/** Returns an address that answers no SYN: a thread listens there and accepts nothing, and its backlog is full. */
+export async function deadHost(): Promise<{ readonly address: string } & AsyncDisposable> {
+  const program = `
+    const server = require("node:net").createServer().listen({ host: "127.0.0.1", port: 0, backlog: 1 }, () => {
+      require("node:worker_threads").parentPort.postMessage(server.address().port);
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);
+    });`;
+  const worker = new Worker(program, { eval: true });
+  const [port] = (await once(worker, "message")) as [number];
+  const waiting = [connect(port, "127.0.0.1"), connect(port, "127.0.0.1")];
+  await Promise.all(waiting.map((socket) => once(socket, "connect")));
+  return {
+    address: `127.0.0.1:${port}`,
+    async [Symbol.asyncDispose]() {
+      waiting.forEach((socket) => socket.destroy());
+      await worker.terminate();
+    },
+  };
+}
