@@ -271,7 +271,8 @@ type Turn int32
 
 const (
 	// Unknown, because there is no watch: none was requested, the member is of an earlier version, it has no room for
-	// another watch, or the caller may not read the znode and its parent. Read the children.
+	// another watch, the caller may not read the znode and its parent, or the queue may have contenders of other names
+	// or kinds. Read the children.
 	Turn_TURN_UNSPECIFIED Turn = 0
 	// That of others. NODE_TURN follows.
 	Turn_TURN_OF_OTHERS Turn = 1
@@ -554,6 +555,12 @@ func (x *CreateRequest) GetTurn() *TurnWatch {
 // Says when it is the turn of a new sequential znode. With ephemerals that is a lock: create one, wait for its turn,
 // and delete it to release the lock. The token for fencing is the zxid at which it was created. The watch ends when the
 // znode is deleted (NODE_DELETED), and with the stream; from then on read the children.
+//
+// The ephemerals of one parent whose names end in `lock-`, `candidate-`, `latch-`, `__lock__`, `__rlock__`, `__READ__`
+// or `__WRIT__` and a sequence number are contenders, and form one queue. A new contender gets no watch, and
+// TURN_UNSPECIFIED, when an earlier one has another prefix or may be of another kind: `lock-` with data that begins
+// with `slots=N` is a semaphore with N slots. The same holds when the parent has more than 1,000 other children.
+// Members that do not set `Opened.confirmation_limit` look only at the names with the same prefix.
 type TurnWatch struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Chosen by the client, not 0; unique among the watches of the stream.

@@ -136,7 +136,7 @@ final class StreamWatches {
         }
         ZnodePath path = new ZnodePath(created.path());
         Turn turn = asked.turn();
-        if (!turn.includes(path) || !isReadable(current, path, answer.writeZxid())) {
+        if (!isReadable(current, path, answer.writeZxid()) || !turn.includes(path, current)) {
             return answer;
         }
         boolean isTurn = turn.isOf(path, current);

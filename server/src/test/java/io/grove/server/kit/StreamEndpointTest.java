@@ -23,8 +23,11 @@ import io.grove.api.v1.WatchEvent;
 import io.grove.api.v1.WatchMode;
 import io.grove.api.v1.WatchesOfPath;
 import io.grpc.Channel;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The kit at the session stream, and what only a stream has. */
 final class StreamEndpointTest extends EndpointKit {
@@ -128,6 +131,75 @@ final class StreamEndpointTest extends EndpointKit {
                         "[101] EVENT_TYPE_NODE_DELETED " + first.getPath(),
                         "[102] EVENT_TYPE_NODE_TURN " + second.getPath(),
                         "[102] EVENT_TYPE_NODE_DELETED " + second.getPath());
+    }
+
+    private CreateResponse contend(String prefix, String data, int places, long watchId) {
+        return endpoint()
+                .ask(Request.newBuilder()
+                        .setCreate(Asks.creation(at(prefix), data)
+                                .setMode(CreateMode.CREATE_MODE_EPHEMERAL_SEQUENTIAL)
+                                .setTurn(TurnWatch.newBuilder()
+                                        .setWatchId(watchId)
+                                        .setPlaces(places))))
+                .getCreate();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "lock-, shared, lock-, exclusive b, TURN_OF_OTHERS",
+        "lock-, slots=2 a, lock-, slots=2 b, TURN_OF_OTHERS",
+        "candidate-, slots=2, candidate-, b, TURN_OF_OTHERS",
+        "other-, a, lock-, b, TURN_COME",
+        "lock-, a, other-, b, TURN_COME",
+        "candidate-, a, lock-, b, TURN_UNSPECIFIED",
+        "lock-, a, candidate-, b, TURN_UNSPECIFIED",
+        "_c_1-lock-, a, lock-, b, TURN_UNSPECIFIED",
+        "lock-0__lock__, a, lock-, b, TURN_UNSPECIFIED",
+        "lock-x__READ__, a, lock-, b, TURN_UNSPECIFIED",
+        "0f__rlock__, a, grove__lock__, b, TURN_UNSPECIFIED",
+        "lock-, slots=2, lock-, b, TURN_UNSPECIFIED",
+        "lock-, a, lock-, slots=2, TURN_UNSPECIFIED",
+        "lock-, slots=100, lock-, slots=1000, TURN_UNSPECIFIED"
+    })
+    void aContenderHasATurnOnlyAmongItsKind(String earlier, String itsData, String prefix, String data, Turn turn) {
+        contend(earlier, itsData, 1, 101);
+
+        assertThat(contend(prefix, data, 1, 102).getTurn()).isEqualTo(turn);
+    }
+
+    @Test
+    void aLongQueueIsComparedAtItsEnds() {
+        for (int i = 1; i <= 40; i++) {
+            contend("lock-", "slots=50", 50, i);
+        }
+        CreateResponse lock = contend("lock-", "", 1, 101);
+        CreateResponse behindLock = contend("lock-", "slots=50", 50, 102);
+        CreateResponse last = contend("lock-", "slots=50", 50, 103);
+
+        assertThat(List.of(lock.getTurn(), behindLock.getTurn(), last.getTurn()))
+                .as("the last one does not see the lock, but does not share its turn")
+                .containsExactly(Turn.TURN_UNSPECIFIED, Turn.TURN_UNSPECIFIED, Turn.TURN_OF_OTHERS);
+        endpoint().ask(Asks.delete(lock.getPath()));
+        assertThat(eventsSoFar())
+                .extracting(event -> event.getType() + " " + event.getPath())
+                .containsExactly("EVENT_TYPE_NODE_TURN " + last.getPath());
+    }
+
+    @Test
+    void otherChildrenAreSearchedUpToALimit() {
+        CommitOperation.Builder[] others = new CommitOperation.Builder[100];
+        Arrays.setAll(
+                others,
+                i -> CommitOperation.newBuilder()
+                        .setCreate(Asks.creation(at("other-lock-"), "")
+                                .setMode(CreateMode.CREATE_MODE_PERSISTENT_SEQUENTIAL)));
+        for (int i = 0; i < 10; i++) {
+            endpoint().ask(Asks.commit(others));
+        }
+        assertThat(contend("lock-", "", 1, 101).getTurn()).isEqualTo(Turn.TURN_COME);
+
+        endpoint().ask(Asks.commit(others[0]));
+        assertThat(contend("lock-", "", 1, 102).getTurn()).isEqualTo(Turn.TURN_UNSPECIFIED);
     }
 
     @Test
