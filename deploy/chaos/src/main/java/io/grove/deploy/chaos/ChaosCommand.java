@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "chaos",
         mixinStandardHelpOptions = true,
-        subcommands = CheckCommand.class,
+        subcommands = {CheckCommand.class, LocksCommand.class},
         description = {
             "Starts members as processes, each in its own network where that is possible, and injects faults while"
                     + " clients work: rounds with one kind of fault, then one with all, again and again. The results of"

@@ -137,13 +137,28 @@ final class Network implements MemberEnvironment, AutoCloseable {
                     .append('\n');
         }
         for (String id : ids) {
-            String rules = "table inet chaos\ndelete table inet chaos\ntable inet chaos {\n"
-                    + chain("input", in.get(id)) + chain("output", out.get(id)) + "}\n";
-            Tool.feed(rules, "ip", "netns", "exec", prefix + id, "nft", "-f", "-");
+            replace(id, "chaos", in.get(id), out.get(id));
         }
     }
 
-    private static String chain(String hook, @Nullable StringBuilder rules) {
+    /**
+     * Replaces the firewall of one host in one step, apart from the drops.
+     *
+     * @param in rules of nftables for packets that arrive, one a line
+     * @param out the same for packets that leave
+     */
+    void filter(String id, String in, String out) throws EnsembleException {
+        replace(id, "host", in + "\n", out + "\n");
+    }
+
+    private void replace(String id, String table, @Nullable CharSequence in, @Nullable CharSequence out)
+            throws EnsembleException {
+        String rules = "table inet %1$s\ndelete table inet %1$s\ntable inet %1$s {\n".formatted(table)
+                + chain("input", in) + chain("output", out) + "}\n";
+        Tool.feed(rules, "ip", "netns", "exec", prefix + id, "nft", "-f", "-");
+    }
+
+    private static String chain(String hook, @Nullable CharSequence rules) {
         return "chain " + hook + " { type filter hook " + hook + " priority 0; policy accept;\n"
                 + (rules == null ? "" : rules) + "}\n";
     }

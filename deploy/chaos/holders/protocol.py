@@ -1,0 +1,39 @@
+"""The lines that the Python holders exchange with the campaign; README.md describes them."""
+
+import os
+import time
+from dataclasses import dataclass
+
+PAUSE = 0.01
+"""Seconds between two questions to the library."""
+
+
+@dataclass(frozen=True)
+class Order:
+    """The arguments of `start`."""
+
+    contender: str
+    servers: str
+    path: str
+    timeout_ms: int
+
+
+def parse(line: str) -> Order | str:
+    """Return the order of a `start`, or the contender of a `stop`."""
+    match line.split():
+        case ["start", contender, servers, path, timeout_ms]:
+            return Order(contender, servers, path, int(timeout_ms))
+        case ["stop", contender]:
+            return contender
+        case _:
+            raise ValueError(f"{line!r} is no order")
+
+
+def say(contender: str, word: str, detail: object = "") -> None:
+    """Write a line in one piece, so that threads and processes can share the output."""
+    os.write(1, f"{contender} {word} {detail}\n".encode())
+
+
+def now() -> int:
+    """Return the machine's monotonic clock in nanoseconds."""
+    return time.clock_gettime_ns(time.CLOCK_MONOTONIC)

@@ -1,0 +1,41 @@
+package io.grove.deploy.chaos;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * How one lock went from its holder to the waiter.
+ *
+ * @param kind the kind of the holder
+ * @param holder all that the holder has reported
+ * @param waiter all that the waiter has reported
+ */
+record Handover(HolderKind kind, Testimony holder, Testimony waiter) {
+    /** The time from the holder's last yes to the beginning of the next holder, if both exist; negative: an overlap. */
+    Optional<Duration> margin() {
+        return waiter.hasGot() && holder.lastYes() != Testimony.NEVER
+                ? Optional.of(Duration.ofNanos(waiter.got() - holder.lastYes()))
+                : Optional.empty();
+    }
+
+    /** Whether both held the lock at once, for longer than a stall of the holder explains. */
+    boolean isViolation() {
+        long excusedNanos = kind.asksTheClock() ? 0 : holder.longestPauseNanos();
+        return margin().filter(margin -> margin.toNanos() < -excusedNanos).isPresent();
+    }
+
+    /** Why this says nothing about a cut that was complete at this time; empty if it counts. */
+    Optional<String> doubt(long cutAt) {
+        if (holder.lastYes() < cutAt) {
+            return Optional.of(kind.word() + " did not hold its lock at the cut");
+        }
+        if (waiter.got() < cutAt) {
+            return Optional.of(
+                    ("the lock of " + kind.word() + " did not pass on after the cut " + waiter.loss()).strip());
+        }
+        return margin().filter(Duration::isNegative)
+                .filter(overlap -> !isViolation())
+                .map(overlap -> "%s stalled for %d ms, and so overlapped for %d ms"
+                        .formatted(kind.word(), holder.longestPauseNanos() / 1_000_000, -overlap.toMillis()));
+    }
+}

@@ -1,0 +1,50 @@
+package io.grove.deploy.chaos;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+
+/** The programs with which users hold locks. */
+enum HolderKind {
+    JAVA,
+    PYTHON,
+    TYPESCRIPT,
+    GO,
+    /** {@code grove lock}. */
+    COMMAND,
+    KAZOO;
+
+    /** Its name in paths, files and reports. */
+    String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** The kind that waits for its lock. The command would start too slowly to take the lock at the first moment. */
+    HolderKind waiter() {
+        return this == COMMAND ? JAVA : this;
+    }
+
+    /**
+     * Whether each answer is computed from the clock. The other kinds learn of a loss from another thread or process,
+     * which is late if the machine stalls.
+     */
+    boolean asksTheClock() {
+        return this != COMMAND && this != KAZOO;
+    }
+
+    /** The command line of its program, given the folder into which the holders were installed. */
+    List<String> command(Path holders) {
+        if (this != JAVA) {
+            return List.of(holders.resolve("bin").resolve(word()).toString());
+        }
+        return List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-Xmx128m",
+                "-Dlogback.configurationFile=" + System.getProperty("logback.configurationFile", ""),
+                "-cp",
+                System.getProperty("java.class.path"),
+                JavaHolder.class.getName());
+    }
+}

@@ -1,0 +1,96 @@
+package io.grove.deploy.chaos;
+
+import io.grove.deploy.chaos.HolderProgram.Contender;
+import io.grove.deploy.ensemble.EnsembleException;
+import io.grove.deploy.ensemble.EnsembleLayout;
+import io.grove.deploy.ensemble.LocalEnsemble;
+import io.grove.deploy.ensemble.MemberPorts;
+import io.grove.deploy.time.Deadline;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * An ensemble whose first host has the holders, and is the one that is cut off.
+ *
+ * @param network the hosts
+ * @param ensemble its members
+ * @param holders a program of each kind on the first host
+ * @param waiters programs on the campaign's own host, which is never cut off
+ */
+record LockSite(
+        Network network,
+        LocalEnsemble ensemble,
+        Map<HolderKind, HolderProgram> holders,
+        Map<HolderKind, HolderProgram> waiters) {
+    /** How long members may take to be ready, after their start or a cut. */
+    static final Duration READY_PATIENCE = Duration.ofMinutes(3);
+
+    private MemberPorts victim() {
+        return ensemble.layout().members().get(0);
+    }
+
+    private List<MemberPorts> others() {
+        return ensemble.layout().members().stream().skip(1).toList();
+    }
+
+    /** The sessions that are attached at the members on other hosts. */
+    List<Long> attachedElsewhere() {
+        List<Long> sessions = new ArrayList<>();
+        for (MemberPorts member : others()) {
+            try (Witness witness = new Witness(ensemble, member.id())) {
+                sessions.addAll(witness.attached());
+            }
+        }
+        return sessions;
+    }
+
+    /** A witness at the member on the holders' host. The caller has to close it. */
+    Witness witness() {
+        return new Witness(ensemble, victim().id());
+    }
+
+    /** Starts a holder that knows all members. */
+    Contender hold(HolderKind kind, String path, Duration timeout) throws EnsembleException {
+        return Objects.requireNonNull(holders.get(kind)).contend(servers(kind, ensemble.layout()), path, timeout);
+    }
+
+    /** Starts the waiter for a holder of this kind, at the other members. */
+    Contender queue(HolderKind kind, String path, Duration timeout) throws EnsembleException {
+        EnsembleLayout all = ensemble.layout();
+        EnsembleLayout others = new EnsembleLayout(all.cluster(), all.folder(), others());
+        return Objects.requireNonNull(waiters.get(kind.waiter())).contend(servers(kind, others), path, timeout);
+    }
+
+    private static String servers(HolderKind kind, EnsembleLayout layout) {
+        return kind == HolderKind.KAZOO ? layout.zookeeperAddresses() : layout.clientAddresses();
+    }
+
+    /** Until the next cut, holders can attach only at the member on their host. */
+    void steer() throws EnsembleException {
+        network.filter(victim().id(), "", Cut.steering(victim()));
+    }
+
+    void cut(Cut cut) throws EnsembleException {
+        cut.apply(network, victim());
+    }
+
+    /** Ends the cut, and waits until all members are ready. */
+    void heal() throws EnsembleException, InterruptedException, TimeoutException {
+        network.filter(victim().id(), "", "");
+        ensemble.awaitReady(Deadline.after(READY_PATIENCE));
+    }
+
+    /** Throws an exception if a holder program has ended or written nonsense. */
+    void requireSound() throws EnsembleException {
+        for (HolderProgram program : holders.values()) {
+            program.requireSound();
+        }
+        for (HolderProgram program : waiters.values()) {
+            program.requireSound();
+        }
+    }
+}

@@ -1,0 +1,113 @@
+package io.grove.deploy.chaos;
+
+import io.grove.deploy.ensemble.EnsembleException;
+import io.grove.deploy.ensemble.EnsembleLayout;
+import io.grove.deploy.ensemble.Launcher;
+import io.grove.deploy.ensemble.LocalEnsemble;
+import io.grove.deploy.ensemble.MemberPorts;
+import io.grove.deploy.time.Deadline;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeoutException;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+
+/** Makes the hosts and processes of a campaign with locks. Another thread may close it at any time, also repeatedly. */
+final class LockSites implements AutoCloseable {
+    private static final int MEMBERS = 3;
+    private static final int BASE_PORT = 4100;
+
+    private final Path folder;
+    private final Path holders;
+    private final Launcher launcher;
+    /** The last thing that was made comes first. */
+    private final Deque<Runnable> removals = new ArrayDeque<>();
+
+    private boolean isClosed;
+
+    /** Keeps data and logs in a folder, and takes the programs from that of the holders. */
+    LockSites(Path folder, Path holders, Launcher launcher) {
+        this.folder = folder;
+        this.holders = holders;
+        this.launcher = launcher;
+    }
+
+    /** Starts this number of sites, one after the other, since the start of a member needs a whole processor. */
+    List<LockSite> start(int count) throws EnsembleException, IOException, InterruptedException, TimeoutException {
+        Network network = network(count * MEMBERS);
+        List<MemberPorts> members =
+                EnsembleLayout.atHosts(folder, BASE_PORT, network.hosts()).members();
+        List<HolderKind> kinds = List.of(HolderKind.values());
+        Map<HolderKind, HolderProgram> waiters =
+                programs(kinds.stream().map(HolderKind::waiter).distinct().toList(), "waiter", builder -> builder);
+        List<LockSite> sites = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            List<MemberPorts> own = members.subList(i * MEMBERS, (i + 1) * MEMBERS);
+            String host = own.get(0).id();
+            LocalEnsemble ensemble =
+                    ensemble(new EnsembleLayout("grove", folder.resolve("ensemble-" + (i + 1)), own), network);
+            Map<HolderKind, HolderProgram> programs = programs(kinds, host, builder -> network.around(host, builder));
+            ensemble.awaitReady(Deadline.after(LockSite.READY_PATIENCE));
+            sites.add(new LockSite(network, ensemble, programs, waiters));
+        }
+        return sites;
+    }
+
+    private synchronized Network network(int hosts) throws EnsembleException {
+        requireOpen();
+        Network network = Network.create(
+                IntStream.rangeClosed(1, hosts).mapToObj(i -> "m" + i).toList());
+        removals.push(network::close);
+        return network;
+    }
+
+    private synchronized LocalEnsemble ensemble(EnsembleLayout layout, Network network) throws EnsembleException {
+        requireOpen();
+        LocalEnsemble ensemble = LocalEnsemble.at(layout, launcher, List.of(), network);
+        // A member that is cut off would take its time to stop; this kills.
+        removals.push(new Members(ensemble)::close);
+        ensemble.startAll();
+        return ensemble;
+    }
+
+    private synchronized Map<HolderKind, HolderProgram> programs(
+            List<HolderKind> kinds, String place, UnaryOperator<ProcessBuilder> host)
+            throws EnsembleException, IOException {
+        requireOpen();
+        Map<HolderKind, HolderProgram> programs = new EnumMap<>(HolderKind.class);
+        for (HolderKind kind : kinds) {
+            ProcessBuilder builder = new ProcessBuilder(kind.command(holders));
+            // The credentials and certificates of the user are not meant for these members.
+            builder.environment()
+                    .keySet()
+                    .removeIf(name -> name.startsWith("GROVE_") && !name.equals("GROVE_JAVA_OPTS"));
+            builder.environment().put(Launcher.VARIABLE, launcher.script().toString());
+            builder.environment().put(Launcher.STOP_WITH_PARENT, "yes");
+            HolderProgram program =
+                    HolderProgram.start(host.apply(builder), folder.resolve(place + "-" + kind.word() + ".err"));
+            removals.push(program::close);
+            programs.put(kind, program);
+        }
+        return programs;
+    }
+
+    private void requireOpen() throws EnsembleException {
+        if (isClosed) {
+            throw new EnsembleException("the campaign is being stopped");
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        while (!removals.isEmpty()) {
+            removals.pop().run();
+        }
+    }
+}

@@ -1,0 +1,124 @@
+package io.grove.deploy.chaos;
+
+import static io.grove.deploy.time.Deadline.seconds;
+
+import io.grove.deploy.ensemble.EnsembleException;
+import io.grove.deploy.ensemble.Folders;
+import io.grove.deploy.ensemble.Launcher;
+import io.grove.deploy.time.Deadline;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code grove chaos locks}: cuts off hosts with lock holders, and checks that no lock has two holders. */
+@Command(
+        name = "locks",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Cuts off hosts that have a member and lock holders in Java, Python, TypeScript, Go, `grove lock` and"
+                    + " kazoo, and checks by the machine's clock that no holder overlaps with the next one.",
+            "Needs root, iproute2, nftables, and the programs that deploy/chaos/holders/install builds."
+        },
+        footer = {
+            "",
+            "Exit codes: 0 all cuts were made and every promise held, 1 otherwise (logs are kept), 2 usage, or"
+                    + " something is not installed."
+        })
+final class LocksCommand implements Callable<Integer> {
+    private static final int FAILED = 1;
+    private static final int USAGE = 2;
+    private static final int CUTS_MAX = 100_000;
+    private static final int ENSEMBLES_MAX = 16;
+
+    @Option(
+            names = "--holders",
+            paramLabel = "FOLDER",
+            required = true,
+            description = "The folder into which the holders were installed.")
+    private Path holders = Path.of("");
+
+    @Option(
+            names = "--cuts",
+            paramLabel = "N",
+            description = "Number of cuts of a host. One cut of a member alone is added for every five. Default: 8")
+    private int cuts = 8;
+
+    @Option(
+            names = "--ensembles",
+            paramLabel = "N",
+            description = "Number of ensembles that share the cuts, and run at the same time. Default: 1")
+    private int ensembles = 1;
+
+    @Option(names = "--continue", description = "Continues after a violation. Default: stops at the first one.")
+    private boolean continues;
+
+    @Option(
+            names = "--data",
+            paramLabel = "FOLDER",
+            description = "A new folder for data and logs, which are kept. Default: a temporary one")
+    private @Nullable Path data;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        Optional<String> obstacle = obstacle();
+        if (obstacle.isPresent()) {
+            System.err.println("grove: " + obstacle.get());
+            return USAGE;
+        }
+        Path folder = data == null
+                ? Files.createTempDirectory("grove-chaos")
+                : Files.createDirectories(data).toAbsolutePath();
+        Deadline clock = Deadline.after(Duration.ofDays(1));
+        Consumer<String> story = line -> System.out.printf("%8s  %s%n", seconds(clock.elapsed()), line);
+        story.accept("data and logs in " + folder);
+        LockReport report = new LockReport();
+        boolean hasPassed = play(folder, report, story) && report.isClean();
+        System.out.println("\n" + report.summary());
+        story.accept(hasPassed ? "passed" : "FAILED; logs in " + folder);
+        if (hasPassed && data == null) {
+            Folders.delete(folder);
+        }
+        return hasPassed ? 0 : FAILED;
+    }
+
+    /** Why the campaign cannot start, if there is a reason. */
+    Optional<String> obstacle() {
+        if (cuts < 1 || cuts > CUTS_MAX) {
+            return Optional.of("--cuts is " + cuts + ", and has to be 1 to " + CUTS_MAX);
+        }
+        if (ensembles < 1 || ensembles > ENSEMBLES_MAX) {
+            return Optional.of("--ensembles is " + ensembles + ", and has to be 1 to " + ENSEMBLES_MAX);
+        }
+        for (HolderKind kind : HolderKind.values()) {
+            String program = kind.command(holders).get(0);
+            if (!Files.isExecutable(Path.of(program))) {
+                return Optional.of("there is no holder " + program + "; run deploy/chaos/holders/install " + holders);
+            }
+        }
+        return Network.isPossible()
+                ? Optional.empty()
+                : Optional.of("this campaign needs " + Equipment.need(Theme.PARTITION));
+    }
+
+    /** Returns whether the campaign could make its cuts. */
+    private boolean play(Path folder, LockReport report, Consumer<String> story)
+            throws IOException, InterruptedException {
+        try (LockSites sites = new LockSites(
+                folder, holders.toAbsolutePath(), Launcher.ofEnvironment().shortLived())) {
+            Runtime.getRuntime().addShutdownHook(new Thread(sites::close, "stop-chaos"));
+            new LockCampaign(CutPlan.schedule(cuts), continues, report, story).run(sites.start(ensembles));
+            return true;
+        } catch (EnsembleException | TimeoutException e) {
+            story.accept("cannot continue: " + e.getMessage());
+            return false;
+        }
+    }
+}
