@@ -81,8 +81,13 @@ class Line:
         self._host, self._port = address.split(":")
         self._writers: set[asyncio.StreamWriter] = set()
         self.is_cut = False
+        self.refusal = asyncio.Event()
         self.drops_answers = False
         self.address = ""
+
+    def client(self, **options: Any) -> grove.Client:
+        """Return a client that has no other way to the ensemble."""
+        return grove.Client(self.address, session_timeout=SESSION_TIMEOUT, learn_members=False, **options)
 
     async def _serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         try:
@@ -93,6 +98,7 @@ class Line:
         ends = {writer, far_writer}
         self._writers |= ends
         if self.is_cut:
+            self.refusal.set()
             self.cut()
         try:
             await asyncio.gather(

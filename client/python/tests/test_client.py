@@ -2,12 +2,15 @@ from __future__ import annotations
 
 import asyncio
 import socket
+from typing import Any
 
 import pytest
 
 import grove
 from conftest import SESSION_TIMEOUT, Ensemble, line_to
 from grove import operations
+from grove.v1.session_pb2 import Request
+from grove.v1.tree_pb2 import SetRequest
 
 PARENTS = grove.CreateParents.PERSISTENT
 
@@ -58,6 +61,38 @@ async def test_commit_applies_all_or_nothing(ensemble: Ensemble) -> None:
         assert await client.children("/commit") == []
 
 
+async def test_values_of_the_caller_are_neither_changed_nor_kept(ensemble: Ensemble) -> None:
+    async with ensemble.client() as client:
+        data: Any = bytearray(b"1")
+        await client.create("/values", data)
+        operation, election = operations.set("/values", data), client.election("/values-election", data)
+        data[:] = b"2"
+        for _ in range(2):
+            await client.commit(operation)
+        async with election:
+            assert await election.leader() == b"1"
+        request = Request(xid=1, write_number=1, set=SetRequest(path="/values", data=b"1"))
+        for _ in range(2):
+            await client.request(request)
+        assert (request.xid, request.write_number) == (1, 1)
+        znode = await client.get("/values")
+        assert (znode.data, znode.stat.version) == (b"1", 4)
+
+
+async def test_close_during_a_reconnect_ends_the_session(ensemble: Ensemble) -> None:
+    async with line_to(ensemble.servers.split(",")[0]) as line, line.client() as client, ensemble.client() as other:
+        await client.create("/closed", mode=grove.CreateMode.EPHEMERAL)
+        line.cut()
+        await line.refusal.wait()
+        closing = asyncio.create_task(client.close())
+        for _ in range(3):  # More than one round of attempts.
+            line.refusal.clear()
+            await line.refusal.wait()
+        line.mend()
+        await closing
+        assert await other.exists("/closed", consistency=grove.Consistency.LINEARIZABLE) is None
+
+
 async def test_ephemerals_end_with_the_session(ensemble: Ensemble) -> None:
     async with ensemble.client() as other:
         async with ensemble.client() as client:
@@ -72,7 +107,7 @@ async def test_ephemerals_end_with_the_session(ensemble: Ensemble) -> None:
 
 async def test_watch_resumes_without_a_gap(ensemble: Ensemble) -> None:
     address = ensemble.servers.split(",")[0]
-    async with line_to(address) as line, grove.Client(line.address) as client, ensemble.client() as other:
+    async with line_to(address) as line, line.client() as client, ensemble.client() as other:
         await client.create("/watched")
         async with client.watch("/watched", recursive=True, with_data=True) as changes:
             await other.create("/watched/a", b"1")

@@ -46,9 +46,11 @@ async def test_writes_are_applied_once_and_in_order(ensemble: Ensemble, fault: s
         lines = [await enter(line_to(server)) for server in servers]
         for line in lines:
             line.is_cut = line is not lines[place]
-        timeout = 10 if fault == "paused" else SESSION_TIMEOUT  # A silent member is left after two thirds of it.
+        timeout = 10 if fault == "paused" else SESSION_TIMEOUT  # It decides when a silent member is left.
         addresses = [line.address for line in lines]
-        client = await enter(grove.Client(addresses, session_timeout=timeout, request_timeout=TEST_LIMIT))
+        client = await enter(
+            grove.Client(addresses, session_timeout=timeout, request_timeout=TEST_LIMIT, learn_members=False)
+        )
         for line in lines:
             line.mend()
         witness = await enter(grove.Client(servers[place - 1], session_timeout=SESSION_TIMEOUT))

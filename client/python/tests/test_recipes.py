@@ -6,6 +6,23 @@ import pytest
 
 import grove
 from conftest import Ensemble
+from grove import operations
+
+
+async def contend(client: grove.Client, path: str, data: bytes | None = None, times: int = 1) -> list[str]:
+    """Create the znodes of another library's contenders."""
+    create = operations.create(
+        path, data, mode=grove.CreateMode.EPHEMERAL_SEQUENTIAL, parents=grove.CreateParents.PERSISTENT
+    )
+    return [created.path for created in await client.commit(*[create] * times)]
+
+
+async def is_free(client: grove.Client, path: str) -> bool:
+    try:
+        async with client.lock(path, timeout=0):
+            return True
+    except TimeoutError:
+        return False
 
 
 async def test_one_holds_the_lock(ensemble: Ensemble) -> None:
@@ -62,7 +79,7 @@ async def test_cancelling_just_after_the_answer_leaves_no_contender(ensemble: En
     async with ensemble.client() as client:
         contender = asyncio.create_task(client.lock("/locks/e").__aenter__())
         await asyncio.sleep(0)
-        while client._opened().window.is_waited_for:  # noqa: ASYNC110 - runs between the answer and its receiver
+        while not client._opened().window.acknowledged:  # noqa: ASYNC110 - runs between the answer and its receiver
             await asyncio.sleep(0)
         contender.cancel()
         await asyncio.wait({contender})
@@ -83,6 +100,82 @@ async def test_a_lock_says_that_it_is_lost(ensemble: Ensemble) -> None:
         assert not held.is_certain
 
 
+async def test_the_check_of_a_former_holder_fails_when_its_name_repeats(ensemble: Ensemble) -> None:
+    async with ensemble.client() as one, ensemble.client() as two:
+        former = one.lock("/fence")
+        old = await former.__aenter__()
+        await two.delete_tree("/fence")
+        async with two.lock("/fence") as new:
+            assert new.znode == old.znode
+            with pytest.raises(grove.BadVersionError):
+                await one.commit(old.check())
+            await old.lost.wait()
+            await former.__aexit__(None, None, None)
+            await one.sync()
+            assert await two.commit(new.check()) == [None]
+
+
+@pytest.mark.parametrize(
+    "prefix", ["_c_1-lock-", "_c_1-latch-", "f0__lock__", "f0__rlock__", "_c_1-__READ__", "z__WRIT__", "my-candidate-"]
+)
+async def test_waits_for_the_contenders_of_other_libraries(ensemble: Ensemble, prefix: str) -> None:
+    async with ensemble.client() as client:
+        path = f"/foreign{prefix}"
+        [foreign] = await contend(client, f"{path}/{prefix}", b"slots=2")
+        assert not await is_free(client, path)
+        election = client.election(path, b"me")
+        assert await election.leader() == b"slots=2"
+        leading = asyncio.create_task(election.__aenter__())
+        await client.delete(foreign)
+        await leading
+        assert await election.leader() == b"me"
+
+
+@pytest.mark.parametrize("prefix", ["a__lock__", "z__lock__", "lock-"])
+async def test_finds_the_holder_among_many_other_children(ensemble: Ensemble, prefix: str) -> None:
+    async with ensemble.client() as client:
+        path = f"/many{prefix}"
+        [holder] = await contend(client, f"{path}/{prefix}")
+        await contend(client, f"{path}/other-", times=40)
+        await client.create(f"{path}/lock-0000000020")
+        await client.create(f"{path}/lock-0000000021x", mode=grove.CreateMode.EPHEMERAL)
+        assert not await is_free(client, path)
+        await client.delete(holder)
+        assert await is_free(client, path)
+
+
+@pytest.mark.parametrize("between", [0, 40])
+@pytest.mark.parametrize(
+    ("prefix", "data", "asks", "kinds"),
+    [
+        ("candidate-", None, "lock", "an election.*a lock"),
+        ("lock-", b"slots=2", "lock", "a semaphore.*a lock"),
+        ("lock-", None, "election", "a lock.*an election"),
+        ("lock-", b"slots=2 me", "election", "a semaphore.*an election"),
+    ],
+)
+async def test_refuses_a_path_that_another_kind_uses(
+    ensemble: Ensemble, prefix: str, data: bytes | None, asks: str, kinds: str, between: int
+) -> None:
+    async with ensemble.client() as client:
+        path = f"/kinds-{client.session_id}"
+        await contend(client, f"{path}/{prefix}", data)
+        await contend(client, f"{path}/{'lock' if asks == 'lock' else 'candidate'}-", times=between + 1)
+        with pytest.raises(grove.BadArgumentsError, match=f"{path} .*{kinds}"):
+            await getattr(client, asks)(path).__aenter__()
+        assert len(await client.children(path)) == between + 2
+
+
+async def test_names_its_znodes_for_other_libraries(ensemble: Ensemble) -> None:
+    async with ensemble.client() as client:
+        prefixes = []
+        for naming in grove.Naming:
+            for contender in (client.lock("/naming", naming=naming), client.election("/naming", naming=naming)):
+                async with contender as held:
+                    prefixes.append(held.znode.removeprefix("/naming/")[:-10])
+        assert prefixes == ["lock-", "candidate-", "lock-", "latch-", "grove__lock__", "grove__lock__"]
+
+
 async def test_the_next_candidate_leads(ensemble: Ensemble) -> None:
     async with ensemble.client() as one, ensemble.client() as two:
         election = two.election("/election", b"two")
@@ -98,7 +191,9 @@ async def test_the_next_candidate_leads(ensemble: Ensemble) -> None:
 async def test_a_group_shows_who_is_there(ensemble: Ensemble) -> None:
     async with ensemble.client() as one:
         changes = one.group("/group").changes()
-        assert await anext(changes) == []
+        first = await anext(changes)
+        assert first == []
+        first.append("b")  # The list is the caller's.
         async with ensemble.client() as two:
             await two.group("/group").join("b")
             assert await anext(changes) == ["b"]

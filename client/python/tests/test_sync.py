@@ -1,6 +1,9 @@
 from __future__ import annotations
 
+import itertools
+import sys
 import threading
+from types import FrameType
 
 import pytest
 
@@ -23,6 +26,48 @@ def test_works_without_asyncio(ensemble: Ensemble) -> None:
     with pytest.raises(grove.ClosedError):
         client.get("/sync")
     assert all(thread.name != "grove" for thread in threading.enumerate())
+
+
+def test_a_watch_is_iterable_and_a_loss_can_be_waited_for(ensemble: Ensemble) -> None:
+    with grove.sync.Client(ensemble.servers, session_timeout=SESSION_TIMEOUT) as client:
+        with client.lock("/sync-lost", timeout=0) as held, client.watch(held.znode) as changes:
+            assert held.lost.wait(0) is False
+            client.delete(held.znode)
+            assert next(iter(changes)).type is grove.ChangeType.DELETED
+            assert held.lost.wait() is True
+        with client.lock("/sync-lost") as held:
+            pass
+        assert held.lost.is_set()
+
+
+@pytest.mark.filterwarnings("ignore:coroutine .* was never awaited")
+@pytest.mark.parametrize("kind", ["lock", "election"])
+def test_an_interrupt_at_any_place_leaves_no_contender(ensemble: Ensemble, kind: str) -> None:
+    """Python runs signal handlers where a function begins and where one of C returns."""
+    left = 0
+
+    def interrupt(frame: FrameType, event: str, argument: object) -> None:
+        nonlocal left
+        if event in ("call", "c_return") and frame.f_globals["__name__"].startswith(("grove", "contextlib")):
+            left -= 1
+            if left < 0:
+                raise KeyboardInterrupt
+
+    with grove.sync.Client(ensemble.servers, session_timeout=SESSION_TIMEOUT) as client:
+        contender = getattr(client, kind)
+        for place in itertools.count():
+            attempt, left = contender(f"/interrupted-{kind}"), place
+            try:
+                sys.setprofile(interrupt)
+                with attempt:
+                    sys.setprofile(None)
+                break
+            except KeyboardInterrupt:
+                sys.setprofile(None)
+        del attempt
+        with contender(f"/interrupted-{kind}") as held:
+            assert left >= 0  # The last attempt had no place left to interrupt.
+            assert client.children(f"/interrupted-{kind}") == [held.znode.rpartition("/")[2]]
 
 
 def test_has_all_methods_of_the_other_client() -> None:

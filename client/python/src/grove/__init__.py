@@ -1,6 +1,7 @@
 """Client of Grove, a replicated coordination service, for asyncio."""
 
 from grove import operations
+from grove._held import Held
 from grove._watches import Change, ChangeType, Watch
 from grove.client import Client, Tls
 from grove.errors import (
@@ -21,8 +22,8 @@ from grove.errors import (
     TlsError,
     TooLargeError,
 )
-from grove.model import AclEntry, Consistency, Created, CreateMode, CreateParents, Stat, Znode
-from grove.recipes import Election, Group, Held, Lock
+from grove.model import AclEntry, Consistency, Created, CreateMode, CreateParents, Naming, Stat, Znode
+from grove.recipes import Election, Group, Lock
 
 __all__ = [
     "AclEntry",
@@ -42,6 +43,7 @@ __all__ = [
     "GroveError",
     "Held",
     "Lock",
+    "Naming",
     "NoAuthError",
     "NoNodeError",
     "NodeExistsError",

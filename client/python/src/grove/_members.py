@@ -1,78 +1,109 @@
-"""Which member to try next, and how long; and how long the session is certain."""
+"""Which member to try next, and for how long."""
 
 from __future__ import annotations
 
+import ipaddress
 import random
-import time
-from collections.abc import Sequence
-from dataclasses import dataclass
+import re
+from collections import deque
+from collections.abc import Iterable, Sequence
 
+_ADDRESS = re.compile(r"(\[[0-9a-fA-F:.]+\]|[^\s:/,]+):([0-9]{1,5})")
 _FIRST_DELAY = 0.05
 _DELAY_MAX = 1.0
+_DOUBLINGS_MAX = 10
+
+
+def is_address(text: str) -> bool:
+    """Whether this is `host:port`."""
+    match = _ADDRESS.fullmatch(text)
+    return match is not None and 0 < int(match[2]) < 65536
+
+
+def _is_local(address: str) -> bool:
+    """Whether an address means another machine on each machine: loopback or a wildcard."""
+    host = address.rpartition(":")[0].strip("[]")
+    try:
+        number = ipaddress.ip_address(host)
+    except ValueError:
+        return host.lower() == "localhost"
+    return number.is_loopback or number.is_unspecified
+
+
+def _shuffled(addresses: Iterable[str]) -> deque[str]:
+    """Return a random order, so that the clients of a failed member do not all move to the same one."""
+    order = list(addresses)
+    random.shuffle(order)
+    return deque(order)
 
 
 class Members:
-    """The members in a random but fixed order, so that the clients of a failed one do not all move to the same."""
+    """The configured addresses, and those that members have named.
 
-    def __init__(self, addresses: Sequence[str]) -> None:
-        self._order = random.sample(addresses, len(addresses))
-        self._place = 0
+    A learned address may be unreachable from here, or lead to another ensemble. So the two kinds alternate.
+    """
+
+    def __init__(self, addresses: Sequence[str], learns: bool = True) -> None:
+        self._configured = _shuffled(addresses)
+        self._learned: deque[str] = deque()
+        self._learns = learns
+        # The configured addresses that have not failed since a learned one first denied the session.
+        self._to_ask: set[str] | None = None
+        self.current = self._configured[-1]
         self.failures = 0
 
-    def __len__(self) -> int:
-        return len(self._order)
-
     @property
-    def current(self) -> str:
-        return self._order[self._place]
+    def round_length(self) -> int:
+        """The number of attempts in which every address has its turn."""
+        return 2 * max(len(self._configured), len(self._learned)) if self._learned else len(self._configured)
+
+    def learn(self, addresses: Iterable[str]) -> None:
+        """Replace the learned addresses by those that the current member has named."""
+        if self._learns:
+            is_here = _is_local(self.current)
+            usable = {a for a in addresses if is_address(a) and (is_here or not _is_local(a))}
+            self._learned = _shuffled(usable.difference(self._configured))
+            if self.current in self._learned:
+                self._learned.remove(self.current)
+                self._learned.append(self.current)
 
     def limits(self, timeout: float, has_session: bool) -> tuple[float, float]:
-        """Seconds to connect, and then to open or attach the session: all members have a turn before it expires."""
-        share = max(0.2, timeout / len(self))
-        rounds = min(self.failures // len(self), 10)
+        """Seconds to connect, and then to open or attach the session."""
         longest = timeout * 2 / 3
-        return share, min(longest, share * 2**rounds) if has_session else longest
+        if not has_session:
+            return max(0.2, timeout / self.round_length), longest
+        to_connect = timeout / 6 * self._growth
+        return min(longest, to_connect), min(longest, 2 * to_connect)
 
-    def failed(self) -> float:
-        """Move to the next member; returns the seconds to wait before."""
-        self._place = (self._place + 1) % len(self)
-        most = min(_DELAY_MAX, _FIRST_DELAY * 2 ** min(self.failures // len(self), 10))
+    def served(self) -> None:
+        """The current member has opened or attached the session."""
+        self.failures = 0
+        self._to_ask = None
+
+    def believes_denial(self, has_lease: bool) -> bool:
+        """Whether the session has ended, when the current address refuses to attach it.
+
+        Another ensemble says the same. So a learned address is believed only when the lease is over, and no configured
+        address has given an answer of its own since.
+        """
+        if self.current in self._configured:
+            return True
+        if self._to_ask is None:
+            self._to_ask = set(self._configured)
+        return not self._to_ask and not has_lease
+
+    def failed(self, timeout: float) -> float:
+        """Move to the next address; returns the seconds to wait before."""
+        if self._to_ask:
+            self._to_ask.discard(self.current)
+        kind = self._learned if self._learned and self.current in self._configured else self._configured
+        self.current = kind[0]
+        kind.rotate(-1)
+        most = min(_DELAY_MAX, timeout / 12, _FIRST_DELAY * self._growth)
         self.failures += 1
         return random.uniform(0, most)
 
-
-@dataclass(frozen=True, slots=True)
-class Moment:
-    """A moment by two clocks: one stops while the machine is suspended, the other can be set."""
-
-    steady: float
-    wall: float
-
-    @staticmethod
-    def now() -> Moment:
-        return Moment(time.monotonic(), time.time())
-
-    def elapsed(self) -> float:
-        """Seconds since then; the longer time counts, since members do not stop with this machine."""
-        now = Moment.now()
-        return max(now.steady - self.steady, now.wall - self.wall)
-
-
-class Lease:
-    """How long the session lives in any case: its timeout, from the last frame on that a member has answered."""
-
-    def __init__(self, timeout: float) -> None:
-        self.timeout = timeout
-        self.in_contact = True
-        self._since: Moment | None = None
-
-    def confirmed(self, sent: Moment | None) -> None:
-        """A member has answered what was sent then. Without contact to a leader it cannot keep the session alive."""
-        if sent and self.in_contact and (self._since is None or sent.steady > self._since.steady):
-            self._since = sent
-
-    def ended(self) -> None:
-        self._since = None
-
-    def remaining(self) -> float:
-        return 0.0 if self._since is None else max(0.0, self.timeout - self._since.elapsed())
+    @property
+    def _growth(self) -> int:
+        """Doubles with each round of failed attempts."""
+        return 1 << min(self.failures // self.round_length, _DOUBLINGS_MAX)

@@ -4,15 +4,14 @@ from __future__ import annotations
 
 import asyncio
 import logging
-from collections import deque
 from collections.abc import Callable
-from typing import Any
 
 from google.protobuf.duration_pb2 import Duration
-from grpc import ChannelConnectivity, aio
 
 from grove import errors
-from grove._members import Lease, Members, Moment
+from grove._lease import Heartbeats, Lease
+from grove._members import Members
+from grove._stream import Stream
 from grove._watches import Watches
 from grove._window import Pending, Window
 from grove.v1 import common_pb2, session_pb2
@@ -23,6 +22,7 @@ _NO_ANSWER = "no member has answered yet: are the addresses right, and does the 
 # These concern the session or the stream, not the request, which is sent again.
 _ENDS_STREAM = frozenset({"SESSION_EXPIRED", "SESSION_MOVED", "WRITE_OUT_OF_ORDER"})
 _IS_TRIED_AGAIN = frozenset({"OVERLOADED", "NO_LEADER", "OUTCOME_UNKNOWN"})
+_DENIES_SESSION = frozenset({"SESSION_EXPIRED", "WRONG_SECRET"})
 
 
 class Session:
@@ -32,19 +32,12 @@ class Session:
     again, and repeats what has no answer yet under its old numbers.
     """
 
-    def __init__(
-        self,
-        members: Members,
-        dial: Callable[[str], aio.Channel],
-        metadata: tuple[tuple[str, str], ...],
-        name: str,
-        timeout: float,
-    ) -> None:
+    def __init__(self, members: Members, dial: Callable[[str], Stream], name: str, timeout: float) -> None:
         self._members = members
         self._dial = dial
-        self._metadata = metadata
         self._open = session_pb2.Open(client_name=name, timeout=duration(timeout))
         self._credential: common_pb2.SessionCredential | None = None
+        self._cluster = ""
         self.lease = Lease(timeout)
         self.window = Window()
         self.watches = Watches(self._send_of_stream)
@@ -55,7 +48,6 @@ class Session:
         self._tls_failures = 0
         self._closing_since: int | None = None
         self._wake = asyncio.Event()
-        self._heartbeats: deque[Moment] = deque()
         self.opened: asyncio.Future[None] = asyncio.get_running_loop().create_future()
         self.task = asyncio.create_task(self._run(), name="grove-session")
 
@@ -82,12 +74,20 @@ class Session:
         self._wake.set()
         return pending
 
+    async def until_certain(self) -> None:
+        """Wait until the lease has time left; raises when the session ends before."""
+        while not self.lease.remaining():
+            if self.end:
+                raise errors.GroveError.of(self.end.reason, str(self.end), self.end.metadata)
+            self.lease.changed.clear()
+            await self.lease.changed.wait()
+
     async def close(self, limit: float) -> None:
         """Answer what was sent, close the session, and end the task whatever happens."""
         if self._closing_since is None:
             self._closing_since = self._members.failures
             self._wake.set()
-        if not self.is_connected and not (self._credential and self.window.is_waited_for):
+        if not self._credential:
             self.task.cancel()
         try:
             await asyncio.wait({self.task}, timeout=limit)
@@ -97,37 +97,43 @@ class Session:
 
     async def _run(self) -> None:
         end: errors.GroveError = errors.ClosedError("the client is closed", "CLOSED")
+        is_left_open = True
         try:
-            while True:
+            while not self._gives_up_closing():
                 try:
-                    await self._serve(self._members.current)
+                    await self._serve(self._dial(self._members.current))
+                    is_left_open = False
                     return
                 except errors.GroveError as problem:
                     self.problem = problem
                 _LOG.info("event=stream_ended reason=%r", str(self.problem))
                 if self._is_final(self.problem):
-                    end = self.problem
+                    end, is_left_open = self.problem, False
                     return
                 if self.problem.reason == "OVERLOADED":
                     self.window.overloaded()
                 self.window.broken()
-                delay = max(self._members.failed(), int(self.problem.metadata.get("retry_after_ms", "0")) / 1000)
-                if self._closing_since is not None and self._members.failures - self._closing_since > len(
-                    self._members
-                ):
-                    return
-                await asyncio.sleep(delay)
+                asked = int(self.problem.metadata.get("retry_after_ms", "0")) / 1000
+                await asyncio.sleep(max(self._members.failed(self.lease.timeout), asked))
         except Exception as defect:
             _LOG.exception("event=client_defect")
             end = errors.GroveError(f"a defect of the client: {defect!r}")
         finally:
+            if is_left_open and self._credential:
+                _LOG.warning("event=session_left_to_expire session=%d reason=%r", self.id, str(self.problem))
             self._finish(end)
+
+    def _gives_up_closing(self) -> bool:
+        """Whether `close` has tried every address, and the session would expire about now anyway."""
+        if self._closing_since is None or self.lease.remaining():
+            return False
+        return self._members.failures - self._closing_since > self._members.round_length
 
     def _is_final(self, problem: errors.GroveError) -> bool:
         self._tls_failures = self._tls_failures + 1 if problem.reason == "TLS_FAILED" else 0
         if self._credential:
-            return problem.reason in ("SESSION_EXPIRED", "WRONG_SECRET")
-        return problem.reason in ("BAD_ARGUMENTS", "AUTH_FAILED") or self._tls_failures >= len(self._members)
+            return problem.reason in _DENIES_SESSION
+        return problem.reason in ("BAD_ARGUMENTS", "AUTH_FAILED") or self._tls_failures >= self._members.round_length
 
     def _finish(self, end: errors.GroveError) -> None:
         if end.reason == "WRONG_SECRET":
@@ -140,112 +146,99 @@ class Session:
             self.opened.set_exception(end)
             self.opened.exception()  # Nothing to report when `open` no longer waits.
 
-    async def _serve(self, member: str) -> None:
-        """Open a stream to this member and use it. Returns when the session is closed; raises when the stream ends."""
-        channel = self._dial(member)
-        writer: asyncio.Task[None] | None = None
+    async def _serve(self, stream: Stream) -> None:
+        """Open a stream and use it. Returns when the session is closed; raises when the stream ends."""
+        tasks: list[asyncio.Task[None]] = []
         try:
-            call = await self._connect(channel, member)
-            writer = asyncio.create_task(self._write(call), name="grove-writer")
-            await self._read(call, member)
-        except aio.AioRpcError as failure:
-            raise errors.of_call(failure, member) from None
+            heartbeats, is_confirming = await self._attach(stream)
+            tasks = [
+                asyncio.create_task(self._read(stream, heartbeats, is_confirming), name="grove-reader"),
+                asyncio.create_task(self._write(stream, heartbeats), name="grove-writer"),
+                asyncio.create_task(heartbeats.until_silent(), name="grove-silence"),
+            ]
+            reader, _, silence = tasks
+            await asyncio.wait({reader, silence}, return_when=asyncio.FIRST_COMPLETED)
+            if not reader.done():
+                raise stream.failure("is silent")
+            reader.result()
         finally:
             self.is_connected = False
-            if writer:
-                writer.cancel()
-                await asyncio.wait({writer})
-            await channel.close()
+            for task in tasks:
+                task.cancel()
+            try:
+                await asyncio.gather(*tasks, return_exceptions=True)
+            finally:
+                await stream.close()
 
-    async def _connect(self, channel: aio.Channel, member: str) -> Any:
-        connect_limit, open_limit = self._members.limits(self.lease.timeout, self._credential is not None)
-        try:
-            async with asyncio.timeout(connect_limit):
-                state = channel.get_state(try_to_connect=True)
-                while state not in (ChannelConnectivity.READY, ChannelConnectivity.TRANSIENT_FAILURE):
-                    await channel.wait_for_state_change(state)
-                    state = channel.get_state(try_to_connect=True)
-            async with asyncio.timeout(open_limit):
-                call: Any = channel.stream_stream(
-                    "/grove.v1.SessionService/Connect",
-                    request_serializer=session_pb2.ConnectRequest.SerializeToString,
-                    response_deserializer=session_pb2.ConnectResponse.FromString,
-                )(metadata=self._metadata)
-                asked = Moment.now()
-                await call.write(self._first_frame())
-                frame = await self._next(call, member)
-        except TimeoutError:
-            raise errors.RequestTimeoutError(f"member {member} does not answer", "REQUEST_TIMEOUT") from None
-        if not frame.HasField("opened"):
-            raise errors.GroveError(f"member {member} has sent a frame out of place")
-        self._opened(frame.opened, asked)
-        return call
-
-    def _first_frame(self) -> session_pb2.ConnectRequest:
+    async def _attach(self, stream: Stream) -> tuple[Heartbeats, bool]:
+        """Open or attach the session. The flag says whether the member lets a leader confirm heartbeats."""
+        first = session_pb2.ConnectRequest(open=self._open)
         if self._credential:
-            attach = session_pb2.Attach(session=self._credential, last_zxid_seen=self.last_zxid)
-            return session_pb2.ConnectRequest(attach=attach)
-        return session_pb2.ConnectRequest(open=self._open)
+            first.attach.CopyFrom(session_pb2.Attach(session=self._credential, last_zxid_seen=self.last_zxid))
+        try:
+            opened, sent = await stream.open(first, *self._members.limits(self.lease.timeout, bool(self._credential)))
+        except errors.GroveError as problem:
+            if problem.reason in _DENIES_SESSION and not self._members.believes_denial(self.lease.remaining() > 0):
+                raise stream.failure("does not know the session, and may belong to another ensemble") from None
+            raise
+        if self._credential and opened.header.cluster != self._cluster:
+            raise stream.failure(f"belongs to the ensemble {opened.header.cluster}, not to {self._cluster}")
+        self._opened(opened)
+        self.lease.confirmed(sent)
+        interval, limit = self.lease.timeout / 3, _seconds(opened.confirmation_limit)
+        return Heartbeats(sent, interval, limit or interval), limit > 0
 
-    def _opened(self, answer: session_pb2.Opened, asked: Moment) -> None:
+    def _opened(self, answer: session_pb2.Opened) -> None:
         self._credential = self._credential or answer.session
-        self.lease.timeout = answer.timeout.seconds + answer.timeout.nanos / 1e9
-        self.lease.in_contact = True
-        self.lease.confirmed(asked)
+        self._cluster = answer.header.cluster
+        self.lease.timeout = _seconds(answer.timeout)
         self.window.writes_max = max(1, answer.writes_in_flight_max)
         self.window.request_bytes_max = answer.request_bytes_max
-        self._members.failures = 0
+        self._members.served()
+        if answer.HasField("confirmation_limit"):  # Members of earlier versions have no list to give.
+            self._members.learn(answer.members)
         if self._closing_since is not None:
             self._closing_since = 0
         self.window.add_first(self.watches.carry_over())
         self._saw(answer.header.zxid)
-        self._heartbeats.clear()
         self.is_connected = True
         if not self.opened.done():
             self.opened.set_result(None)
 
-    async def _next(self, call: Any, member: str) -> session_pb2.ConnectResponse:
-        frame = await call.read()
-        if frame is aio.EOF:
-            status = await call.code()
-            if status.value[0] != 0:
-                raise aio.AioRpcError(
-                    status, await call.initial_metadata(), await call.trailing_metadata(), await call.details()
-                )
-            raise errors.RequestTimeoutError(f"member {member} has ended the stream", "REQUEST_TIMEOUT")
-        assert isinstance(frame, session_pb2.ConnectResponse)
-        return frame
+    async def _read(self, stream: Stream, heartbeats: Heartbeats, is_confirming: bool) -> None:
+        """Process the frames of the member until it closes the session or ends the stream.
 
-    async def _read(self, call: Any, member: str) -> None:
-        """Process the frames of the member until it closes the session, ends the stream, or is silent for too long."""
-        loop = asyncio.get_running_loop()
-        silence = self.lease.timeout * 2 / 3
+        A member that is not confirming answers heartbeats by itself, which counts only while it reports contact.
+        """
         try:
-            async with asyncio.timeout(silence) as limit:
+            async with asyncio.timeout(None) as without_contact:
                 while True:
-                    frame = await self._next(call, member)
+                    frame = await stream.read()
+                    heartbeats.heard()
                     kind = frame.WhichOneof("frame")
                     if kind == "items":
                         for item in frame.items.items:
                             self._take(item)
                         self._wake.set()
                     elif kind == "heartbeat_ack":
-                        self._saw(frame.heartbeat_ack.zxid)
-                        self.watches.complete_up_to(frame.heartbeat_ack.zxid)
-                        self.lease.confirmed(self._heartbeats.popleft() if self._heartbeats else None)
-                    elif kind == "contact_changed":
-                        self.lease.in_contact = frame.contact_changed.in_contact
-                        if not self.lease.in_contact and len(self._members) > 1:
-                            limit.reschedule(loop.time() + min(_CONTACT_GRACE, silence / 2))
+                        self._acknowledged(frame.heartbeat_ack)
+                        if (sent := heartbeats.answered()) and without_contact.when() is None:
+                            self.lease.confirmed(sent)
+                    elif kind == "contact_changed" and not is_confirming:
+                        end = asyncio.get_running_loop().time() + min(_CONTACT_GRACE, self.lease.timeout / 3)
+                        without_contact.reschedule(None if frame.contact_changed.in_contact else end)
                     elif kind == "closed":
                         if self._closing_since is None:
                             raise errors.SessionExpiredError("the session was closed by another", "SESSION_EXPIRED")
                         return
-                    if self.lease.in_contact or len(self._members) == 1:
-                        limit.reschedule(loop.time() + silence)
         except TimeoutError:
-            what = "is silent" if self.lease.in_contact else "has lost contact with the ensemble"
-            raise errors.RequestTimeoutError(f"member {member} {what}", "REQUEST_TIMEOUT") from None
+            raise stream.failure("has lost contact with the ensemble") from None
+
+    def _acknowledged(self, answer: session_pb2.HeartbeatAck) -> None:
+        self._saw(answer.zxid)
+        self.watches.complete_up_to(answer.zxid)
+        if answer.members:
+            self._members.learn(answer.members)
 
     def _take(self, item: session_pb2.Item) -> None:
         if item.HasField("event"):
@@ -263,7 +256,6 @@ class Session:
             ):
                 raise error
         self.window.answered(pending)
-        self.lease.confirmed(pending.sent)
         self._saw(response.zxid)
         self.watches.complete_up_to(response.zxid)
         pending.complete(response)
@@ -271,34 +263,34 @@ class Session:
     def _saw(self, zxid: int) -> None:
         self.last_zxid = max(self.last_zxid, zxid)
 
-    async def _write(self, call: Any) -> None:
-        """Send requests as they come, a heartbeat after each third of the timeout without any, and Close at the end."""
-        loop = asyncio.get_running_loop()
-        sent = loop.time()
+    async def _write(self, stream: Stream, heartbeats: Heartbeats) -> None:
+        """Send a heartbeat whenever one is due, requests as they come, and Close at the end."""
         try:
             while True:
                 self._wake.clear()
-                requests = self.window.next_frame()
-                if requests:
-                    await call.write(session_pb2.ConnectRequest(requests=requests))
-                    sent = loop.time()
+                if heartbeats.due_in() <= 0:
+                    heartbeats.sending()
+                    beat = session_pb2.Heartbeat(acknowledged_write_number=self.window.acknowledged)
+                    frame = session_pb2.ConnectRequest(heartbeat=beat)
+                elif requests := self.window.next_frame():
+                    frame = session_pb2.ConnectRequest(requests=requests)
                 elif self._closing_since is not None and self.window.is_empty:
-                    await call.write(session_pb2.ConnectRequest(close=session_pb2.Close()))
-                    return
+                    frame = session_pb2.ConnectRequest(close=session_pb2.Close())
                 else:
+                    timer = asyncio.get_running_loop().call_later(heartbeats.due_in(), self._wake.set)
                     try:
-                        async with asyncio.timeout_at(sent + self.lease.timeout / 3):
-                            await self._wake.wait()  # Perhaps by an event, which is no reason to wait longer.
-                    except TimeoutError:
-                        sent = loop.time()
-                        self._heartbeats.append(Moment.now())
-                        beat = session_pb2.Heartbeat(acknowledged_write_number=self.window.acknowledged)
-                        await call.write(session_pb2.ConnectRequest(heartbeat=beat))
-        except (aio.AioRpcError, asyncio.InvalidStateError):
-            pass  # The stream has ended; the reader knows why.
+                        await self._wake.wait()
+                    finally:
+                        timer.cancel()
+                    continue
+                if not await stream.write(frame) or frame.HasField("close"):
+                    return
         except Exception:
-            _LOG.exception("event=client_defect")
-            call.cancel()
+            _LOG.exception("event=client_defect")  # No heartbeat follows, so the stream is given up as silent.
+
+
+def _seconds(span: Duration) -> float:
+    return span.seconds + span.nanos / 1e9
 
 
 def duration(seconds: float) -> Duration:

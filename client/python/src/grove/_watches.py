@@ -15,6 +15,7 @@ from grove.model import Stat
 from grove.v1 import session_pb2, watch_pb2
 
 _UNREAD_MAX = 10_000
+_UNREAD_BYTES_MAX = 32 << 20
 
 
 class ChangeType(enum.Enum):
@@ -44,14 +45,16 @@ class Watch:
 
     The loop registers the watch when it begins, and removes it when it ends. With `async with` the watch is registered
     before the body, which can then read the state first, without missing a change. A program that leaves 10,000 changes
-    unread receives one RESYNC instead of them.
+    or 32 MiB unread receives one RESYNC instead of them.
     """
 
-    def __init__(self, watches: Watches, request: watch_pb2.AddWatchRequest) -> None:
+    def __init__(self, watches: Watches, request: watch_pb2.AddWatchRequest, timeout: float | None) -> None:
         """Made by `Client.watch`."""
         self._watches = watches
         self._request = request
+        self._timeout = timeout
         self._unread: deque[Change] = deque()
+        self._unread_bytes = 0
         self._news = asyncio.Event()
         self._failure: errors.GroveError | None = None
         self._registered: asyncio.Future[None] | None = None
@@ -63,15 +66,19 @@ class Watch:
         self._to_skip = 0
 
     async def __aenter__(self) -> Watch:
-        """Register the watch."""
+        """Register the watch; raises `RequestTimeoutError` when no member does it in time."""
         if self._registered is not None:
             raise RuntimeError("a watch can be used once; ask the client for another one")
         self._registered = asyncio.get_running_loop().create_future()
         self._watches.add(self)
         try:
-            await self._registered
-        except BaseException:
-            self._watches.remove(self)
+            async with asyncio.timeout(self._timeout):
+                await self._registered
+        except BaseException as failure:
+            self._remove()
+            if isinstance(failure, TimeoutError):
+                text = f"the watch was not registered within {self._timeout} s"
+                raise errors.RequestTimeoutError(text, "REQUEST_TIMEOUT") from None
             raise
         return self
 
@@ -79,6 +86,9 @@ class Watch:
         self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
     ) -> None:
         """Remove the watch."""
+        self._remove()
+
+    def _remove(self) -> None:
         self._watches.remove(self)
 
     async def __aiter__(self) -> AsyncGenerator[Change, None]:
@@ -102,12 +112,22 @@ class Watch:
                 raise self._failure
             self._news.clear()
             await self._news.wait()
-        return self._unread.popleft()
+        change = self._unread.popleft()
+        self._unread_bytes -= _size(change)
+        return change
+
+    def _put_back(self, change: Change) -> None:
+        """Undo `next`, for a caller that was interrupted."""
+        self._unread.appendleft(change)
+        self._unread_bytes += _size(change)
+        self._news.set()
 
     def _put(self, change: Change) -> None:
-        if len(self._unread) >= _UNREAD_MAX:
+        if len(self._unread) >= _UNREAD_MAX or self._unread_bytes >= _UNREAD_BYTES_MAX:
             self._unread.clear()
+            self._unread_bytes = 0
             change = Change(ChangeType.RESYNC, self._request.path, change.zxid)
+        self._unread_bytes += _size(change)
         self._unread.append(change)
         self._news.set()
 
@@ -127,6 +147,10 @@ class Watch:
             return True
         self._at_zxid += 1
         return False
+
+
+def _size(change: Change) -> int:
+    return len(change.path) + len(change.data or b"")
 
 
 def _ignore(answer: asyncio.Future[session_pb2.Response]) -> None:

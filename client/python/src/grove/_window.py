@@ -7,7 +7,6 @@ from collections import deque
 from collections.abc import Callable
 
 from grove import errors
-from grove._members import Moment
 from grove.v1 import session_pb2
 
 _FRAME_BYTES_MAX = 256 << 10
@@ -19,7 +18,7 @@ _WRITES = frozenset({"create", "delete", "delete_tree", "set", "set_acl", "set_q
 class Pending:
     """A request and the future of its answer. The future is cancelled when the caller gives up."""
 
-    __slots__ = ("answer", "is_of_stream", "is_write", "late", "request", "sent", "size")
+    __slots__ = ("answer", "is_of_stream", "is_write", "late", "request", "size")
 
     def __init__(
         self,
@@ -32,7 +31,6 @@ class Pending:
         self.is_write = request.WhichOneof("operation") in _WRITES
         self.is_of_stream = is_of_stream
         self.size = request.ByteSize()
-        self.sent: Moment | None = None
         self.late = late
 
     def complete(self, response: session_pb2.Response) -> None:
@@ -90,11 +88,6 @@ class Window:
         return not self._outgoing
 
     @property
-    def is_waited_for(self) -> bool:
-        """Whether a caller waits for an answer."""
-        return any(not p.answer.done() and not p.is_of_stream for p in (*self._in_flight.values(), *self._outgoing))
-
-    @property
     def acknowledged(self) -> int:
         """All answers up to this write number have arrived."""
         return self._unanswered[0] - 1 if self._unanswered else self._last_write
@@ -103,7 +96,6 @@ class Window:
         """Take the requests that may be sent now."""
         frame = session_pb2.Requests()
         size = 0
-        now = Moment.now()
         while self._outgoing:
             pending = self._outgoing[0]
             if pending.is_useless:
@@ -118,7 +110,6 @@ class Window:
                 pending.fail(errors.TooLargeError(text, "TOO_LARGE", facts))
                 continue
             self._number(pending)
-            pending.sent = now
             self._in_flight[pending.request.xid] = pending
             self._writes_in_flight += pending.is_write
             frame.requests.append(pending.request)

@@ -6,7 +6,6 @@ import asyncio
 import base64
 import contextlib
 import copy
-import re
 from collections.abc import Callable, Coroutine, Iterable, Sequence
 from dataclasses import dataclass
 from pathlib import Path
@@ -14,25 +13,19 @@ from types import TracebackType
 from typing import Any, TypeVar
 
 import grpc
-from grpc import aio
 
 from grove import errors, operations
-from grove._members import Members
+from grove._members import Members, is_address
 from grove._session import Session
+from grove._stream import Stream
 from grove._watches import ChangeType, Watch
 from grove._window import Pending
-from grove.model import AclEntry, Consistency, Created, CreateMode, CreateParents, Stat, Znode
+from grove.model import AclEntry, Consistency, Created, CreateMode, CreateParents, Naming, Stat, Znode
 from grove.operations import Operation
 from grove.recipes import Election, Group, Lock
 from grove.v1 import common_pb2, session_pb2, tree_pb2, watch_pb2
 
 T = TypeVar("T")
-_ADDRESS = re.compile(r"(\[[0-9a-fA-F:.]+\]|[^\s:/,]+):([0-9]{1,5})")
-_OPTIONS = (
-    ("grpc.use_local_subchannel_pool", 1),  # Each stream has its own connection.
-    ("grpc.enable_http_proxy", 0),  # Members are near; a proxy for web pages is not meant for them.
-    ("grpc.max_receive_message_length", 64 << 20),
-)
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,22 +72,24 @@ class Client:
         tls: Tls | None = None,
         user: str | None = None,
         password: str = "",
+        learn_members: bool = True,
     ) -> None:
         """Prepare a client; `async with` or `open` connects it.
 
         `servers` are the members, `host:port`, as a list or separated by commas. The session ends `session_timeout`
-        seconds after the client has disappeared. `user` and `password` prove an identity of scheme `digest`.
+        seconds after the client has disappeared. `user` and `password` prove an identity of scheme `digest`. With
+        `learn_members`, the client also tries the addresses that the ensemble names for its members.
         """
         addresses = [a.strip() for a in (servers.split(",") if isinstance(servers, str) else servers)]
         for address in addresses:
-            match = _ADDRESS.fullmatch(address)
-            if not match or not 0 < int(match[2]) < 65536:
+            if not is_address(address):
                 raise ValueError(f"{address!r} is no address of a member, host:port")
         if not addresses:
             raise ValueError("at least one member is needed")
-        if session_timeout <= 0 or request_timeout <= 0:
+        if not (session_timeout > 0 and request_timeout > 0):
             raise ValueError("timeouts are positive numbers of seconds")
         self._addresses = list(dict.fromkeys(addresses))
+        self._learn_members = learn_members
         self._session_timeout = session_timeout
         self._request_timeout: float | None = request_timeout
         self._name = name
@@ -111,9 +106,8 @@ class Client:
         """Open the session. Raises `RequestTimeoutError` when no member does it in time."""
         if self._session:
             raise RuntimeError("a client is opened once")
-        self._session = session = Session(
-            Members(self._addresses), self._dial, self._metadata, self._name, self._session_timeout
-        )
+        members = Members(self._addresses, self._learn_members)
+        self._session = session = Session(members, self._dial, self._name, self._session_timeout)
         try:
             async with asyncio.timeout(self._request_timeout):
                 await asyncio.shield(session.opened)
@@ -128,7 +122,8 @@ class Client:
     async def close(self) -> None:
         """End the session, and with it its ephemerals. Requests that were made before are still answered.
 
-        Takes no longer than the session's timeout; nothing is left when it returns. May be called repeatedly.
+        Without a member it tries to reach one, for at most the session's timeout and `request_timeout`; then it logs a
+        warning and leaves the session to expire. No task or connection is left. May be called repeatedly.
         """
         if self._session:
             limit = self._session.lease.timeout
@@ -150,12 +145,11 @@ class Client:
         """Close the session."""
         await self.close()
 
-    def _dial(self, member: str) -> aio.Channel:
+    def _dial(self, member: str) -> Stream:
         if self._tls:
             with contextlib.suppress(OSError):  # A file that is being renewed: the last ones still apply.
                 self._credentials = self._tls.credentials()
-            return aio.secure_channel(member, self._credentials, options=_OPTIONS)
-        return aio.insecure_channel(member, options=_OPTIONS)
+        return Stream(member, self._credentials, self._metadata)
 
     def _opened(self) -> Session:
         if self._session is None:
@@ -228,7 +222,9 @@ class Client:
         self, path: str, *, consistency: Consistency = Consistency.SESSION, min_zxid: int = 0
     ) -> list[str]:
         """Return the names of all children, sorted, from one state."""
-        request = tree_pb2.ListChildrenRequest(path=path, read=_read(consistency, min_zxid))
+        return await self._all_children(tree_pb2.ListChildrenRequest(path=path, read=_read(consistency, min_zxid)))
+
+    async def _all_children(self, request: tree_pb2.ListChildrenRequest) -> list[str]:
         names: list[str] = []
         while True:
             page = (await self._request(session_pb2.Request(list_children=request))).list_children
@@ -250,6 +246,7 @@ class Client:
             raise ValueError("this is no request for an operation on znodes")
         own = session_pb2.Request()
         own.CopyFrom(request)  # It may be sent again after the caller has changed it.
+        own.xid = own.write_number = 0  # With the numbers of an earlier write, it would get that write's answer.
         return await self._request(own)
 
     def watch(
@@ -262,19 +259,23 @@ class Client:
         """
         mode = watch_pb2.WATCH_MODE_PERSISTENT_RECURSIVE if recursive else watch_pb2.WATCH_MODE_PERSISTENT
         selected = watch_pb2.WatchFilter(types=[kind.value for kind in types], with_data=with_data)
-        return Watch(self._opened().watches, watch_pb2.AddWatchRequest(path=path, mode=mode, filter=selected))
+        request = watch_pb2.AddWatchRequest(path=path, mode=mode, filter=selected)
+        return Watch(self._opened().watches, request, self._request_timeout)
 
-    def lock(self, path: str, *, timeout: float | None = None) -> Lock:
-        """Return a lock at this path, for `async with`, which waits at most `timeout` seconds for it."""
-        return Lock(self._patient(), path, timeout=timeout)
+    def lock(self, path: str, *, timeout: float | None = None, naming: Naming = Naming.GROVE) -> Lock:
+        """Return a lock at this path, for `async with`, which takes at most `timeout` seconds to get it.
 
-    def election(self, path: str, name: bytes | None = None) -> Election:
+        With a timeout of 0 it takes a free lock and waits for no holder; its requests have `request_timeout`.
+        """
+        return Lock(self, path, timeout=timeout, naming=naming)
+
+    def election(self, path: str, name: bytes | None = None, *, naming: Naming = Naming.GROVE) -> Election:
         """Return a candidate for the election at this path; `async with` waits until it leads."""
-        return Election(self._patient(), path, data=name)
+        return Election(self, path, data=name, naming=naming)
 
     def group(self, path: str) -> Group:
         """Return the group at this path."""
-        return Group(self._patient(), path)
+        return Group(self, path)
 
     def _patient(self) -> Client:
         """Return the same client, whose requests wait as long as the session lives."""
@@ -282,18 +283,12 @@ class Client:
         patient._request_timeout = None
         return patient
 
-    def _in_background(self, work: Coroutine[Any, Any, None]) -> None:
+    def _in_background(self, work: Coroutine[Any, Any, None]) -> asyncio.Task[None]:
         """Run something that no caller waits for, until the client is closed."""
         task = asyncio.create_task(work, name="grove-background")
         self._background.add(task)
         task.add_done_callback(self._background.discard)
-
-    async def _last_child(self, path: str, after: str, before: str) -> str | None:
-        request = tree_pb2.ListChildrenRequest(
-            path=path, after=after, before=before, page_size=1, order=tree_pb2.CHILD_ORDER_DESCENDING
-        )
-        names = (await self._request(session_pb2.Request(list_children=request))).list_children.names
-        return names[0] if names else None
+        return task
 
     async def _write(self, operation: Operation[T], undo: Callable[[T], None] | None = None) -> T:
         """Apply one write. If the caller gives up, `undo` receives the result when it arrives."""

@@ -46,6 +46,20 @@ class CreateParents(enum.Enum):
     CONTAINER = tree_pb2.CREATE_PARENTS_CONTAINER
 
 
+class Naming(enum.Enum):
+    """How a lock or an election names its znodes, which decides whose contenders wait for it.
+
+    Grove's contenders wait for those of all three libraries, whatever this option says.
+    """
+
+    GROVE = "grove"
+    """`lock-N` and `candidate-N`: the only names that earlier versions of Grove's clients see."""
+    CURATOR = "curator"
+    """`lock-N`, which InterProcessMutex and LeaderSelector respect, and `latch-N`, which LeaderLatch respects."""
+    KAZOO = "kazoo"
+    """`grove__lock__N`, which kazoo's Lock and Election respect."""
+
+
 @dataclass(frozen=True, slots=True)
 class Stat:
     """The metadata of a znode; common.proto describes each field."""
@@ -91,6 +105,11 @@ class AclEntry:
     scheme: str
     id: str
     permissions: str = "rwcda"
+
+
+def frozen(data: bytes | None) -> bytes | None:
+    """Return data that the caller can no longer change: a copy of a `bytearray` or another buffer."""
+    return data if data is None or isinstance(data, bytes) else bytes(memoryview(data))
 
 
 def acl_message(entries: Iterable[AclEntry]) -> common_pb2.Acl:

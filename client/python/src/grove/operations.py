@@ -1,4 +1,7 @@
-"""Operations for `Client.commit`. Their arguments are those of the methods of the same name."""
+"""Operations for `Client.commit`. Their arguments are those of the methods of the same name.
+
+An operation has a copy of its arguments, and can be used any number of times.
+"""
 
 from __future__ import annotations
 
@@ -6,7 +9,7 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from typing import Any, Generic, TypeVar
 
-from grove.model import AclEntry, Created, CreateMode, CreateParents, Stat, Znode, acl_message
+from grove.model import AclEntry, Created, CreateMode, CreateParents, Stat, Znode, acl_message, frozen
 from grove.v1 import tree_pb2
 
 T = TypeVar("T", covariant=True)
@@ -30,7 +33,7 @@ def create(
     acl: Iterable[AclEntry] | None = None,
 ) -> Operation[Created]:
     """Create a znode."""
-    request = tree_pb2.CreateRequest(path=path, data=data, mode=mode.value, create_parents=parents.value)
+    request = tree_pb2.CreateRequest(path=path, data=frozen(data), mode=mode.value, create_parents=parents.value)
     if acl is not None:
         request.acl.CopyFrom(acl_message(acl))
     return Operation("create", request, lambda answer: Created(answer.path, Stat.of(answer.stat)))
@@ -38,7 +41,7 @@ def create(
 
 def set(path: str, data: bytes | None, *, version: int | None = None) -> Operation[Stat]:  # noqa: A001
     """Set the data of a znode, with `version` only if it still has this one."""
-    request = tree_pb2.SetRequest(path=path, data=data, expected_version=version)
+    request = tree_pb2.SetRequest(path=path, data=frozen(data), expected_version=version)
     return Operation("set", request, lambda answer: Stat.of(answer.stat))
 
 
@@ -53,9 +56,10 @@ def delete_tree(path: str) -> Operation[int]:
     return Operation("delete_tree", tree_pb2.DeleteTreeRequest(path=path), lambda answer: int(answer.deleted))
 
 
-def check(path: str, *, version: int | None = None) -> Operation[None]:
-    """Let the commit fail if the znode does not exist, or not in this version."""
-    return Operation("check", tree_pb2.CheckRequest(path=path, expected_version=version), lambda answer: None)
+def check(path: str, *, version: int | None = None, mzxid: int | None = None) -> Operation[None]:
+    """Let the commit fail if the znode does not exist, is not in this version, or was not last set at this zxid."""
+    request = tree_pb2.CheckRequest(path=path, expected_version=version, expected_mzxid=mzxid)
+    return Operation("check", request, lambda answer: None)
 
 
 def check_not_exists(path: str) -> Operation[None]:

@@ -1,60 +1,24 @@
-"""Locks, leader election and groups. They share their znodes with the Java client's."""
+"""Locks, leader election and groups. They share their znodes with Grove's clients in other languages."""
 
 from __future__ import annotations
 
 import asyncio
 import contextlib
-import logging
-from collections.abc import AsyncGenerator
+import math
+from collections.abc import AsyncGenerator, Mapping
 from types import TracebackType
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, ClassVar
 
 from grove import errors, operations
+from grove._held import Held, Loss, OwnZnode, repeated
+from grove._queue import ELECTION, LOCK, Queue
 from grove._watches import ChangeType
-from grove.model import Created, CreateMode, CreateParents
+from grove.model import CreateMode, CreateParents, Naming, frozen
 
 if TYPE_CHECKING:
     from grove.client import Client
 
-_LOG = logging.getLogger("grove")
-_DIGITS = 10
-_RETRY_DELAY = 1.0
-
-
-class Held:
-    """A lock that is held, or a leadership."""
-
-    def __init__(self, client: Client, created: Created) -> None:
-        """Made by `Lock` and `Election`."""
-        self._client = client
-        self.znode = created.path
-        """Path of the holder's znode: with `operations.check(held.znode)`, a commit fails once the lock is lost."""
-        self.fencing_token = created.stat.czxid
-        """Grows with every holder. The protected resource refuses a token lower than the highest it has seen."""
-        self.lost = asyncio.Event()
-        """Set when the lock is no longer certain: the session's lease ran out, or the znode is gone."""
-
-    @property
-    def is_certain(self) -> bool:
-        """Whether the lock is held now, as far as this client can know."""
-        return not self.lost.is_set() and self._client.lease_remaining() > 0
-
-    async def _guard(self) -> None:
-        """Set `lost` in time. A reconnect within the lease does no harm, since the session and its znode live on."""
-        gone = asyncio.create_task(self._deleted(), name="grove-lock-znode")
-        try:
-            while not gone.done() and self._client.lease_remaining() > 0:
-                await asyncio.wait({gone}, timeout=self._client.lease_remaining())
-        finally:
-            self.lost.set()
-            gone.cancel()
-            await asyncio.wait({gone})
-
-    async def _deleted(self) -> None:
-        with contextlib.suppress(errors.GroveError):  # The end of the session is the end of the znode.
-            async with self._client.watch(self.znode, types=[ChangeType.DELETED]) as changes:
-                while await _is_there(self._client, self.znode, self.fencing_token):
-                    await changes.next()
+__all__ = ["Election", "Group", "Held", "Lock"]
 
 
 class Lock:
@@ -63,118 +27,116 @@ class Lock:
     Not reentrant. Waiting survives reconnects and changes of the leader. What gives up waiting leaves no znode behind.
     """
 
-    _prefix = "lock-"
+    _kind = LOCK
+    _prefixes: ClassVar[Mapping[Naming, str]] = {
+        Naming.GROVE: "lock-",
+        Naming.CURATOR: "lock-",
+        Naming.KAZOO: "grove__lock__",
+    }
 
-    def __init__(self, client: Client, path: str, *, timeout: float | None = None, data: bytes | None = None) -> None:
+    def __init__(
+        self,
+        client: Client,
+        path: str,
+        *,
+        timeout: float | None = None,
+        data: bytes | None = None,
+        naming: Naming = Naming.GROVE,
+    ) -> None:
         """Made by `Client.lock`."""
+        if timeout is not None and math.isnan(timeout):
+            raise ValueError("a timeout is a number of seconds")
         self._client = client
         self._path = path.rstrip("/")
-        self._timeout = timeout
-        self._data = data
-        self._own: tuple[Held, asyncio.Task[None]] | None = None
+        self._prefix = self._prefixes[Naming(naming)]
+        self._waits = timeout is None or timeout > 0
+        self._timeout = timeout if self._waits else client._request_timeout
+        self._data = frozen(data)
+        self._own: tuple[OwnZnode, Loss, asyncio.Task[None]] | None = None
 
     async def __aenter__(self) -> Held:
-        """Wait for the lock; raises `TimeoutError` when it is not free in time."""
+        """Wait for the lock; raises `TimeoutError` when it is not free in time.
+
+        Raises `BadArgumentsError` when the path is in use as another kind: lock, election or semaphore.
+        """
         if self._own:
             raise RuntimeError("this lock is not reentrant; ask the client for another one")
-        async with asyncio.timeout(self._timeout):
-            created = await self._queue()
-            try:
-                await self._wait_for_turn(created)
-            except BaseException:
-                self._abandon(created.path, created.stat.czxid)
-                raise
-        held = Held(self._client, created)
-        self._own = held, asyncio.create_task(held._guard(), name="grove-lock")
-        return held
+        client = self._client._patient()
+        try:
+            async with asyncio.timeout(self._timeout):
+                own = await self._acquire(client)
+        except Exception:
+            await asyncio.sleep(0)  # The deletion of the own znode goes before the caller's next request.
+            raise
+        loss = Loss(client._opened().lease)
+        self._own = own, loss, client._in_background(own.guard(loss))
+        return Held(own.path, own.czxid, loss)
 
     async def __aexit__(
         self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
     ) -> None:
-        """Release the lock. Later writes of this client take effect after the release."""
-        if self._own:
-            (held, guard), self._own = self._own, None
-            held.lost.set()  # A guard that is cancelled before its start does not.
-            self._abandon(held.znode, held.fencing_token)
-            guard.cancel()
+        """Release the lock, which is harmless when it is lost. Later writes of this client follow the release."""
+        if guard := self._release():
             await asyncio.wait({guard})
 
-    def _abandon(self, path: str, czxid: int) -> None:
-        """Delete an own znode without waiting, however long it takes. Only the end of the session can be earlier."""
-        self._client._in_background(_remove(self._client, path, czxid))
+    def _release(self) -> asyncio.Task[None] | None:
+        """Release the lock if it is held; returns the task that is about to end."""
+        if not self._own:
+            return None
+        (own, loss, guard), self._own = self._own, None
+        loss.set()  # A guard that is cancelled before its start does nothing.
+        own.abandon()
+        guard.cancel()
+        return guard
 
-    async def _queue(self) -> Created:
-        """Create the own znode. When the caller gives up meanwhile, it is deleted as soon as it exists."""
+    async def _acquire(self, client: Client) -> OwnZnode:
+        """Create the own znode and wait for its turn. When the caller gives up, it is deleted as soon as it exists."""
         path, mode = f"{self._path}/{self._prefix}", CreateMode.EPHEMERAL_SEQUENTIAL
         operation = operations.create(path, self._data, mode=mode, parents=CreateParents.CONTAINER)
-        return await self._client._write(operation, lambda late: self._abandon(late.path, late.stat.czxid))
-
-    async def _wait_for_turn(self, created: Created) -> None:
-        name = created.path.removeprefix(f"{self._path}/")
-        while before := await self._before(name):
-            path = f"{self._path}/{before}"
-            async with self._client.watch(path, types=[ChangeType.DELETED]) as changes:
-                if await self._client.exists(path):
-                    await changes.next()
-        if not await _is_there(self._client, created.path, created.stat.czxid):
-            raise errors.NoNodeError(f"the znode {created.path} was deleted by another client", "NO_NODE")
-
-    async def _before(self, name: str) -> str | None:
-        """Return the contender just before this one: one name is read, as long as numbers are sorted like text."""
-        if len(name) == len(self._prefix) + _DIGITS:
-            nearest = await self._client._last_child(self._path, self._prefix, name)
-            return nearest if nearest and nearest.startswith(self._prefix) else None
-        earlier = [n for n in await self._contenders() if _number(n) < _number(name)]
-        return earlier[-1] if earlier else None
-
-    async def _contenders(self) -> list[str]:
-        """Return the names of all contenders, as they take turns."""
-        return sorted((n for n in await self._client.children(self._path) if n.startswith(self._prefix)), key=_number)
-
-
-async def _is_there(client: Client, path: str, czxid: int) -> bool:
-    """Whether this is still the same znode: numbers start again when the parent was deleted."""
-    stat = await client.exists(path)
-    return stat is not None and stat.czxid == czxid
-
-
-async def _remove(client: Client, path: str, czxid: int) -> None:
-    """Delete an own znode, even if another client has set its data. The caller does not wait for it."""
-    mzxid = czxid
-    while True:
+        own = OwnZnode(client, await client._write(operation, lambda late: OwnZnode(client, late).abandon()))
         try:
-            await client.delete(path, mzxid=mzxid)
-            return
-        except (errors.NoNodeError, errors.SessionExpiredError, errors.ClosedError):
-            return
-        except errors.BadVersionError:
-            stat = await client.exists(path)
-            if stat is None or stat.czxid != czxid:
+            await repeated(lambda: self._wait_for_turn(client, own))
+            await client._opened().until_certain()
+        except BaseException:
+            own.abandon()
+            raise
+        return own
+
+    async def _wait_for_turn(self, client: Client, own: OwnZnode) -> None:
+        queue = Queue(client, self._path)
+        while True:
+            earlier = await queue.earlier(own.path.rpartition("/")[2])
+            if not await own.mzxid():
+                raise errors.NoNodeError(f"the znode {own.path} was deleted by another client", "NO_NODE")
+            if not earlier:
                 return
-            mzxid = stat.mzxid
-        except errors.GroveError as problem:
-            _LOG.warning("event=delete_retried path=%s reason=%r", path, str(problem))
-            await asyncio.sleep(_RETRY_DELAY)
-
-
-def _number(name: str) -> int:
-    return int(name.rpartition("-")[2])
+            await queue.refuse_other_kinds(self._kind, earlier)
+            if not self._waits:
+                raise TimeoutError(f"{self._path} is not free")
+            path = f"{self._path}/{earlier[-1]}"
+            async with client.watch(path, types=[ChangeType.DELETED]) as changes:
+                if (stat := await client.exists(path)) and stat.czxid <= own.czxid:
+                    await changes.next()
 
 
 class Election(Lock):
     """One of several candidates leads: `async with client.election("/x", b"me") as leadership`."""
 
-    _prefix = "candidate-"
+    _kind = ELECTION
+    _prefixes: ClassVar[Mapping[Naming, str]] = {
+        **Lock._prefixes,
+        Naming.GROVE: "candidate-",
+        Naming.CURATOR: "latch-",
+    }
 
     async def leader(self) -> bytes | None:
-        """Return the name of the present leader; None when there is no candidate."""
-        while True:
-            try:
-                names = await self._contenders()
-                return (await self._client.get(f"{self._path}/{names[0]}")).data if names else None
-            except errors.NoNodeError:
-                if await self._client.exists(self._path) is None:
-                    return None
+        """Return the name of the present leader, the data of the first contender; None when there is no candidate."""
+        queue = Queue(self._client, self._path)
+        with contextlib.suppress(errors.NoNodeError):
+            while names := await queue.everyone():
+                if first := await queue.read(names[0]):
+                    return first.data
+        return None
 
 
 class Group:
@@ -203,12 +165,16 @@ class Group:
             return []
 
     async def changes(self) -> AsyncGenerator[list[str], Any]:
-        """Yield the members now, and again after every change; several quick ones may lead to one list."""
+        """Yield the members now, and again after every change; several quick ones may lead to one list.
+
+        Only the start has a time limit; afterwards it waits as long as the session lives.
+        """
+        patient = Group(self._client._patient(), self._path)
         async with self._client.watch(self._path) as watch:
             known: list[str] | None = None
             while True:
-                members = await self.members()
+                members = await repeated(patient.members)
                 if members != known:
                     known = members
-                    yield members
+                    yield list(members)
                 await watch.next()

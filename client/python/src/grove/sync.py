@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
-import asyncio
-import threading
+import copy
 from collections.abc import Callable, Coroutine, Generator, Iterable, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, nullcontext
 from types import TracebackType
 from typing import Any, TypeVar
 
 import grove
+from grove._held import Loss
+from grove._loop import Loop
 from grove.operations import Operation
 from grove.v1 import session_pb2
 
@@ -25,8 +26,7 @@ class Client:
     def __init__(self, servers: str | Sequence[str], **options: Any) -> None:
         """Prepare a client with the options of `grove.Client`; `with` or `open` connects it."""
         self._client = grove.Client(servers, **options)
-        self._loop: asyncio.AbstractEventLoop | None = None
-        self._thread: threading.Thread | None = None
+        self._loop: Loop | None = None
 
     def __enter__(self) -> Client:
         """Open the session."""
@@ -36,9 +36,7 @@ class Client:
         """Open the session."""
         if self._loop:
             raise RuntimeError("a client is opened once")
-        self._loop = asyncio.new_event_loop()
-        self._thread = threading.Thread(target=self._loop.run_forever, name="grove", daemon=True)
-        self._thread.start()
+        self._loop = Loop()
         try:
             self._run(self._client.open())
         except BaseException:
@@ -54,25 +52,21 @@ class Client:
 
     def close(self) -> None:
         """End the session and the thread. May be called repeatedly."""
-        if self._loop and self._thread and not self._loop.is_closed():
+        if self._loop and not self._loop.is_closed:
             try:
                 self._run(self._client.close())
-                self._run(self._loop.shutdown_asyncgens())
             finally:
-                self._loop.call_soon_threadsafe(self._loop.stop)
-                self._thread.join()
                 self._loop.close()
 
-    def _run(self, work: Coroutine[Any, Any, T]) -> T:
-        if self._loop is None or self._loop.is_closed():
+    def _run(self, work: Coroutine[Any, Any, T], undo: Callable[[T], None] | None = None) -> T:
+        if self._loop is None:
             work.close()
             raise grove.ClosedError("the client is not open", "CLOSED")
-        future = asyncio.run_coroutine_threadsafe(work, self._loop)
-        try:
-            return future.result()
-        except BaseException:
-            future.cancel()  # Ctrl-C gives up the request, too.
-            raise
+        return self._loop.run(work, undo)
+
+    def _soon(self, action: Callable[[], object]) -> None:
+        if self._loop:
+            self._loop.soon(action)
 
     @property
     def session_id(self) -> int:
@@ -134,35 +128,118 @@ class Client:
         """Make any request of the protocol."""
         return self._run(self._client.request(request))
 
-    @contextmanager
     def watch(
         self, path: str, *, recursive: bool = False, types: Iterable[grove.ChangeType] = (), with_data: bool = False
-    ) -> Generator[Callable[[], grove.Change]]:
-        """Register a watch for the body, which calls the result to wait for the next change."""
-        watch = self._client.watch(path, recursive=recursive, types=types, with_data=with_data)
-        self._run(watch.__aenter__())
-        try:
-            yield lambda: self._run(watch.next())
-        finally:
-            self._run(watch.__aexit__(None, None, None))
+    ) -> Watch:
+        """Return the changes of a znode, or of it and all descendants, for `for` or `with`."""
+        return Watch(self, self._client.watch(path, recursive=recursive, types=types, with_data=with_data))
 
     @contextmanager
-    def lock(self, path: str, *, timeout: float | None = None) -> Generator[grove.Held]:
-        """Hold a lock during the body. Look at `held.is_certain`, since `held.lost` can be awaited in asyncio only."""
-        lock = self._client.lock(path, timeout=timeout)
-        held = self._run(lock.__aenter__())
+    def lock(
+        self, path: str, *, timeout: float | None = None, naming: grove.Naming = grove.Naming.GROVE
+    ) -> Generator[Held]:
+        """Hold a lock during the body. An exception of a signal handler, such as Ctrl-C, leaves no znode behind."""
+        attempt = _Attempt(self, self._client.lock(path, timeout=timeout, naming=naming))
         try:
-            yield held
+            yield attempt.acquire()
         finally:
-            self._run(lock.__aexit__(None, None, None))
+            attempt.release()
 
-    def election(self, path: str, name: bytes | None = None) -> Election:
+    def election(self, path: str, name: bytes | None = None, *, naming: grove.Naming = grove.Naming.GROVE) -> Election:
         """Return a candidate for the election at this path; `with` waits until it leads."""
-        return Election(self, self._client.election(path, name))
+        return Election(self, self._client.election(path, name, naming=naming))
 
     def group(self, path: str) -> Group:
         """Return the group at this path."""
         return Group(self, self._client.group(path))
+
+
+class Watch:
+    """The changes of a znode, or of a whole subtree: `for change in watch`.
+
+    The loop registers the watch when it begins, and removes it when it ends. With `with` the watch is registered before
+    the body, which can then read the state first, without missing a change.
+    """
+
+    def __init__(self, client: Client, watch: grove.Watch) -> None:
+        """Made by `Client.watch`."""
+        self._client = client
+        self._watch = watch
+        self._is_entered = False
+
+    def __enter__(self) -> Watch:
+        """Register the watch."""
+        self._client._run(self._watch.__aenter__(), grove.Watch._remove)
+        self._is_entered = True
+        return self
+
+    def __exit__(
+        self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
+    ) -> None:
+        """Remove the watch."""
+        self._client._soon(self._watch._remove)
+
+    def __iter__(self) -> Generator[grove.Change]:
+        """Yield the changes until the session ends, which raises its error."""
+        with nullcontext() if self._is_entered else self:
+            while True:
+                yield self.next()
+
+    def next(self) -> grove.Change:
+        """Wait for the next change of a registered watch."""
+        return self._client._run(self._watch.next(), self._watch._put_back)
+
+    def __call__(self) -> grove.Change:
+        """Wait for the next change."""
+        return self.next()
+
+
+class Lost:
+    """The loss of a lock, with the methods of a `threading.Event`."""
+
+    def __init__(self, loss: Loss) -> None:
+        """Made by `Held`."""
+        self._loss = loss
+
+    def is_set(self) -> bool:
+        """Whether the lock is lost or released."""
+        return self._loss.is_set()
+
+    def wait(self, timeout: float | None = None) -> bool:
+        """Wait until the lock is lost or released, at most `timeout` seconds; returns whether it is."""
+        return self._loss.wait_in_thread(timeout)
+
+
+class Held(grove.Held):
+    """A lock that is held, or a leadership."""
+
+    @property
+    def lost(self) -> Lost:  # type: ignore[override]
+        """Set when the lease has run out, the znode is gone, or the lock is released. The lock does not come back."""
+        return Lost(self._loss)
+
+
+class _Attempt:
+    """One acquisition. `release` is right at whatever place an exception has interrupted `acquire`."""
+
+    def __init__(self, client: Client, lock: grove.Lock) -> None:
+        self._client = client
+        self._lock = lock
+        self._loss: Loss | None = None
+
+    def acquire(self) -> Held:
+        held = self._client._run(self._lock.__aenter__())
+        self._loss = held._loss
+        return Held(held.znode, held.fencing_token, held._loss)
+
+    def release(self) -> None:
+        if self._loss:
+            self._loss.is_released = True  # The caller knows it before the loop does.
+        try:
+            self._client._soon(self._lock._release)
+        except BaseException:
+            self._client._soon(self._lock._release)
+            raise
 
 
 class Election:
@@ -172,16 +249,28 @@ class Election:
         """Made by `Client.election`."""
         self._client = client
         self._election = election
+        self._leading: _Attempt | None = None
 
-    def __enter__(self) -> grove.Held:
+    def __enter__(self) -> Held:
         """Wait until this candidate leads."""
-        return self._client._run(self._election.__aenter__())
+        if self._leading:
+            raise RuntimeError("this candidate leads already; ask the client for another one")
+        attempt = _Attempt(self._client, copy.copy(self._election))
+        try:
+            leadership = attempt.acquire()
+        except BaseException:
+            attempt.release()
+            raise
+        self._leading = attempt
+        return leadership
 
     def __exit__(
         self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
     ) -> None:
         """Resign."""
-        self._client._run(self._election.__aexit__(kind, error, trace))
+        attempt, self._leading = self._leading, None
+        if attempt:
+            attempt.release()
 
     def leader(self) -> bytes | None:
         """Return the name of the present leader; None when there is no candidate."""

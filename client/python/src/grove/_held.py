@@ -1,0 +1,155 @@
+"""A lock that is held: how its holder learns of the loss, and how its znode is removed."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import logging
+import math
+import threading
+import time
+from collections.abc import Awaitable, Callable
+from typing import TYPE_CHECKING, TypeVar
+
+from grove import errors, operations
+from grove._lease import Lease
+from grove._watches import ChangeType
+from grove.model import Created
+
+if TYPE_CHECKING:
+    from grove.client import Client
+
+T = TypeVar("T")
+_LOG = logging.getLogger("grove")
+_PASSING = frozenset({"STALE_READ_REFUSED", "OVERLOADED", "NO_LEADER", "COMPACTED"})
+_FIRST_DELAY = 0.05
+_DELAY_MAX = 1.0
+_LOOK_INTERVAL = 1.0  # Timers stop while the machine is suspended; the lease does not.
+
+
+class Loss(asyncio.Event):
+    """An event whose `is_set` follows the lease itself, so it is right also while the event loop does not run."""
+
+    def __init__(self, lease: Lease) -> None:
+        super().__init__()
+        self._lease = lease
+        self._lapses = lease.lapses
+        self.is_released = False
+        # No `threading.Event`: a waiter that a signal interrupts can keep its inner lock, which would stop the loop.
+        self._latch = threading.Lock()
+        self._latch.acquire()
+
+    def is_set(self) -> bool:
+        """Whether the lock is lost or released. Any thread may ask."""
+        lease = self._lease
+        return super().is_set() or self.is_released or not lease.remaining() or lease.lapses != self._lapses
+
+    def set(self) -> None:
+        if not super().is_set():
+            super().set()
+            self._latch.release()
+
+    def clear(self) -> None:
+        """Do nothing: a lock that is lost does not come back."""
+
+    def wait_in_thread(self, timeout: float | None) -> bool:
+        """Block another thread than that of the loop; returns whether the lock is lost."""
+        end = time.monotonic() + (math.inf if timeout is None else timeout)
+        while not self.is_set() and (left := end - time.monotonic()) > 0:
+            if self._latch.acquire(timeout=min(_LOOK_INTERVAL, left)):
+                self._latch.release()
+        return self.is_set()
+
+
+class Held:
+    """A lock that is held, or a leadership."""
+
+    def __init__(self, znode: str, fencing_token: int, loss: Loss) -> None:
+        """Made by `Lock` and `Election`."""
+        self._loss = loss
+        self.znode = znode
+        """Path of the holder's znode. A later holder may get the same one, so a commit needs `check`."""
+        self.fencing_token = fencing_token
+        """Grows with every holder. The protected resource refuses a token lower than the highest it has seen."""
+
+    @property
+    def lost(self) -> asyncio.Event:
+        """Set when the lease has run out, the znode is gone, or the lock is released. The lock does not come back."""
+        return self._loss
+
+    @property
+    def is_certain(self) -> bool:
+        """Whether the lock is held now, as far as this client can know."""
+        return not self._loss.is_set()
+
+    def check(self) -> operations.Operation[None]:
+        """Return the condition with which a commit fails once the holder's znode is gone."""
+        return operations.check(self.znode, mzxid=self.fencing_token)
+
+
+class OwnZnode:
+    """The znode of a contender. Its czxid identifies it, since numbers start again when the parent was deleted."""
+
+    def __init__(self, client: Client, created: Created) -> None:
+        self._client = client
+        self._is_abandoned = False
+        self.path = created.path
+        self.czxid = created.stat.czxid
+
+    async def mzxid(self) -> int | None:
+        """Return the zxid at which the data was last set; None when the znode is gone."""
+        stat = await self._client.exists(self.path)
+        return stat.mzxid if stat and stat.czxid == self.czxid else None
+
+    async def guard(self, loss: Loss) -> None:
+        """Report the loss in time, and let the next contender proceed. A reconnect within the lease does no harm."""
+        gone = asyncio.create_task(self._until_gone(), name="grove-lock-znode")
+        try:
+            while not gone.done() and not loss.is_set():
+                await asyncio.wait({gone}, timeout=min(_LOOK_INTERVAL, self._client.lease_remaining()))
+        finally:
+            loss.set()
+            self.abandon()
+            gone.cancel()
+            await asyncio.wait({gone})
+
+    async def _until_gone(self) -> None:
+        with contextlib.suppress(errors.GroveError):  # The end of the session is the end of the znode.
+            async with self._client.watch(self.path, types=[ChangeType.DELETED]) as changes:
+                while await repeated(self.mzxid):
+                    await changes.next()
+
+    def abandon(self) -> None:
+        """Delete the znode without waiting, however long it takes. Only the end of the session can be earlier."""
+        if not self._is_abandoned and not self._client._opened().end:
+            self._is_abandoned = True
+            self._client._in_background(self._remove())
+
+    async def _remove(self) -> None:
+        mzxid: int | None = self.czxid
+        while mzxid:
+            try:
+                try:
+                    await self._client.delete(self.path, mzxid=mzxid)
+                    return
+                except errors.BadVersionError:  # Another client has set the data, or the name has repeated.
+                    mzxid = await self.mzxid()
+            except (errors.NoNodeError, errors.SessionExpiredError, errors.ClosedError):
+                return
+            except errors.GroveError as problem:
+                _LOG.warning("event=delete_retried path=%s reason=%r", self.path, str(problem))
+                await asyncio.sleep(_DELAY_MAX)
+
+
+async def repeated(reads: Callable[[], Awaitable[T]]) -> T:
+    """Make the reads of a recipe, and again as long as a member refuses them only for the moment."""
+    delay = _FIRST_DELAY
+    while True:
+        try:
+            return await reads()
+        except errors.GroveError as problem:
+            if problem.reason not in _PASSING:
+                raise
+            _LOG.info("event=read_retried reason=%r", str(problem))
+        await asyncio.sleep(delay)
+        delay = min(_DELAY_MAX, 2 * delay)

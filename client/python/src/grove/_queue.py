@@ -1,0 +1,100 @@
+"""The contenders of a path. Those of all libraries form one queue, in the order of their numbers."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+from typing import TYPE_CHECKING, Any
+
+from grove import errors
+from grove.model import Znode
+from grove.v1 import session_pb2, tree_pb2
+
+if TYPE_CHECKING:
+    from grove.client import Client
+
+LOCK, ELECTION, _SEMAPHORE = "a lock", "an election", "a semaphore"
+_CONTENDER = re.compile(r"(.*(?:lock-|candidate-|latch-|__lock__|__rlock__|__READ__|__WRIT__))([0-9]{10,})", re.DOTALL)
+_KINDS = {"lock-": LOCK, "candidate-": ELECTION}
+_DIGITS = 10
+_SHORT_QUEUE = 32
+
+
+def _parts(name: str) -> tuple[str, str]:
+    """Return prefix and number of a contender's name; both are empty for other names."""
+    match = _CONTENDER.fullmatch(name)
+    return (match[1], match[2]) if match else ("", "")
+
+
+def _in_order(names: Iterable[str], before: str | None = None) -> list[str]:
+    """Return the contenders among these names as they take turns, up to the one given."""
+    places = sorted({(int(number), name) for name in names if (number := _parts(name)[1])})
+    end = None if before is None else int(_parts(before)[1])
+    return [name for number, name in places if end is None or number < end]
+
+
+class Queue:
+    """Reads the queue at a path. Its methods raise `NoNodeError` when the path does not exist."""
+
+    def __init__(self, client: Client, path: str) -> None:
+        self._client = client
+        self._path = path
+
+    async def everyone(self) -> list[str]:
+        """Return the names of all contenders, in order."""
+        return _in_order(await self._names())
+
+    async def earlier(self, name: str) -> list[str]:
+        """Return contenders before this one, in order: the first, the last, and all that have another prefix.
+
+        Names with the same prefix are sorted like their numbers, so a long queue is read only at its two ends.
+        """
+        page = await self._page(self._listing(page_size=_SHORT_QUEUE))
+        if not page.next_page_token:
+            return _in_order(page.names, name)
+        prefix, number = _parts(name)
+        if len(number) > _DIGITS:  # Numbers of different lengths are not sorted like text.
+            return _in_order(await self._names(), name)
+        names = await self._names(before=f"{prefix}0") + await self._names(after=f"{prefix}:")  # `:` follows `9`.
+        for order in (tree_pb2.CHILD_ORDER_ASCENDING, tree_pb2.CHILD_ORDER_DESCENDING):
+            names += await self._end(self._listing(after=prefix, before=name, order=order, page_size=1), name)
+        return _in_order(names, name)
+
+    async def refuse_other_kinds(self, kind: str, earlier: list[str]) -> None:
+        """Raise `BadArgumentsError` if one of Grove's own among these contenders is of another kind.
+
+        Only its data tells a semaphore from a lock. That is read for the first and the last contender.
+        """
+        kinds = {name: _KINDS[prefix] for name in earlier if (prefix := _parts(name)[0]) in _KINDS}
+        for name, other in kinds.items():
+            if other == kind and (kind != LOCK or name not in (earlier[0], earlier[-1])):
+                continue
+            if znode := await self.read(name):
+                found = _SEMAPHORE if other == LOCK and (znode.data or b"").startswith(b"slots=") else other
+                if found != kind:
+                    text = f"{self._path} is in use as {found}, so it cannot be used as {kind}"
+                    raise errors.BadArgumentsError(text, "BAD_ARGUMENTS", {"path": self._path})
+
+    async def read(self, name: str) -> Znode | None:
+        """Return the znode of a contender, or None when it is gone."""
+        try:
+            return await self._client.get(f"{self._path}/{name}")
+        except errors.NoNodeError:
+            return None
+
+    def _listing(self, **options: Any) -> tree_pb2.ListChildrenRequest:
+        return tree_pb2.ListChildrenRequest(path=self._path or "/", filter=tree_pb2.CHILD_FILTER_EPHEMERAL, **options)
+
+    async def _page(self, listing: tree_pb2.ListChildrenRequest) -> tree_pb2.ListChildrenResponse:
+        return (await self._client._request(session_pb2.Request(list_children=listing))).list_children
+
+    async def _names(self, **bounds: str) -> list[str]:
+        return await self._client._all_children(self._listing(**bounds))
+
+    async def _end(self, listing: tree_pb2.ListChildrenRequest, name: str) -> list[str]:
+        """Read pages until one has a contender before this one."""
+        while True:
+            page = await self._page(listing)
+            if (found := _in_order(page.names, name)) or not page.next_page_token:
+                return found
+            listing.page_token = page.next_page_token

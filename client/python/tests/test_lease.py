@@ -1,0 +1,117 @@
+"""What extends the lease and what follows from its end, with members that misbehave on request."""
+
+from __future__ import annotations
+
+import asyncio
+import time
+
+import pytest
+
+import grove
+from fake_member import CZXID, fake_member
+from grove._lease import Heartbeats, Lease, Moment
+from grove.v1 import common_pb2
+
+SHORT = 1.0
+
+
+async def use_up_the_lease(client: grove.Client) -> None:
+    while client.lease_remaining():
+        await client.exists("/")
+
+
+def test_the_lease_counts_from_the_sending_and_allows_for_clock_rates() -> None:
+    lease, now = Lease(1000), Moment.now()
+    lease.confirmed(Moment(now.steady - 100, now.wall - 100))
+    assert 800 < lease.remaining() <= 880
+
+
+async def test_a_lock_is_lost_and_removed_although_requests_are_answered() -> None:
+    async with fake_member() as member, grove.Client(member.address, session_timeout=SHORT) as client:
+        async with client.lock("/x") as held:
+            member.answers_heartbeats = False
+            await use_up_the_lease(client)
+            assert held.lost.is_set()
+            await member.heartbeats.get()
+            deletion = (await member.request("delete")).delete
+            assert (deletion.path, deletion.expected_mzxid) == (held.znode, CZXID)
+        await client.sync()
+        assert not any(member.requests.get_nowait().HasField("delete") for _ in range(member.requests.qsize()))
+
+
+async def test_a_lock_is_not_handed_over_without_a_lease() -> None:
+    async with fake_member() as member, grove.Client(member.address, session_timeout=SHORT) as client:
+        member.answers_heartbeats = False
+        await use_up_the_lease(client)
+        await client.sync()
+        await member.request("sync")
+        locking = asyncio.create_task(client.lock("/x").__aenter__())
+        await member.request("exists")
+        await client.sync()
+        assert not locking.done()
+        member.answers_heartbeats = True
+        member.refuse("NO_LEADER")
+        member.refusal = ""
+        assert (await locking).fencing_token == CZXID
+
+
+async def test_a_member_of_an_earlier_version_counts_only_with_contact() -> None:
+    async with fake_member() as member:
+        member.confirmation_limit = None
+        async with grove.Client(member.address, session_timeout=2 * SHORT) as client:
+            await member.peers.get()
+            member.send(contact_changed={"in_contact": False})
+            member.refusal = "NO_LEADER"
+            await client.sync()
+            since = client._opened().lease._since
+            await member.peers.get()  # It leaves its only address.
+            assert client._opened().lease._since is since
+            member.refusal = ""
+
+
+async def test_a_pause_of_the_client_is_not_the_silence_of_its_member() -> None:
+    heartbeats = Heartbeats(Moment.now(), interval=60, answer_limit=0.04)
+    heartbeats.sending()
+    silence = asyncio.create_task(heartbeats.until_silent())
+    await asyncio.sleep(0)
+    time.sleep(0.05)  # noqa: ASYNC251 - this is the pause
+    for _ in range(3):
+        await asyncio.sleep(0)
+    assert not silence.done()
+    await silence
+
+
+async def test_a_lock_repeats_reads_that_are_refused_for_the_moment() -> None:
+    async with fake_member() as member, grove.Client(member.address, session_timeout=60) as client:
+        member.read_refusals = [common_pb2.ERROR_REASON_STALE_READ_REFUSED, common_pb2.ERROR_REASON_OVERLOADED]
+        async with client.lock("/x") as held:
+            member.read_refusals = [common_pb2.ERROR_REASON_OVERLOADED]
+            await member.request("add_watch")
+            for _ in range(2):
+                await member.request("exists")
+            assert held.is_certain
+
+
+async def test_every_call_has_the_request_timeout() -> None:
+    async with fake_member() as member, grove.Client(member.address, session_timeout=60) as client:
+        member.answers_requests = False
+        client._request_timeout = 0.01
+        group = client.group("/x")
+        for call in (group.members(), anext(group.changes()), client.election("/x").leader()):
+            with pytest.raises(grove.RequestTimeoutError):
+                await call
+        with pytest.raises(grove.RequestTimeoutError):
+            await client.watch("/x").__aenter__()
+        with pytest.raises(grove.OutcomeUnknownError):
+            await group.join("me")
+
+
+async def test_unread_changes_are_limited_by_their_bytes() -> None:
+    async with fake_member() as member, grove.Client(member.address, session_timeout=60) as client:
+        async with client.watch("/x", with_data=True) as changes:
+            for zxid in range(1, 4):
+                event = {"watch_ids": [1], "type": grove.ChangeType.DATA_CHANGED.value, "zxid": zxid}
+                member.send(items={"items": [{"event": {**event, "node": {"data": bytes(16 << 20)}}}]})
+            await client.sync()
+            change = await changes.next()
+        assert (change.type, change.zxid) == (grove.ChangeType.RESYNC, 3)

@@ -1,0 +1,82 @@
+"""How a client finds a member that can serve it."""
+
+from __future__ import annotations
+
+import pytest
+
+import grove
+from fake_member import fake_member
+from grove._members import Members
+
+
+def attempts(members: Members, count: int) -> list[str]:
+    tried = []
+    for _ in range(count):
+        members.failed(6)
+        tried.append(members.current)
+    return tried
+
+
+def test_configured_and_learned_addresses_alternate() -> None:
+    members = Members(["balancer:1"])
+    members.learn(["old:1"])
+    members.learn(["a:1", "b:1", "balancer:1", "127.0.0.1:1", "localhost:1", "[::]:1", "0.0.0.0:1", "no address"])
+    tried = attempts(members, 8)
+    assert tried[1::2] == ["balancer:1"] * 4
+    assert tried[::2] in (["a:1", "b:1"] * 2, ["b:1", "a:1"] * 2)
+
+
+def test_without_learning_the_configured_addresses_take_turns() -> None:
+    members = Members(["a:1", "b:1", "c:1"], learns=False)
+    members.learn(["d:1"])
+    first, tried = members.current, attempts(members, 3)
+    assert (sorted(tried), tried[-1]) == (["a:1", "b:1", "c:1"], first)
+
+
+def test_the_time_to_connect_doubles_with_each_round() -> None:
+    members = Members(["a:1", "b:1"])
+    limits = []
+    for _ in range(8):
+        limits.append(members.limits(6, has_session=True)[0])
+        members.failed(6)
+    assert limits == [1, 1, 2, 2, 4, 4, 4, 4]
+
+
+async def test_leaves_its_only_address_for_a_new_connection() -> None:
+    async with fake_member() as member:
+        member.answers_heartbeats, member.confirmation_limit = False, 0.05
+        async with grove.Client(member.address, session_timeout=1):
+            assert await member.peers.get() != await member.peers.get()
+
+
+async def test_moves_to_a_member_that_a_heartbeat_has_named() -> None:
+    async with fake_member() as first, fake_member() as second, grove.Client(first.address) as client:
+        first.send(heartbeat_ack={"members": [first.address, second.address]})
+        await client.sync()
+        first.refuse("NO_LEADER")
+        await second.peers.get()
+        await client.set("/x", b"")
+        assert (await second.request("set")).write_number == 1
+
+
+@pytest.mark.parametrize("answer", ["SESSION_EXPIRED", "WRONG_SECRET", ""])
+async def test_another_ensemble_at_a_learned_address_does_no_harm(answer: str) -> None:
+    async with fake_member() as own, fake_member() as foreign:
+        own.members, foreign.refusal, foreign.cluster = [foreign.address], answer, "other"
+        async with grove.Client(own.address, session_timeout=60) as client:
+            own.refuse("NO_LEADER")
+            for _ in range(2):
+                await foreign.peers.get()
+            own.refusal = ""
+            await client.set("/x", b"")
+            assert foreign.requests.empty()
+
+
+async def test_a_learned_address_is_believed_when_nothing_else_is_left() -> None:
+    async with fake_member() as first, fake_member() as second:
+        first.members, second.refusal = [second.address], "SESSION_EXPIRED"
+        async with grove.Client(first.address, session_timeout=0.5) as client:
+            first.refuse("NO_LEADER")
+            await second.peers.get()
+            with pytest.raises(grove.SessionExpiredError):
+                await client.sync()
