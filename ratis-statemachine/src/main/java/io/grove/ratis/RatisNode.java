@@ -322,6 +322,14 @@ public final class RatisNode implements ReplicatedLog, MembershipLog, Succession
     }
 
     @Override
+    public void confirmLeadership(long term, long spacingMs, Runnable confirmed) {
+        RatisServerParts running = parts;
+        if (running != null) {
+            running.confirmLeadership(term, spacingMs, confirmed);
+        }
+    }
+
+    @Override
     public ReplicationStatus status() {
         RatisServerParts running = parts;
         return running == null

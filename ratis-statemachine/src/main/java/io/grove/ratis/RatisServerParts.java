@@ -1,5 +1,6 @@
 package io.grove.ratis;
 
+import io.grove.ratis.transport.Majority;
 import io.grove.replication.AppliedListener;
 import io.grove.replication.MemberId;
 import io.grove.replication.Membership;
@@ -59,12 +60,14 @@ final class RatisServerParts implements AutoCloseable {
     private final RaftServer server;
     private final RaftServer.Division division;
     private final AppendsReceived appends = new AppendsReceived();
+    private final Majority majority = new Majority();
     private final InlineCommits commits;
     private final StartPatience patience;
     private final LeaderContact contact;
     private final RatisLog log;
     private final RatisSuccession succession;
     private final Watchdog watchdog;
+    private final StepDownWatch stepDown;
     private final MemberDisk memory;
     private final DiskWatch disk;
     private final LockWatch lock;
@@ -111,6 +114,7 @@ final class RatisServerParts implements AutoCloseable {
         log = new RatisLog(division, groupId, settings.storage().log().batchBytesMax());
         watchdog = new Watchdog(server, division, settings.timing().peerSilenceMs(), contact, collaborators.failStop());
         membership = new RatisMembership(server, division, settings.members());
+        stepDown = new StepDownWatch(division, majority, membership, settings.timing());
         named = RaftPeers.of(new Membership(-1, false, settings.others(), List.of()));
         membershipSeen = collaborators.membershipSeen();
         succession = new RatisSuccession(server, division, membership);
@@ -135,6 +139,7 @@ final class RatisServerParts implements AutoCloseable {
                     .setProperties(RatisProperties.of(settings, guard.raftFolder(), collaborators.transport()))
                     .setParameters(RatisProperties.transport(settings, appends::received)
                             .with(guard::admission)
+                            .with(majority)
                             .toParameters())
                     .setStateMachine(new RatisStateMachine(
                             snapshots,
@@ -227,6 +232,7 @@ final class RatisServerParts implements AutoCloseable {
         chore(this::commitWhatWasKnown);
         chore(leadership::checkIfChanged);
         chore(watchdog::tick);
+        chore(stepDown::tick);
         chore(() -> membershipSeen.accept(
                 membership.current(), membership.admissions().getOrDefault(RaftPeers.id(self), 0L)));
         chore(() -> snapshots.tick(
@@ -273,6 +279,10 @@ final class RatisServerParts implements AutoCloseable {
 
     boolean isRestored() {
         return division.getInfo().getLastAppliedIndex() >= committedBefore;
+    }
+
+    void confirmLeadership(long term, long spacingMs, Runnable confirmed) {
+        majority.confirm(division, term, spacingMs, confirmed);
     }
 
     ReplicationStatus status() {

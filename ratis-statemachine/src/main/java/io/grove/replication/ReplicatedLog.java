@@ -20,6 +20,15 @@ public interface ReplicatedLog extends AutoCloseable {
     /** The current leader, as far as this member knows. */
     Leadership leadership();
 
+    /**
+     * Runs a task when a majority has confirmed, after this call, that this member leads in a term: no later leader was
+     * elected before the call. Writes nothing to the log. The task never runs if this member has lost that leadership.
+     *
+     * @param spacingMs the followers get heartbeats for this purpose, but no more often than this
+     * @param confirmed may run within the call, or on a thread of the log: it must be short, and must not block
+     */
+    void confirmLeadership(long term, long spacingMs, Runnable confirmed);
+
     /** Role, term and indexes of this member. Cheap enough for every request. */
     ReplicationStatus status();
 

@@ -9,7 +9,8 @@ package io.grove.replication;
  * @param appliedIndex index up to which it has applied the log
  * @param silentMs milliseconds since its last contact with a leader; 0 on the leader; -1 if it never did
  * @param staleMs the largest possible age of its state, in milliseconds: everything that was committed before is
- *     applied, according to the last leader; 0 on the leader; -1 while it has not caught up since its start
+ *     applied, according to the last leader; 0 on the leader; -1 while it has not caught up since its start. That the
+ *     leader still has a majority is another question, see {@link ReplicatedLog#confirmLeadership}
  */
 public record ReplicationStatus(
         Role role, long term, long committedIndex, long appliedIndex, long silentMs, long staleMs) {

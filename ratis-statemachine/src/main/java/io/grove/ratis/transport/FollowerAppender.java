@@ -7,6 +7,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongConsumer;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
@@ -56,6 +57,7 @@ final class FollowerAppender extends LogAppenderBase {
     private static final TimeDuration RETRY = TimeDuration.valueOf(100, TimeUnit.MILLISECONDS);
 
     private final SocketTransport transport;
+    private final Majority majority;
     private final @Nullable SnapshotPartner partner;
     private final int electionTimeoutMinMs;
     private final AtomicLong callId = new AtomicLong();
@@ -73,18 +75,22 @@ final class FollowerAppender extends LogAppenderBase {
     /** The request without an answer. Until the answer arrives, only heartbeats are sent, on the second connection. */
     private volatile @Nullable Sent due;
 
+    /** When the last request was sent that has or will have an answer. */
+    private volatile long sentNanos = Timestamp.currentTimeNanos();
+
     /** The last commit index that was sent to the follower, as far as the follower could apply it. */
     private volatile long announcedIndex = RaftLog.INVALID_LOG_INDEX;
 
     /** A request and the time when it was sent. */
-    private record Sent(AppendEntriesRequestProto request, Timestamp time) {
+    private record Sent(AppendEntriesRequestProto request, Timestamp time, long nanos) {
         boolean hasEntries() {
             return request.getEntriesCount() > 0;
         }
     }
 
-    FollowerAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
+    FollowerAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower, Majority majority) {
         super(server, state, follower);
+        this.majority = majority;
         transport = (SocketTransport) getServerRpc();
         partner = server.getStateMachine() instanceof SnapshotPartner own ? own : null;
         electionTimeoutMinMs = RaftServerConfigKeys.Rpc.timeoutMin(
@@ -151,13 +157,24 @@ final class FollowerAppender extends LogAppenderBase {
         return hasCommitToAnnounce() ? 0 : beatWaitMs();
     }
 
-    /** As in Ratis, but with the configured timeout: right after its start a member itself has a longer one. */
+    /**
+     * As in Ratis, but with the configured timeout: right after its start a member itself has a longer one. A question
+     * for the majority may need the heartbeat earlier.
+     */
     private long beatWaitMs() {
-        return Math.max(
+        long usualMs = Math.max(
                 electionTimeoutMinMs / 2
                         - getFollower().getLastRpcResponseTime().elapsedTimeMs(),
                 electionTimeoutMinMs / 4
                         - getFollower().getLastHeartbeatSendTime().elapsedTimeMs());
+        return Math.min(usualMs, majority.beatWaitMs(sentNanos));
+    }
+
+    private void questionAsked(long spacingMs) {
+        EntryStream open = stream;
+        if (open != null && spacingMs < electionTimeoutMinMs / 2) {
+            open.wake();
+        }
     }
 
     private boolean hasCommitToAnnounce() {
@@ -171,12 +188,15 @@ final class FollowerAppender extends LogAppenderBase {
 
     @Override
     public void run() throws InterruptedException, IOException {
+        LongConsumer questions = this::questionAsked;
+        majority.add(questions);
         try {
             while (isRunning()) {
                 proceed();
                 getLeaderState().checkHealth(getFollower());
             }
         } finally {
+            majority.remove(questions);
             disconnect();
             releaseLog();
         }
@@ -321,7 +341,9 @@ final class FollowerAppender extends LogAppenderBase {
     private Sent sending(AppendEntriesRequestProto request) {
         resetHeartbeatTrigger();
         getFollower().updateLastRpcSendTime(request.getEntriesCount() == 0);
-        return new Sent(request, Timestamp.currentTime());
+        long nowNanos = Timestamp.currentTimeNanos();
+        sentNanos = nowNanos;
+        return new Sent(request, Timestamp.currentTime(), nowNanos);
     }
 
     private void announced(AppendEntriesRequestProto request) {
@@ -349,7 +371,7 @@ final class FollowerAppender extends LogAppenderBase {
                 answer = open.answer();
             }
             if (answer != null) {
-                answered(awaited.request(), awaited.time(), RaftCall.APPEND_ENTRIES.answer(answer));
+                answered(awaited, RaftCall.APPEND_ENTRIES.answer(answer));
                 failures = 0;
                 due = null;
                 if (isLogKept && hasCaughtUp()) {
@@ -365,17 +387,14 @@ final class FollowerAppender extends LogAppenderBase {
 
     private void beat(PeerConnection beside) throws IOException {
         Sent sent = sending(Objects.requireNonNull(newRequest(true), "a heartbeat can always be made"));
-        answered(
-                sent.request(),
-                sent.time(),
-                beside.ask(RaftCall.APPEND_ENTRIES, sent.request(), transport.requestTimeoutMs()));
+        answered(sent, beside.ask(RaftCall.APPEND_ENTRIES, sent.request(), transport.requestTimeoutMs()));
     }
 
-    private void answered(AppendEntriesRequestProto request, Timestamp sent, AppendEntriesReplyProto reply)
-            throws IOException {
+    private void answered(Sent sent, AppendEntriesReplyProto reply) throws IOException {
+        AppendEntriesRequestProto request = sent.request();
         FollowerInfo follower = getFollower();
         follower.updateLastRpcResponseTime();
-        follower.updateLastRespondedAppendEntriesSendTime(sent);
+        follower.updateLastRespondedAppendEntriesSendTime(sent.time());
         int count = request.getEntriesCount();
         switch (reply.getResult()) {
             case SUCCESS -> {
@@ -398,6 +417,13 @@ final class FollowerAppender extends LogAppenderBase {
             case UNRECOGNIZED -> LOG.warn("event=unknown_answer peer={}", getFollowerId());
         }
         getLeaderState().onAppendEntriesReply(this, reply);
+        countAnswer(request.getLeaderTerm(), reply.getTerm(), sent.nanos());
+    }
+
+    private void countAnswer(long leaderTerm, long followerTerm, long askedNanos) {
+        if (followerTerm == leaderTerm) {
+            majority.answered(getServer(), getFollowerId(), leaderTerm, askedNanos);
+        }
     }
 
     private void matches(long index) {
@@ -461,7 +487,9 @@ final class FollowerAppender extends LogAppenderBase {
                 InstallSnapshotRequestProto addressed = part.toBuilder()
                         .setServerRequest(Admissions.addressed(getServer(), part.getServerRequest()))
                         .build();
+                long askedNanos = Timestamp.currentTimeNanos();
                 reply = open.ask(RaftCall.INSTALL_SNAPSHOT, addressed, SNAPSHOT_ANSWER_MAX_MS);
+                countAnswer(part.getLeaderTerm(), reply.getTerm(), askedNanos);
                 getFollower().updateLastRpcResponseTime();
                 if (reply.getResult() != InstallSnapshotResult.SUCCESS) {
                     break;

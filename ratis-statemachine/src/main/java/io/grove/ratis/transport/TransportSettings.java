@@ -14,6 +14,7 @@ import org.apache.ratis.conf.Parameters;
  * @param appendReceived runs at each append request, heartbeats included
  * @param security how connections are secured
  * @param admission supplies this member's admission number, or {@link Admissions#UNKNOWN}
+ * @param majority receives the answers of followers
  */
 public record TransportSettings(
         String host,
@@ -22,25 +23,40 @@ public record TransportSettings(
         int messageBytesMax,
         Runnable appendReceived,
         PeerTls security,
-        LongSupplier admission) {
+        LongSupplier admission,
+        Majority majority) {
     private static final String KEY = "grove.transport";
 
     /** For a member in plain text, without an admission number. */
     public TransportSettings(
             String host, int port, int requestTimeoutMs, int messageBytesMax, Runnable appendReceived) {
-        this(host, port, requestTimeoutMs, messageBytesMax, appendReceived, PeerTls.OFF, () -> Admissions.UNKNOWN);
+        this(
+                host,
+                port,
+                requestTimeoutMs,
+                messageBytesMax,
+                appendReceived,
+                PeerTls.OFF,
+                () -> Admissions.UNKNOWN,
+                new Majority());
     }
 
     /** These settings with an admission number. */
     public TransportSettings with(LongSupplier newAdmission) {
         return new TransportSettings(
-                host, port, requestTimeoutMs, messageBytesMax, appendReceived, security, newAdmission);
+                host, port, requestTimeoutMs, messageBytesMax, appendReceived, security, newAdmission, majority);
     }
 
     /** These settings with other connections. */
     public TransportSettings with(PeerTls newSecurity) {
         return new TransportSettings(
-                host, port, requestTimeoutMs, messageBytesMax, appendReceived, newSecurity, admission);
+                host, port, requestTimeoutMs, messageBytesMax, appendReceived, newSecurity, admission, majority);
+    }
+
+    /** These settings with another receiver of the followers' answers. */
+    public TransportSettings with(Majority newMajority) {
+        return new TransportSettings(
+                host, port, requestTimeoutMs, messageBytesMax, appendReceived, security, admission, newMajority);
     }
 
     /** The parameters for {@link SocketRpcType}. */

@@ -64,6 +64,11 @@ public final class MemberAdministration {
                 self.id(), members, calls, new LeaderSteps(self.id(), log, members, ticker, scheduler, silenceMsMax));
     }
 
+    /** The members, as this one knows them. Cheap enough for every heartbeat. */
+    public Membership membership() {
+        return members.membership();
+    }
+
     /** This member's own description. */
     public Description describe() {
         return new Description(

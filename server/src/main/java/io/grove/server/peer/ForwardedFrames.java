@@ -6,6 +6,7 @@ import io.grove.codec.LogCodec;
 import io.grove.command.CommandEnvelope;
 import io.grove.peer.v1.Activity;
 import io.grove.peer.v1.Commands;
+import io.grove.peer.v1.Confirmed;
 import io.grove.peer.v1.ForwardRequest;
 import io.grove.peer.v1.ForwardResponse;
 import io.grove.peer.v1.Lost;
@@ -14,12 +15,19 @@ import io.grove.replication.MemberStream;
 import io.grove.replication.ReplicatedLog;
 import io.grove.server.pipeline.PeerInbox;
 import io.grove.server.pipeline.UnverifiedHeartbeat;
+import io.grove.server.session.ActivityReport;
+import io.grove.server.session.Confirmation;
 import io.grove.server.time.FollowUp;
 import io.grove.tree.SessionId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,6 +59,11 @@ final class ForwardedFrames {
             isLossDue.set(true);
             socket.wake();
         };
+        AtomicReference<@Nullable ForwardResponse> answerDue = new AtomicReference<>();
+        Consumer<ForwardResponse> onAnswer = answer -> {
+            answerDue.set(answer);
+            socket.wake();
+        };
         boolean isProbed = false;
         while (true) {
             byte[] message = socket.receive(Integer.MAX_VALUE);
@@ -58,7 +71,7 @@ final class ForwardedFrames {
                 isProbed |= message.length == 0;
                 FollowUp.expect();
                 try {
-                    received(sender, ForwardRequest.parseFrom(message), onLost);
+                    received(sender, ForwardRequest.parseFrom(message), onLost, onAnswer);
                 } finally {
                     FollowUp.run();
                 }
@@ -71,6 +84,10 @@ final class ForwardedFrames {
                     socket.send(ForwardResponse.getDefaultInstance().toByteArray());
                 }
                 isProbed = false;
+                ForwardResponse answer = answerDue.getAndSet(null);
+                if (answer != null) {
+                    socket.send(answer.toByteArray());
+                }
             }
         }
     }
@@ -87,23 +104,44 @@ final class ForwardedFrames {
      * Passes a frame on.
      *
      * @param onLost see {@link PeerInbox#commandsReceived}
+     * @param onAnswer sends the answer to a report, without blocking; a later answer may replace it
      * @throws FormatException when a command cannot be read; the stream has to end
      */
-    void received(String sender, ForwardRequest frame, Runnable onLost) throws FormatException {
+    void received(String sender, ForwardRequest frame, Runnable onLost, Consumer<ForwardResponse> onAnswer)
+            throws FormatException {
         if (frame.hasCommands()) {
             inbox.commandsReceived(envelopes(sender, frame.getCommands()), onLost);
         } else if (frame.hasActivity()) {
-            received(frame.getActivity());
+            received(frame.getActivity(), onAnswer);
         }
     }
 
-    private void received(Activity activity) {
-        inbox.activityReceived(
-                activity.getSessionIdsList().stream().map(SessionId::new).toList());
+    private void received(Activity activity, Consumer<ForwardResponse> onAnswer) {
+        Set<SessionId> alive = sessions(activity.getSessionIdsList());
+        if (activity.hasStamp()) {
+            inbox.reportReceived(
+                    new ActivityReport(activity.getStamp(), alive, activity.getUrgent()),
+                    answer -> onAnswer.accept(message(answer)));
+        } else {
+            inbox.activityReceived(alive);
+        }
         activity.getUnverifiedList()
                 .forEach(heartbeat -> inbox.unverifiedReceived(new UnverifiedHeartbeat(
                         new SessionId(heartbeat.getSessionId()),
                         heartbeat.getSecretHash().toByteArray())));
+    }
+
+    static Set<SessionId> sessions(List<Long> ids) {
+        return ids.stream().map(SessionId::new).collect(Collectors.toUnmodifiableSet());
+    }
+
+    private static ForwardResponse message(Confirmation answer) {
+        Confirmed.Builder frame = Confirmed.newBuilder();
+        if (answer instanceof Confirmation.Granted granted) {
+            frame.setStamp(granted.stamp());
+            granted.refused().forEach(session -> frame.addRefusedSessionIds(session.value()));
+        }
+        return ForwardResponse.newBuilder().setConfirmed(frame).build();
     }
 
     private static List<CommandEnvelope> envelopes(String sender, Commands frame) throws FormatException {

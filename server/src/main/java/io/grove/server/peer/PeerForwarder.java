@@ -13,6 +13,8 @@ import io.grove.server.config.Settings;
 import io.grove.server.pipeline.PeerInbox;
 import io.grove.server.pipeline.PeerLink;
 import io.grove.server.pipeline.UnverifiedHeartbeat;
+import io.grove.server.session.ActivityReport;
+import io.grove.server.session.Confirmation;
 import io.grove.server.time.Backoff;
 import io.grove.server.time.Scheduler;
 import io.grove.server.time.Ticker;
@@ -76,7 +78,7 @@ public final class PeerForwarder implements PeerLink, PeerStream.Listener, AutoC
         this.backoff = new Backoff(ticker);
     }
 
-    /** Sets the listener for losses. Must be called once, before anything is sent. */
+    /** Sets the listener for losses and for answers to reports. Must be called once, before anything is sent. */
     public void onLoss(PeerInbox listener) {
         inbox = listener;
     }
@@ -107,6 +109,11 @@ public final class PeerForwarder implements PeerLink, PeerStream.Listener, AutoC
     @Override
     public boolean sendActivity(MemberId leader, Collection<SessionId> alive) {
         return send(leader, current -> current.offerActivity(alive));
+    }
+
+    @Override
+    public boolean sendReport(MemberId leader, ActivityReport report) {
+        return send(leader, current -> current.offerReport(report));
     }
 
     @Override
@@ -183,6 +190,14 @@ public final class PeerForwarder implements PeerLink, PeerStream.Listener, AutoC
                 new GrpcCarrier(fresh, executor).start(channels, hello);
             }
         });
+    }
+
+    @Override
+    public void answered(Confirmation answer) {
+        PeerInbox listener = inbox;
+        if (listener != null) {
+            listener.reportAnswered(answer);
+        }
     }
 
     @Override

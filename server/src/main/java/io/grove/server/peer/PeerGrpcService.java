@@ -163,7 +163,7 @@ public final class PeerGrpcService extends PeerServiceGrpc.PeerServiceImplBase i
                 outgoing.end(Status.INVALID_ARGUMENT.withDescription("the first frame has to be hello"));
             } else {
                 try {
-                    frames.received(sender, request, outgoing::lost);
+                    frames.received(sender, request, outgoing::lost, outgoing::answer);
                 } catch (FormatException e) {
                     outgoing.end(Status.INVALID_ARGUMENT.withDescription(e.getMessage()));
                 }
@@ -201,6 +201,13 @@ public final class PeerGrpcService extends PeerServiceGrpc.PeerServiceImplBase i
         synchronized void lost() {
             if (!isEnded) {
                 responses.onNext(frames.loss());
+            }
+        }
+
+        /** A member that does not read misses the answer, and reports again. */
+        synchronized void answer(ForwardResponse answer) {
+            if (!isEnded && ((ServerCallStreamObserver<ForwardResponse>) responses).isReady()) {
+                responses.onNext(answer);
             }
         }
 

@@ -5,11 +5,14 @@ import io.grove.codec.LogCodec;
 import io.grove.command.CommandEnvelope;
 import io.grove.peer.v1.Activity;
 import io.grove.peer.v1.Commands;
+import io.grove.peer.v1.Confirmed;
 import io.grove.peer.v1.ForwardRequest;
 import io.grove.peer.v1.ForwardResponse;
 import io.grove.replication.MemberId;
 import io.grove.server.collection.FairQueue;
 import io.grove.server.pipeline.UnverifiedHeartbeat;
+import io.grove.server.session.ActivityReport;
+import io.grove.server.session.Confirmation;
 import io.grove.tree.SessionId;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -44,11 +47,17 @@ final class PeerStream {
     private final Set<SessionId> alive = new LinkedHashSet<>();
 
     private final List<UnverifiedHeartbeat> unverified = new ArrayList<>();
+    /** The newest report among them. */
+    private @Nullable ActivityReport report;
+
     private boolean isEnded;
     private volatile @Nullable Carrier carrier;
 
     /** Receives the events of the stream. */
     interface Listener {
+        /** The leader has answered a report. */
+        void answered(Confirmation answer);
+
         /** The leader reports that commands may have been lost. */
         void lost(PeerStream stream);
 
@@ -101,6 +110,18 @@ final class PeerStream {
         return true;
     }
 
+    boolean offerReport(ActivityReport newest) {
+        synchronized (this) {
+            if (isEnded) {
+                return false;
+            }
+            alive.addAll(newest.alive());
+            report = newest;
+        }
+        send();
+        return true;
+    }
+
     boolean offerUnverified(UnverifiedHeartbeat heartbeat) {
         synchronized (this) {
             if (isEnded || unverified.size() >= UNVERIFIED_WAITING_MAX) {
@@ -120,7 +141,11 @@ final class PeerStream {
     }
 
     synchronized boolean hasFrames() {
-        return !commands.isEmpty() || !alive.isEmpty() || !unverified.isEmpty();
+        return !commands.isEmpty() || hasActivity();
+    }
+
+    private boolean hasActivity() {
+        return report != null || !alive.isEmpty() || !unverified.isEmpty();
     }
 
     /** Whether at most one small command and a few heartbeats are waiting. */
@@ -136,7 +161,7 @@ final class PeerStream {
             if (isEnded) {
                 return null;
             }
-            if (!alive.isEmpty() || !unverified.isEmpty()) {
+            if (hasActivity()) {
                 return nextActivity();
             }
         }
@@ -144,14 +169,18 @@ final class PeerStream {
     }
 
     private ForwardRequest nextActivity() {
-        Activity.Builder report = Activity.newBuilder();
-        alive.forEach(session -> report.addSessionIds(session.value()));
-        unverified.forEach(heartbeat -> report.addUnverified(io.grove.peer.v1.UnverifiedHeartbeat.newBuilder()
+        Activity.Builder frame = Activity.newBuilder();
+        alive.forEach(session -> frame.addSessionIds(session.value()));
+        unverified.forEach(heartbeat -> frame.addUnverified(io.grove.peer.v1.UnverifiedHeartbeat.newBuilder()
                 .setSessionId(heartbeat.sessionId().value())
                 .setSecretHash(ByteString.copyFrom(heartbeat.secretHash()))));
+        if (report != null) {
+            frame.setStamp(report.stamp()).setUrgent(report.isUrgent());
+            report = null;
+        }
         alive.clear();
         unverified.clear();
-        return ForwardRequest.newBuilder().setActivity(report).build();
+        return ForwardRequest.newBuilder().setActivity(frame).build();
     }
 
     private @Nullable ForwardRequest nextCommands() {
@@ -177,7 +206,15 @@ final class PeerStream {
     void received(ForwardResponse response) {
         if (response.hasLost()) {
             listener.lost(this);
+        } else if (response.hasConfirmed()) {
+            listener.answered(confirmation(response.getConfirmed()));
         }
+    }
+
+    private static Confirmation confirmation(Confirmed frame) {
+        return frame.hasStamp()
+                ? new Confirmation.Granted(frame.getStamp(), ForwardedFrames.sessions(frame.getRefusedSessionIdsList()))
+                : new Confirmation.NotLeading();
     }
 
     void broken(Throwable cause) {
@@ -201,6 +238,7 @@ final class PeerStream {
     private synchronized void end() {
         isEnded = true;
         commands.clear();
+        report = null;
         alive.clear();
         unverified.clear();
     }

@@ -3,6 +3,7 @@ package io.grove.server.pipeline;
 import io.grove.command.CommandEnvelope;
 import io.grove.replication.Leadership;
 import io.grove.replication.MemberId;
+import io.grove.server.session.ActivityReport;
 import io.grove.tree.SessionId;
 import java.util.Collection;
 import java.util.List;
@@ -63,6 +64,12 @@ final class Forwarder {
     boolean sendActivity(Collection<SessionId> alive) {
         Optional<MemberId> other = otherLeader();
         return other.isPresent() && peers.sendActivity(other.get(), alive);
+    }
+
+    /** The same with a request to confirm them. */
+    boolean sendReport(ActivityReport report) {
+        Optional<MemberId> other = otherLeader();
+        return other.isPresent() && peers.sendReport(other.get(), report);
     }
 
     /** Passes a heartbeat to another member that leads, which checks it. */

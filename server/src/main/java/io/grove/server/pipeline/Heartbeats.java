@@ -1,7 +1,6 @@
 package io.grove.server.pipeline;
 
 import io.grove.command.CommandEnvelope;
-import io.grove.server.session.ActivitySink;
 import io.grove.server.session.Credential;
 import io.grove.server.session.SecretHash;
 import io.grove.server.session.SessionExpirer;
@@ -16,14 +15,14 @@ import java.util.stream.Collectors;
 
 /**
  * The ways in which the leader's expirer learns of live sessions. Every tick a member reports the sessions from which
- * it received data. This alone is too late after the ensemble has answered a session: the member may lose its
+ * it received data ({@link Confirmations}). This alone is too late after the ensemble has answered a session: the member may lose its
  * connection between the answer and its next report, and the session would expire before its timeout is over. So the
  * leader also counts the commands that it receives, and a member reports the session before it asks the leader for a
  * barrier for a read.
  *
  * <p>Thread-safe; takes only the expirer's lock.
  */
-final class Heartbeats implements ActivitySink {
+final class Heartbeats {
     private final LocalState state;
     private final SessionRegistry registry;
     private final Forwarder forwarder;
@@ -36,13 +35,13 @@ final class Heartbeats implements ActivitySink {
         this.expirer = expirer;
     }
 
-    @Override
-    public boolean report(Collection<SessionId> alive) {
+    /** Reports sessions at once, without a request to confirm them. */
+    void report(Collection<SessionId> alive) {
         if (forwarder.leadership().isReadyHere()) {
             expirer.touched(alive);
-            return true;
+        } else {
+            forwarder.sendActivity(alive);
         }
-        return forwarder.sendActivity(alive);
     }
 
     /**

@@ -10,7 +10,10 @@ import io.grove.replication.MemberId;
 import io.grove.replication.ReplicatedLog;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
+import io.grove.server.session.ActivityReport;
 import io.grove.server.session.ActivityReporter;
+import io.grove.server.session.Confirmation;
+import io.grove.server.session.ConfirmationTimes;
 import io.grove.server.session.NodeReaper;
 import io.grove.server.session.OutboxRoom;
 import io.grove.server.session.SessionConnection;
@@ -36,6 +39,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,8 +53,8 @@ public final class MemberCore {
     /** Timeout of a member's own session, within the limits: long enough for an election. */
     private static final long INTERNAL_TIMEOUT_MS = 30_000;
 
-    /** How often the member's own sessions are reported within their timeout, at least. */
-    private static final int INTERNAL_REPORTS = 10;
+    /** How often a member reports within the staleness bound, and within the timeout of its own sessions, at least. */
+    private static final int PROBES = 4;
     /** Largest number of znodes that the leader deletes in one pass. */
     private static final int ZNODES_PER_SWEEP = 1_000;
     /** The batcher's queue has space for the requests in flight of this number of members. */
@@ -74,7 +78,8 @@ public final class MemberCore {
     private final AdmissionController admission;
     private final OutboxRoom outboxes;
     private final CostlyReads costlyReads;
-    private final ActivityReporter reporter;
+    private final BarrierGate barriers;
+    private final Confirmations confirmations;
     private final SessionExpirer expirer;
     private final Heartbeats heartbeats;
     private final NodeReaper reaper;
@@ -84,7 +89,7 @@ public final class MemberCore {
 
     // Guarded by the state lock.
     private final List<ScheduledTask> timers = new ArrayList<>();
-    private @Nullable ReplicatedLog log;
+    private volatile @Nullable ReplicatedLog log;
 
     /**
      * Creates the core; nothing runs yet.
@@ -124,18 +129,29 @@ public final class MemberCore {
                 state, "member " + self, internalTimeoutMs, writesInFlightMax, ports.secrets(), forwarder, writes);
         sessionless = new InternalSession(
                 state, "clients of " + self, internalTimeoutMs, writesInFlightMax, ports.secrets(), forwarder, writes);
-        contact = new ContactMonitor(registry, ports.ticker(), config.get(Settings.STALENESS_MAX));
+        barriers = new BarrierGate(internal);
+        ConfirmationTimes times = new ConfirmationTimes(config.get(Settings.TICK));
+        contact = new ContactMonitor(registry, ports.ticker(), config.get(Settings.STALENESS_MAX), times);
         admission = new AdmissionController(
                 config.get(Settings.REQUESTS_IN_FLIGHT_MAX), config.get(Settings.BYTES_IN_FLIGHT_MAX));
         outboxes = new OutboxRoom(config.get(Settings.OUTBOXES_BYTES_MAX));
         costlyReads = new CostlyReads(
                 new CostlyReads.Limits(config.get(Settings.CHEAP_READ_MAX), config.get(Settings.READ_COST_MAX)),
                 ports.reads());
-        expirer = new SessionExpirer(ports.ticker(), config.get(Settings.TICK), this::proposeForEnsemble);
+        expirer = new SessionExpirer(ports.ticker(), config.get(Settings.TICK), this::proposeExpiry);
         heartbeats = new Heartbeats(state, registry, forwarder, expirer);
-        long reportMsMax = internalTimeoutMs / INTERNAL_REPORTS;
-        reporter =
-                new ActivityReporter(registry, heartbeats, (int) Math.max(1, reportMsMax / config.get(Settings.TICK)));
+        long probeMs = Math.min(internalTimeoutMs, config.get(Settings.STALENESS_MAX)) / PROBES;
+        confirmations = new Confirmations(
+                forwarder,
+                expirer,
+                new SilentLeader(state, barriers, ports.scheduler(), times),
+                times,
+                sink -> new ActivityReporter(
+                        registry,
+                        new ActivityReporter.Ports(
+                                sink, ports.lifeScheduler(), ports.ticker(), this::ownSessions, contact::confirmed),
+                        times,
+                        probeMs));
         reaper = new NodeReaper(
                 clock, ZNODES_PER_SWEEP, config.get(Settings.CONTAINER_EMPTY_MAX), this::proposeForEnsemble);
         softQuotas = new SoftQuotas(ports.ticker());
@@ -151,12 +167,12 @@ public final class MemberCore {
     }
 
     private PipelineParts parts() {
-        BarrierGate barriers = new BarrierGate(internal);
         return new PipelineParts(
                 state,
                 registry,
                 forwarder,
                 heartbeats,
+                confirmations.reporter(),
                 writes,
                 internal,
                 sessionless,
@@ -193,7 +209,8 @@ public final class MemberCore {
     public void start(ReplicatedLog startedLog) {
         state.locked(() -> {
             log = startedLog;
-            timers.add(ports.lifeScheduler().repeat(() -> reporter.tick(ownSessions()), config.get(Settings.TICK)));
+            confirmations.start(startedLog);
+            timers.add(ports.lifeScheduler().repeat(confirmations.reporter()::tick, config.get(Settings.TICK)));
             timers.add(ports.scheduler().repeat(this::tick, config.get(Settings.TICK)));
             timers.add(ports.scheduler().repeat(this::sweep, config.get(Settings.REAP_INTERVAL)));
             leadershipChanged(startedLog.leadership());
@@ -207,18 +224,24 @@ public final class MemberCore {
         if (started == null) {
             return;
         }
-        boolean wasLeading = forwarder.leadership().isReadyHere();
+        Leadership before = forwarder.leadership();
+        boolean wasLeading = before.isReadyHere();
         forwarder.leadershipChanged(leadership);
+        if (wasLeading && leadership.term() != before.term()) {
+            // What it decided in the earlier term no longer holds: another leader may have renewed sessions since.
+            batcher.stepDown();
+        }
         if (leadership.isReadyHere()) {
             batcher.lead(started);
             // Before any session is opened, so that a client which watches everything gets no event of this.
             publisher.lead(state.current());
             // Even if it led before: it may have lost leadership and regained it, and missed heartbeats in between.
-            expirer.promote(state.current().sessions());
+            expirer.promote(leadership.term(), state.current().sessions());
         } else if (wasLeading) {
             batcher.stepDown();
             expirer.demote();
         }
+        confirmations.leaderChanged();
         writes.resendAll();
     }
 
@@ -254,6 +277,14 @@ public final class MemberCore {
         if (forwarder.leadership().isReadyHere()) {
             reaper.sweep(current);
             publisher.check(current);
+        }
+    }
+
+    /** The expirer learns late that its term is over, and this member may lead again by then. */
+    private void proposeExpiry(Command command) {
+        ReplicatedLog started = log;
+        if (started != null && started.status().term() == forwarder.leadership().term()) {
+            proposeForEnsemble(command);
         }
     }
 
@@ -297,12 +328,23 @@ public final class MemberCore {
             }
 
             @Override
+            public void reportReceived(ActivityReport report, Consumer<Confirmation> answer) {
+                confirmations.received(report, answer);
+            }
+
+            @Override
+            public void reportAnswered(Confirmation answer) {
+                confirmations.answered(answer);
+            }
+
+            @Override
             public void unverifiedReceived(UnverifiedHeartbeat heartbeat) {
                 heartbeats.received(heartbeat);
             }
 
             @Override
             public void commandsLost() {
+                confirmations.streamLost();
                 writes.commandsLostOnTheWay();
             }
         };
@@ -321,6 +363,11 @@ public final class MemberCore {
     /** Whether this member may answer SESSION reads: it has contact with a leader, or had until a moment ago. */
     public boolean isInContact() {
         return contact.isInContact();
+    }
+
+    /** The largest possible age of the state in milliseconds; -1 if unknown. */
+    public long staleMs() {
+        return contact.staleMs();
     }
 
     /** Returns those of these sessions whose stream is at this member. */

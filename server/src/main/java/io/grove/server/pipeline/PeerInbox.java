@@ -1,9 +1,12 @@
 package io.grove.server.pipeline;
 
 import io.grove.command.CommandEnvelope;
+import io.grove.server.session.ActivityReport;
+import io.grove.server.session.Confirmation;
 import io.grove.tree.SessionId;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Receives the messages of other members. Thread-safe; does not block. */
 public interface PeerInbox {
@@ -18,6 +21,16 @@ public interface PeerInbox {
 
     /** Another member reports sessions with heartbeats to this one, as the leader. */
     void activityReceived(Collection<SessionId> alive);
+
+    /**
+     * The same with a request to confirm them.
+     *
+     * @param answer called at most once, possibly immediately; must not block
+     */
+    void reportReceived(ActivityReport report, Consumer<Confirmation> answer);
+
+    /** Another member has answered a report of this one. */
+    void reportAnswered(Confirmation answer);
 
     /** Another member passes a heartbeat to this one, as the leader, which has to check the secret. */
     default void unverifiedReceived(UnverifiedHeartbeat heartbeat) {}

@@ -2,6 +2,7 @@ package io.grove.server.pipeline;
 
 import io.grove.command.CommandEnvelope;
 import io.grove.replication.MemberId;
+import io.grove.server.session.ActivityReport;
 import io.grove.tree.SessionId;
 import java.util.Collection;
 import java.util.List;
@@ -21,11 +22,19 @@ public interface PeerLink {
     boolean sendCommands(MemberId leader, List<CommandEnvelope> commands);
 
     /**
-     * Sends a report of sessions with heartbeats.
+     * Sends sessions with heartbeats, without a request to confirm them.
+     *
+     * @return false if they were not sent
+     */
+    boolean sendActivity(MemberId leader, Collection<SessionId> alive);
+
+    /**
+     * Sends a report, ahead of all later commands. Its answer, if one comes, goes to {@link PeerInbox#reportAnswered}
+     * at this member.
      *
      * @return false if it was not sent
      */
-    boolean sendActivity(MemberId leader, Collection<SessionId> alive);
+    boolean sendReport(MemberId leader, ActivityReport report);
 
     /**
      * Sends a heartbeat of a session that this member does not know, for the leader to check.

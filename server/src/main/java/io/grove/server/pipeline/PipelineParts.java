@@ -2,6 +2,7 @@ package io.grove.server.pipeline;
 
 import io.grove.server.config.GroveConfig;
 import io.grove.server.security.Authenticator;
+import io.grove.server.session.ActivityReporter;
 import io.grove.server.session.OutboxRoom;
 import io.grove.server.session.SecretSource;
 import io.grove.server.session.SessionRegistry;
@@ -15,6 +16,7 @@ record PipelineParts(
         SessionRegistry registry,
         Forwarder forwarder,
         Heartbeats heartbeats,
+        ActivityReporter reporter,
         WritePath writes,
         InternalSession internal,
         InternalSession sessionless,

@@ -142,7 +142,7 @@ public final class RequestPipeline {
         return unary().raiseFeatureLevel(level, caller, timeoutMs);
     }
 
-    /** Processes a heartbeat: answers {@link Reply.KeptAlive}. Completes as above. */
+    /** Processes a heartbeat: answers {@link Reply.KeptAlive} when a leader has confirmed it. Completes as above. */
     public CompletableFuture<Answer> keepAlive(Credential credential, long timeoutMs) {
         return unary().keepAlive(credential, timeoutMs);
     }

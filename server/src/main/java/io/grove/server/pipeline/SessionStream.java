@@ -6,9 +6,11 @@ import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
 import io.grove.server.config.Settings;
 import io.grove.server.metrics.Overload;
+import io.grove.server.read.Viewer;
 import io.grove.server.session.Credential;
 import io.grove.server.session.OutboundFrame;
 import io.grove.server.session.RefusalReason;
+import io.grove.server.session.Renewal;
 import io.grove.server.session.Reply;
 import io.grove.server.session.SecretHash;
 import io.grove.server.session.SessionConnection;
@@ -16,6 +18,7 @@ import io.grove.server.session.SessionOutbox;
 import io.grove.server.time.ScheduledTask;
 import io.grove.session.Session;
 import io.grove.tree.Caller;
+import io.grove.tree.SessionId;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +47,7 @@ public final class SessionStream {
     private ScheduledTask handshakeLimit = () -> {};
 
     private boolean isEnded;
-    private @Nullable SessionConnection connection;
+    private volatile @Nullable SessionConnection connection;
     private @Nullable StreamRequests attachedRequests;
     /** The same, but set only after all early requests were added; before, a lock-free read could overtake them. */
     private volatile @Nullable StreamRequests requests;
@@ -100,7 +103,7 @@ public final class SessionStream {
                 return;
             }
             isBegun = true;
-            Reply.Refusal refusal = unready();
+            Reply.Refusal refusal = unready(command instanceof Command.AttachSession);
             if (refusal != null) {
                 end(refusal);
                 return;
@@ -124,17 +127,21 @@ public final class SessionStream {
      * waiting here could take all the time that its session has left. Where no other is ready earlier, the client waits
      * here: ZooKeeper's Java client pauses for one to two seconds before it connects again.
      */
-    private Reply.@Nullable Refusal unready() {
+    private Reply.@Nullable Refusal unready(boolean hasSession) {
         if (parts.forwarder().isNextToLead()) {
             return null;
         }
         if (!parts.forwarder().hasTarget()) {
             return Reply.Refusal.of(RefusalReason.NO_LEADER, "this member knows no leader: try another one");
         }
-        return parts.contact().check()
-                ? null
-                : Reply.Refusal.of(
-                        RefusalReason.NO_LEADER, "this member has not caught up with the leader: try another one");
+        boolean isOverdue = parts.reporter().isOverdue();
+        // The first confirmation of a new leader is under way.
+        boolean isNewLeader = parts.forwarder().leadership().isReadyHere() && !isOverdue;
+        if (!parts.contact().check() && !isNewLeader) {
+            return Reply.Refusal.of(
+                    RefusalReason.NO_LEADER, "this member has not caught up with the leader: try another one");
+        }
+        return hasSession && isOverdue ? Renewal.UNCONFIRMED : null;
     }
 
     private void giveUp(InternalSession.Write write) {
@@ -183,8 +190,8 @@ public final class SessionStream {
             return;
         }
         SessionConnection attachedConnection = new SessionConnection(
-                attached.sessionId(),
-                attached.attachEpoch(),
+                attached,
+                () -> parts.state().current().zxid(),
                 caller,
                 outbox,
                 numbering == Numbering.BY_CLIENT,
@@ -256,7 +263,14 @@ public final class SessionStream {
         }
     }
 
-    /** A heartbeat, which is answered with a progress frame. */
+    /** Whether the client may read the member list, by the list of its znode. Needs no lock. */
+    public boolean mayReadMembers() {
+        SessionConnection attached = connection;
+        Caller now = attached == null ? caller : attached.caller();
+        return new Viewer(SessionId.NONE, now).mayReadMembers(parts.state().current());
+    }
+
+    /** A heartbeat, which is answered with a progress frame when a leader has confirmed it. */
     public void heartbeat() {
         whenAttached(StreamRequests::heartbeat, 0);
     }

@@ -427,8 +427,8 @@ final class StreamRequests {
     }
 
     void heartbeat() {
-        connection.touch();
-        connection.outbox().offerMark(state.current().zxid());
+        connection.heartbeat();
+        parts.reporter().heartbeatOf(connection);
     }
 
     void close(long lingerMs) {

@@ -127,8 +127,8 @@ final class UnaryCalls {
     }
 
     /**
-     * Processes a heartbeat. It never waits for room, so that a flood of requests expires no session; a stream has one
-     * at a time, and so their number is bounded by that of the streams.
+     * Processes a heartbeat. It never waits for room, so that a flood of requests expires no session; each stream
+     * limits the number of its own.
      */
     CompletableFuture<Answer> keepAlive(Credential credential, long timeoutMs) {
         if (!parts.contact().isInContact()) {
@@ -137,8 +137,11 @@ final class UnaryCalls {
                     RefusalReason.NO_LEADER, "this member has lost contact to the ensemble: keep alive elsewhere"));
         }
         return verified(credential, future -> true, timeoutMs, () -> {
-            parts.registry().touch(credential.sessionId());
-            return answered(new Reply.KeptAlive());
+            Session session = state.current().sessions().find(credential.sessionId());
+            KeepAliveCall call =
+                    new KeepAliveCall(state, credential.sessionId(), session == null ? 0 : session.timeoutMs());
+            parts.reporter().add(call);
+            return call.answer();
         });
     }
 
@@ -189,8 +192,7 @@ final class UnaryCalls {
 
     private static Reply.@Nullable Refusal check(@Nullable Session session, Credential credential) {
         if (session == null) {
-            return Reply.Refusal.of(
-                    RefusalReason.SESSION_EXPIRED, "session " + credential.sessionId() + " does not exist");
+            return KeepAliveCall.expired(credential.sessionId());
         }
         return SecretHash.matches(session.secretHash(), credential.secret())
                 ? null

@@ -36,6 +36,12 @@ public record Viewer(SessionId session, Caller caller) {
         return znode != null && caller.may(Permission.ADMIN, znode.acl());
     }
 
+    /** Whether the caller may read the znode with the member list. */
+    public boolean mayReadMembers(MachineState state) {
+        Znode list = state.tree().find(SystemPaths.CONFIG);
+        return list != null && mayRead(list);
+    }
+
     /** Whether the caller may see sessions of others, and change the membership. */
     public boolean isAdministrator(MachineState state) {
         return mayAdministrate(state.tree().find(SystemPaths.ZOOKEEPER));

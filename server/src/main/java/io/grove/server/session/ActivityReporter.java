@@ -1,47 +1,198 @@
 package io.grove.server.session;
 
+import io.grove.server.time.Scheduler;
+import io.grove.server.time.Ticker;
 import io.grove.tree.SessionId;
+import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Reports to the leader, every tick, which sessions sent heartbeats to this member, because heartbeats are not
- * commands. A report that could not be sent becomes part of the next one. A thread of its own runs it and takes no lock
- * for long, because under high load the state lock may be busy, and the reports would be late.
+ * Reports to the leader, every tick, which sessions have sent data to this member, because heartbeats are not commands.
+ * Only the leader's confirmation answers a heartbeat (LEASE_WITHIN_SESSION). A session is in every report until one of
+ * them is confirmed; when that takes too long, its client is sent away, so that it can reach another member in time. A
+ * member without clients sends an empty report now and then, which proves its contact.
+ *
+ * <p>Thread-safe. A thread of its own does all the work and takes no lock for long, because under high load the state
+ * lock may be busy, and the reports would be late.
  */
 public final class ActivityReporter {
     private final SessionRegistry registry;
-    private final ActivitySink sink;
-    private final int ownEveryTicks;
-    private int ticks;
+    private final Ports ports;
+    private final ConfirmationTimes times;
+    private final long probeTicks;
+    private final Queue<Renewal> calls = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean isHurried = new AtomicBoolean();
+
+    /** The stamp of the oldest report to the present leader that no confirmation covers. */
+    private volatile @Nullable Long unansweredSince;
+
+    // Used by the reporter's own thread only.
+    private final Map<Renewal, ArrayDeque<Activity>> waiting = new LinkedHashMap<>();
     private final Set<SessionId> unsent = new LinkedHashSet<>();
+    private long lastStamp;
+    private long ticksSinceReport;
 
     /**
-     * Reports the heartbeats in this registry to this sink.
+     * The collaborators of a reporter.
      *
-     * @param ownEveryTicks how often to report the member's own sessions, so that a member without clients seldom
-     *     reports anything
+     * @param sink takes the reports
+     * @param thread the reporter's own thread
+     * @param ticker the clock
+     * @param own supplies the member's own sessions, which are in every report
+     * @param contact receives the stamp of each confirmed report
      */
-    public ActivityReporter(SessionRegistry registry, ActivitySink sink, int ownEveryTicks) {
-        this.ownEveryTicks = ownEveryTicks;
+    public record Ports(
+            ActivitySink sink,
+            Scheduler thread,
+            Ticker ticker,
+            Supplier<Collection<SessionId>> own,
+            LongConsumer contact) {}
+
+    /** What a client has sent before the report with this stamp, and after the one before. */
+    private record Activity(long stamp, int heartbeats) {}
+
+    /**
+     * Reports the sessions in this registry.
+     *
+     * @param probeMs the longest time between two reports
+     */
+    public ActivityReporter(SessionRegistry registry, Ports ports, ConfirmationTimes times, long probeMs) {
         this.registry = registry;
-        this.sink = sink;
+        this.ports = ports;
+        this.times = times;
+        this.probeTicks = probeMs / times.tickMs();
+        this.lastStamp = ports.ticker().nanos();
     }
 
-    /**
-     * Sends a report.
-     *
-     * @param own the member's own sessions
-     */
-    public void tick(Collection<SessionId> own) {
-        unsent.addAll(registry.takeAlive());
-        if (ticks == 0) {
-            unsent.addAll(own);
+    /** Sends a report if there is a reason. Called by the reporter's own thread. */
+    public void tick() {
+        ticksSinceReport++;
+        report(false);
+    }
+
+    /** A client without a stream has sent a heartbeat. */
+    public void add(Renewal call) {
+        calls.add(call);
+        heartbeatOf(call);
+    }
+
+    /** A client waits for the answer to a heartbeat. */
+    public void heartbeatOf(Renewal client) {
+        if (times.isUrgent(client.timeoutMs())) {
+            hurry();
         }
-        ticks = (ticks + 1) % ownEveryTicks;
-        if (!unsent.isEmpty() && sink.report(Set.copyOf(unsent))) {
+    }
+
+    /** Sends an urgent report in a moment. */
+    public void hurry() {
+        if (isHurried.compareAndSet(false, true)) {
+            ports.thread()
+                    .schedule(
+                            () -> {
+                                isHurried.set(false);
+                                report(true);
+                            },
+                            ConfirmationTimes.URGENT_MS);
+        }
+    }
+
+    /** There is another leader, or none: it gets an urgent report at once. */
+    public void leaderChanged() {
+        unansweredSince = null;
+        ports.thread()
+                .schedule(
+                        () -> {
+                            unansweredSince = null;
+                            report(true);
+                        },
+                        0);
+    }
+
+    /** Whether the present leader has left a report without an answer for longer than a healthy one does. */
+    public boolean isOverdue() {
+        Long since = unansweredSince;
+        return since != null && ageMs(since) > times.overdueMs();
+    }
+
+    private long ageMs(long stamp) {
+        return TimeUnit.NANOSECONDS.toMillis(ports.ticker().nanos() - stamp);
+    }
+
+    private void report(boolean isUrgent) {
+        long nowNanos = ports.ticker().nanos();
+        long stamp = nowNanos - lastStamp > 0 ? nowNanos : lastStamp + 1;
+        registry.takeAlive(client -> note(client, stamp), unsent);
+        for (Renewal call = calls.poll(); call != null; call = calls.poll()) {
+            note(call, stamp);
+        }
+        waiting.entrySet().removeIf(entry -> isAbandoned(entry.getKey(), entry.getValue()));
+        boolean isProbeDue = ticksSinceReport >= probeTicks || unansweredSince != null;
+        if (waiting.isEmpty() && unsent.isEmpty() && !isUrgent && !isProbeDue) {
+            return;
+        }
+        Set<SessionId> alive = new LinkedHashSet<>(unsent);
+        waiting.keySet().forEach(client -> alive.add(client.sessionId()));
+        alive.addAll(ports.own().get());
+        lastStamp = stamp;
+        ticksSinceReport = 0;
+        if (unansweredSince == null) {
+            unansweredSince = stamp;
+        }
+        if (ports.sink().send(new ActivityReport(stamp, alive, isUrgent))) {
             unsent.clear();
         }
+    }
+
+    private void note(Renewal client, long stamp) {
+        waiting.computeIfAbsent(client, unused -> new ArrayDeque<>(1))
+                .addLast(new Activity(stamp, client.takeHeartbeats()));
+    }
+
+    private boolean isAbandoned(Renewal client, ArrayDeque<Activity> unconfirmed) {
+        if (!client.isOver() && ageMs(unconfirmed.getFirst().stamp()) < times.limitMs(client.timeoutMs())) {
+            return false;
+        }
+        client.abandon();
+        unsent.add(client.sessionId());
+        return true;
+    }
+
+    /** The answer to a report has arrived. */
+    public void answered(Confirmation answer) {
+        if (answer instanceof Confirmation.Granted granted) {
+            ports.thread().schedule(() -> confirmed(granted), 0);
+        } else if (!isOverdue()) {
+            // A member that was just elected is ready in a moment.
+            hurry();
+        }
+    }
+
+    private void confirmed(Confirmation.Granted granted) {
+        Long since = unansweredSince;
+        if (since != null && granted.stamp() - since >= 0) {
+            unansweredSince = granted.stamp() == lastStamp ? null : Long.valueOf(granted.stamp());
+        }
+        ports.contact().accept(granted.stamp());
+        waiting.entrySet()
+                .removeIf(entry -> !granted.refused().contains(entry.getKey().sessionId())
+                        && isAllConfirmed(entry.getKey(), entry.getValue(), granted.stamp()));
+    }
+
+    private static boolean isAllConfirmed(Renewal client, ArrayDeque<Activity> unconfirmed, long stamp) {
+        while (!unconfirmed.isEmpty() && stamp - unconfirmed.getFirst().stamp() >= 0) {
+            client.confirmed(unconfirmed.removeFirst().heartbeats());
+        }
+        return unconfirmed.isEmpty();
     }
 }

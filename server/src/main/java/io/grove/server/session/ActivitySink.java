@@ -1,15 +1,12 @@
 package io.grove.server.session;
 
-import io.grove.tree.SessionId;
-import java.util.Collection;
-
-/** The port for reports to the leader of the sessions with heartbeats at this member. Thread-safe. */
+/** The port for reports to the leader. Thread-safe. */
 @FunctionalInterface
 public interface ActivitySink {
     /**
-     * Sends a report. Does not block.
+     * Sends a report. Does not block. The answer, if one comes, goes to {@link ActivityReporter#answered}.
      *
      * @return false if it could not be sent; its sessions are then in the next report, too
      */
-    boolean report(Collection<SessionId> alive);
+    boolean send(ActivityReport report);
 }

@@ -1,52 +1,67 @@
 package io.grove.server.session;
 
+import io.grove.command.Result;
 import io.grove.server.watch.WatchEvent;
 import io.grove.server.watch.WatchSink;
 import io.grove.session.Session;
 import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 
 /**
  * One stream that is attached to a session, at the epoch of its attaching. Only the stream with the newest epoch of a
  * session counts. Compared by identity.
  */
-public final class SessionConnection implements WatchSink {
+public final class SessionConnection implements WatchSink, Renewal {
     private final SessionId sessionId;
     private final long attachEpoch;
+    private final long timeoutMs;
+    private final LongSupplier zxid;
     private final SessionOutbox outbox;
     private final boolean knowsResync;
     private final Runnable onEnd;
     private volatile Caller caller;
-    private volatile boolean hasSentHeartbeat = true;
+    private volatile boolean hasSentData;
+    private final AtomicInteger heartbeats = new AtomicInteger();
     /** Guarded by the state lock. */
     private boolean isClosing;
 
     /**
      * A connection that was just attached.
      *
+     * @param attached the result of the opening or attaching
+     * @param zxid supplies the zxid of the current state, without a lock
      * @param caller the known identities of the client
      * @param knowsResync see {@link WatchSink#knowsResync}
      * @param onEnd called under the state lock when the registry has ended the connection
      */
     public SessionConnection(
-            SessionId sessionId,
-            long attachEpoch,
+            Result.SessionAttached attached,
+            LongSupplier zxid,
             Caller caller,
             SessionOutbox outbox,
             boolean knowsResync,
             Runnable onEnd) {
-        this.sessionId = sessionId;
-        this.attachEpoch = attachEpoch;
+        this.sessionId = attached.sessionId();
+        this.attachEpoch = attached.attachEpoch();
+        this.timeoutMs = attached.timeoutMs();
+        this.zxid = zxid;
         this.caller = caller;
         this.outbox = outbox;
         this.knowsResync = knowsResync;
         this.onEnd = onEnd;
     }
 
-    /** Its session. */
+    @Override
     public SessionId sessionId() {
         return sessionId;
+    }
+
+    @Override
+    public long timeoutMs() {
+        return timeoutMs;
     }
 
     /** The epoch of its writes. */
@@ -85,16 +100,45 @@ public final class SessionConnection implements WatchSink {
 
     /** The client has sent data. Thread-safe, needs no lock. */
     public void touch() {
-        hasSentHeartbeat = true;
+        hasSentData = true;
+    }
+
+    /** The client has sent a heartbeat, which is answered when a leader has confirmed it. Thread-safe, too. */
+    public void heartbeat() {
+        heartbeats.incrementAndGet();
+        touch();
     }
 
     /** Whether the client has sent data since the last call. */
     boolean takeLife() {
-        boolean alive = hasSentHeartbeat;
+        boolean alive = hasSentData;
         if (alive) {
-            hasSentHeartbeat = false;
+            hasSentData = false;
         }
         return alive;
+    }
+
+    @Override
+    public int takeHeartbeats() {
+        return heartbeats.getAndSet(0);
+    }
+
+    @Override
+    public boolean isOver() {
+        return outbox.isEnded();
+    }
+
+    @Override
+    public void confirmed(int count) {
+        for (int i = 0; i < count && !outbox.isEnded(); i++) {
+            outbox.offerMark(zxid.getAsLong());
+        }
+    }
+
+    /** The endpoint releases the stream when it has sent this frame. */
+    @Override
+    public void abandon() {
+        outbox.offer(new OutboundFrame.Ended(UNCONFIRMED));
     }
 
     /** The client has requested to close the session, or to leave it, so the end is expected. */

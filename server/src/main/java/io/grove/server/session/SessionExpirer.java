@@ -9,15 +9,21 @@ import io.grove.session.Session;
 import io.grove.tree.SessionId;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides, on the leader only, which sessions have had no heartbeat for their timeout, and proposes to close them. It
  * never closes one: only the applied command does (EXPIRE_ONLY_BY_LOG), and the machine refuses it when the session was
  * attached again meanwhile.
+ *
+ * <p>The proposal is final for the session's epoch: a later heartbeat does not renew the session, because the command
+ * may be applied all the same.
  *
  * <p>A session whose client said for how long it will be away has that long instead of its timeout.
  *
@@ -36,10 +42,19 @@ public final class SessionExpirer {
 
     private final Map<SessionId, Lease> leases = new LinkedHashMap<>();
     private boolean isLeading;
+    private long term;
     private long lastStepNanos;
     private long countedSinceTickMs;
     /** Time that counts, since promotion. */
     private long countedMs;
+
+    /**
+     * The outcome of a report.
+     *
+     * @param term the term in which this member leads
+     * @param refused the sessions that were not renewed
+     */
+    public record Renewed(long term, Set<SessionId> refused) {}
 
     /**
      * An expirer that does not lead.
@@ -52,8 +67,9 @@ public final class SessionExpirer {
         this.proposer = proposer;
     }
 
-    /** This member leads and has applied everything of earlier terms; these are all sessions. */
-    public synchronized void promote(Iterable<Session> sessions) {
+    /** This member leads in a term and has applied everything of earlier terms; these are all sessions. */
+    public synchronized void promote(long newTerm, Iterable<Session> sessions) {
+        term = newTerm;
         leases.clear();
         isLeading = true;
         countedMs = 0;
@@ -70,15 +86,22 @@ public final class SessionExpirer {
         leases.clear();
     }
 
-    /** These sessions have shown life. Without effect when not leading. */
-    public synchronized void touched(Collection<SessionId> alive) {
+    /** Gives sessions their full time again. Returns nothing if this member does not lead. */
+    public synchronized Optional<Renewed> touched(Collection<SessionId> alive) {
+        if (!isLeading) {
+            return Optional.empty();
+        }
         countTime();
+        Set<SessionId> refused = new HashSet<>();
         for (SessionId id : alive) {
             Lease lease = leases.get(id);
-            if (lease != null) {
-                lease.renew(countedMs);
+            if (lease == null || lease.ticksOverdue > 0) {
+                refused.add(id);
+            } else {
+                lease.deadlineMs = countedMs + lease.patienceMs;
             }
         }
+        return Optional.of(new Renewed(term, refused));
     }
 
     /** A command was applied: follows sessions that are opened, attached, left behind and closed. */
@@ -152,11 +175,6 @@ public final class SessionExpirer {
             patienceMs = session.patienceMs();
             attachEpoch = session.attachEpoch();
             deadlineMs = nowMs + patienceMs;
-        }
-
-        void renew(long nowMs) {
-            deadlineMs = nowMs + patienceMs;
-            ticksOverdue = 0;
         }
     }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /**
  * The sessions that are attached at this member, each with one connection. A connection ends only because of the log:
@@ -35,8 +36,8 @@ public final class SessionRegistry {
     }
 
     /**
-     * The stream of a connection is gone, but its session continues. Heartbeats since the last report are still
-     * reported: the client may have received an answer to them, and counts its timeout from there.
+     * The stream of a connection is gone, but its session continues. Data since the last report still counts as a
+     * heartbeat.
      */
     public void detach(SessionConnection connection) {
         if (remove(connection) && connection.takeLife()) {
@@ -50,7 +51,7 @@ public final class SessionRegistry {
         return wasHere;
     }
 
-    /** Records a heartbeat of a client without a stream. Thread-safe, needs no lock. */
+    /** Records a heartbeat that needs no answer. Thread-safe, needs no lock. */
     public void touch(SessionId sessionId) {
         keptAlive.add(sessionId);
     }
@@ -120,19 +121,22 @@ public final class SessionRegistry {
         }
     }
 
-    /** The sessions with heartbeats since the last call. Needs no lock, because heartbeats must not wait. */
-    Set<SessionId> takeAlive() {
-        Set<SessionId> alive = new LinkedHashSet<>();
+    /**
+     * Takes the heartbeats since the last call. Needs no lock, because heartbeats must not wait.
+     *
+     * @param attached receives the connections that have sent data
+     * @param others receives the sessions without a connection
+     */
+    void takeAlive(Consumer<SessionConnection> attached, Set<SessionId> others) {
         for (SessionConnection connection : connections.values()) {
             if (connection.takeLife()) {
-                alive.add(connection.sessionId());
+                attached.accept(connection);
             }
         }
         for (SessionId sessionId : List.copyOf(keptAlive)) {
             keptAlive.remove(sessionId);
-            alive.add(sessionId);
+            others.add(sessionId);
         }
-        return alive;
     }
 
     /** Number of connections. Needs no lock. */

@@ -14,6 +14,8 @@ import io.grove.server.config.ConfigLoader;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.members.MemberAdministration;
 import io.grove.server.pipeline.PeerInbox;
+import io.grove.server.session.ActivityReport;
+import io.grove.server.session.Confirmation;
 import io.grove.server.sim.SimTime;
 import io.grove.server.testing.AloneInTheLog;
 import io.grove.server.testing.NoPeerCalls;
@@ -28,8 +30,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -84,7 +88,19 @@ class PeerStreamTest {
                 .isTrue();
 
         await().atMost(TestEnsemble.LONG).until(() -> leaderInbox.alive.size() == 2);
-        assertThat(leaderInbox.alive).containsExactly(new SessionId(3), new SessionId(5));
+        assertThat(leaderInbox.alive).containsExactlyInAnyOrder(new SessionId(3), new SessionId(5));
+    }
+
+    @Test
+    void reportsAreAnswered() {
+        Set<SessionId> sessions = Set.of(new SessionId(3), new SessionId(5));
+        forwarder.sendReport(LEADER, new ActivityReport(0, sessions, false));
+        await().atMost(TestEnsemble.LONG).until(() -> senderInbox.answers.size() == 1);
+        forwarder.sendReport(LEADER, new ActivityReport(-7, Set.of(), true));
+        await().atMost(TestEnsemble.LONG).until(() -> senderInbox.answers.size() == 2);
+
+        assertThat(senderInbox.answers)
+                .containsExactly(new Confirmation.Granted(0, sessions), new Confirmation.NotLeading());
     }
 
     @Test
@@ -197,6 +213,7 @@ class PeerStreamTest {
         final List<CommandEnvelope> commands = java.util.Collections.synchronizedList(new ArrayList<>());
         private final List<SessionId> alive = new CopyOnWriteArrayList<>();
         private final AtomicInteger losses = new AtomicInteger();
+        final List<Confirmation> answers = new CopyOnWriteArrayList<>();
         private volatile boolean isRefusing;
 
         @Override
@@ -211,6 +228,19 @@ class PeerStreamTest {
         @Override
         public void activityReceived(Collection<SessionId> sessions) {
             alive.addAll(sessions);
+        }
+
+        @Override
+        public void reportReceived(ActivityReport report, Consumer<Confirmation> answer) {
+            answer.accept(
+                    report.isUrgent()
+                            ? new Confirmation.NotLeading()
+                            : new Confirmation.Granted(report.stamp(), report.alive()));
+        }
+
+        @Override
+        public void reportAnswered(Confirmation answer) {
+            answers.add(answer);
         }
 
         @Override

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.grove.peer.v1.ForwardRequest;
 import io.grove.replication.Leadership;
 import io.grove.replication.MemberStream;
+import io.grove.server.session.Confirmation;
 import io.grove.server.sim.SimTime;
 import io.grove.server.testing.SilentLog;
 import java.io.EOFException;
@@ -26,6 +27,9 @@ class SocketCarrierTest {
     private final Scripted socket = new Scripted();
     private final List<Throwable> breaks = new ArrayList<>();
     private final PeerStream stream = new PeerStream(PeerStreamTest.LEADER, new PeerStream.Listener() {
+        @Override
+        public void answered(Confirmation answer) {}
+
         @Override
         public void lost(PeerStream from) {}
 

@@ -2,6 +2,7 @@ package io.grove.server.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grove.server.session.ConfirmationTimes;
 import io.grove.server.session.SessionRegistry;
 import io.grove.server.sim.SimTime;
 import org.junit.jupiter.api.Test;
@@ -10,13 +11,15 @@ class ContactMonitorTest {
     private static final long STALENESS_MAX_MS = 5_000;
 
     private final SimTime time = new SimTime();
-    private final ContactMonitor monitor = new ContactMonitor(new SessionRegistry(), time, STALENESS_MAX_MS);
+    private final ContactMonitor monitor =
+            new ContactMonitor(new SessionRegistry(), time, STALENESS_MAX_MS, new ConfirmationTimes(250));
     private long staleMs = -1;
 
     @Test
     void theLogSaysHowOldTheStateIs() {
         assertThat(monitor.check()).isFalse();
         monitor.start(() -> staleMs);
+        monitor.confirmed(time.nanos());
         assertThat(monitor.isInContact()).isFalse();
 
         staleMs = STALENESS_MAX_MS;
@@ -26,6 +29,22 @@ class ContactMonitorTest {
         assertThat(monitor.check()).isTrue();
 
         staleMs++;
+        assertThat(monitor.check()).isFalse();
+    }
+
+    @Test
+    void aLogThatIsCurrentProvesNothingWithoutAConfirmation() {
+        staleMs = 0;
+        monitor.start(() -> staleMs);
+        assertThat(monitor.check()).isFalse();
+        assertThat(monitor.staleMs()).isEqualTo(-1);
+
+        monitor.confirmed(time.nanos());
+        time.advance(STALENESS_MAX_MS);
+        assertThat(monitor.check()).isTrue();
+        assertThat(monitor.staleMs()).isEqualTo(STALENESS_MAX_MS);
+
+        time.advance(1);
         assertThat(monitor.check()).isFalse();
     }
 

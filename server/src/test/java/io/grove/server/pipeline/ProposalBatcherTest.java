@@ -338,6 +338,9 @@ class ProposalBatcherTest {
         }
 
         @Override
+        public void confirmLeadership(long term, long spacingMs, Runnable confirmed) {}
+
+        @Override
         public ReplicationStatus status() {
             return new ReplicationStatus(ReplicationStatus.Role.LEADER, 1, 0, 0, 0, 0);
         }

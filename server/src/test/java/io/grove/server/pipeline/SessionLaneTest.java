@@ -7,6 +7,7 @@ import io.grove.command.CommandEnvelope;
 import io.grove.machine.MachineState;
 import io.grove.replication.Leadership;
 import io.grove.replication.MemberId;
+import io.grove.server.session.ActivityReport;
 import io.grove.server.sim.SimTime;
 import io.grove.server.time.LogClock;
 import io.grove.tree.Caller;
@@ -83,6 +84,11 @@ class SessionLaneTest {
             public boolean sendCommands(MemberId leader, List<CommandEnvelope> commands) {
                 return sent.add(
                         commands.stream().map(CommandEnvelope::writeNumber).toList());
+            }
+
+            @Override
+            public boolean sendReport(MemberId leader, ActivityReport report) {
+                return true;
             }
 
             @Override

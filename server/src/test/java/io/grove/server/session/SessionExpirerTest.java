@@ -11,11 +11,13 @@ import io.grove.server.sim.SimTime;
 import io.grove.tree.SessionId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class SessionExpirerTest {
     private static final long TICK_MS = 100;
     private static final long TIMEOUT_MS = 1_000;
+    private static final long TERM = 7;
     private static final byte[] HASH = new byte[32];
 
     private final SimTime time = new SimTime();
@@ -26,7 +28,7 @@ class SessionExpirerTest {
     @Test
     void expiresAfterItsTimeoutAndNotBefore() {
         SessionId session = open();
-        expirer.promote(state.sessions());
+        expirer.promote(TERM, state.sessions());
 
         ticks(10);
         assertThat(proposed).isEmpty();
@@ -38,7 +40,7 @@ class SessionExpirerTest {
     @Test
     void aHeartbeatGivesTheFullTimeoutAgain() {
         SessionId session = open();
-        expirer.promote(state.sessions());
+        expirer.promote(TERM, state.sessions());
         ticks(9);
 
         expirer.touched(List.of(session));
@@ -49,10 +51,26 @@ class SessionExpirerTest {
         assertThat(proposed).hasSize(1);
     }
 
+    /** The command may be applied at any later time. */
+    @Test
+    void aSessionWhoseExpiryWasProposedIsNotRenewed() {
+        SessionId session = open();
+        SessionId unknown = new SessionId(99);
+        assertThat(expirer.touched(List.of(session))).isEmpty();
+        expirer.promote(TERM, state.sessions());
+        assertThat(expirer.touched(List.of(session, unknown)))
+                .contains(new SessionExpirer.Renewed(TERM, Set.of(unknown)));
+        ticks(11);
+
+        assertThat(expirer.touched(List.of(session))).contains(new SessionExpirer.Renewed(TERM, Set.of(session)));
+        ticks(4);
+        assertThat(proposed).hasSize(2);
+    }
+
     @Test
     void theTimeoutBeginsWithTheHeartbeatAndNotWithTheTickBefore() {
         SessionId session = open();
-        expirer.promote(state.sessions());
+        expirer.promote(TERM, state.sessions());
         time.advance(2 * TICK_MS - 10);
         expirer.touched(List.of(session));
         time.advance(10);
@@ -67,7 +85,7 @@ class SessionExpirerTest {
     @Test
     void timeInWhichTheLeaderStoodStillDoesNotCount() {
         open();
-        expirer.promote(state.sessions());
+        expirer.promote(TERM, state.sessions());
         ticks(5);
 
         time.stall(60_000);
@@ -81,12 +99,12 @@ class SessionExpirerTest {
     @Test
     void aNewLeaderGivesEverybodyTheFullTimeout() {
         open();
-        expirer.promote(state.sessions());
+        expirer.promote(TERM, state.sessions());
         ticks(9);
 
         expirer.demote();
         ticks(5);
-        expirer.promote(state.sessions());
+        expirer.promote(TERM, state.sessions());
 
         ticks(10);
         assertThat(proposed).isEmpty();
@@ -104,7 +122,7 @@ class SessionExpirerTest {
     @Test
     void proposesLessAndLessOftenWhileTheLogIsSlow() {
         open();
-        expirer.promote(state.sessions());
+        expirer.promote(TERM, state.sessions());
 
         ticks(11 + 100);
 
@@ -114,7 +132,7 @@ class SessionExpirerTest {
     @Test
     void proposesAgainUntilTheSessionIsGone() {
         SessionId session = open();
-        expirer.promote(state.sessions());
+        expirer.promote(TERM, state.sessions());
         ticks(11 + 4);
         assertThat(proposed).hasSize(2);
 
@@ -127,7 +145,7 @@ class SessionExpirerTest {
 
     @Test
     void aSessionThatIsOpenedLaterIsFollowedToo() {
-        expirer.promote(state.sessions());
+        expirer.promote(TERM, state.sessions());
         ticks(50);
         open();
 
@@ -140,7 +158,7 @@ class SessionExpirerTest {
     @Test
     void attachingRenewsAndFencesWhatWasProposed() {
         SessionId session = open();
-        expirer.promote(state.sessions());
+        expirer.promote(TERM, state.sessions());
         ticks(11);
         apply(new Command.AttachSession(session, HASH));
 
@@ -159,7 +177,7 @@ class SessionExpirerTest {
     @Test
     void aSessionThatIsLeftBehindHasItsLingerInsteadOfItsTimeout() {
         SessionId session = open();
-        expirer.promote(state.sessions());
+        expirer.promote(TERM, state.sessions());
         ticks(9);
         apply(new Command.Linger(session, 3 * TIMEOUT_MS, 1));
 
@@ -173,12 +191,12 @@ class SessionExpirerTest {
     @Test
     void aNewLeaderGivesALingerFromItsBeginning() {
         SessionId session = open();
-        expirer.promote(state.sessions());
+        expirer.promote(TERM, state.sessions());
         apply(new Command.Linger(session, 3 * TIMEOUT_MS, 1));
         ticks(25);
 
         expirer.demote();
-        expirer.promote(state.sessions());
+        expirer.promote(TERM, state.sessions());
 
         ticks(30);
         assertThat(proposed).isEmpty();
@@ -189,7 +207,7 @@ class SessionExpirerTest {
     @Test
     void whoComesBackHasTheTimeoutAgainAndFencesTheEndOfTheLinger() {
         SessionId session = open();
-        expirer.promote(state.sessions());
+        expirer.promote(TERM, state.sessions());
         apply(new Command.Linger(session, TIMEOUT_MS / 2, 1));
         ticks(6);
         assertThat(proposed).hasSize(1);

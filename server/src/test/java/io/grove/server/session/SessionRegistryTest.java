@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
+import io.grove.command.Result;
 import io.grove.machine.Applied;
 import io.grove.machine.CoordinationMachine;
 import io.grove.machine.MachineState;
@@ -66,7 +67,13 @@ class SessionRegistryTest {
         assertThat(state.sessions().find(CLIENT).attachEpoch()).isEqualTo(epoch);
         SessionOutbox outbox =
                 new SessionOutbox(new OutboxLimits(10, 10_000), new OutboxRoom(100_000), Runnable::run, () -> {});
-        SessionConnection connection = new SessionConnection(CLIENT, epoch, Caller.ANONYMOUS, outbox, true, () -> {});
+        SessionConnection connection = new SessionConnection(
+                new Result.SessionAttached(CLIENT, epoch, 10_000, 0),
+                state::zxid,
+                Caller.ANONYMOUS,
+                outbox,
+                true,
+                () -> {});
         registry.attach(connection);
         return connection;
     }

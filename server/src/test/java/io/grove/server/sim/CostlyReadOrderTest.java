@@ -1,5 +1,6 @@
 package io.grove.server.sim;
 
+import static io.grove.server.sim.ConfirmationsTest.frames;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.command.Command;
@@ -18,7 +19,6 @@ import io.grove.server.session.Reply;
 import io.grove.tree.Caller;
 import io.grove.tree.ZnodePath;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -39,12 +39,13 @@ class CostlyReadOrderTest {
         stream.submit(3, 0, new Request.Read(new Query.Exists(ROOT), SESSION));
         member.time().advance(500);
         stream.heartbeat();
+        member.time().advance(2 * SimEnsemble.TICK_MS);
 
-        assertThat(drained(stream)).singleElement().isInstanceOf(OutboundFrame.Progress.class);
+        assertThat(frames(stream)).singleElement().isInstanceOf(OutboundFrame.Progress.class);
 
         assertThat(reads).as("it delays no other answer").hasSize(1);
         reads.removeFirst().run();
-        List<Long> answered = drained(stream).stream()
+        List<Long> answered = frames(stream).stream()
                 .filter(OutboundFrame.Answered.class::isInstance)
                 .map(frame -> ((OutboundFrame.Answered) frame).xid())
                 .toList();
@@ -93,17 +94,7 @@ class CostlyReadOrderTest {
         SessionStream stream = core.pipeline().connect(Caller.ANONYMOUS, member.time(), () -> {}, AnswerEncoder.NONE);
         stream.open(new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "test"));
         member.time().advance(500);
-        assertThat(drained(stream)).first().isInstanceOf(OutboundFrame.Opened.class);
+        assertThat(frames(stream)).first().isInstanceOf(OutboundFrame.Opened.class);
         return stream;
-    }
-
-    private static List<OutboundFrame> drained(SessionStream stream) {
-        List<OutboundFrame> frames = new ArrayList<>();
-        for (OutboundFrame frame = stream.outbox().poll();
-                frame != null;
-                frame = stream.outbox().poll()) {
-            frames.add(frame);
-        }
-        return frames;
     }
 }

@@ -16,19 +16,20 @@ import java.util.TreeSet;
 
 /**
  * No session expires early: when the leader proposes to expire a session, it has received no heartbeat for the whole
- * timeout; and a new leader gives every session the full time. Nor does a session expire if a member has answered a
- * heartbeat of its client within the timeout, and the timers of that member, which report to the leader, are running.
+ * timeout; and a new leader gives every session the full time. Nor does a session expire within its timeout after its
+ * client sent a heartbeat that was answered (LEASE_WITHIN_SESSION). The clock of a member may be 1 % fast.
  */
 final class ExpiryChecker {
     /** A decision may take this long until it is committed. Later heartbeats cannot change it. */
     private static final long DECISION_MS = 500;
 
-    /** For this time a member may answer before it notices that it is disconnected, or that its report was lost. */
-    private static final long UNNOTICED_MS = 2_000;
-
     private final SimTime time;
     private final SimulatedLog log;
-    private final Map<SessionId, NavigableSet<Long>> heartbeatsMs = new HashMap<>();
+    /** When the newest heartbeat with an answer was sent. */
+    private final Map<SessionId, Long> confirmedMs = new HashMap<>();
+    /** For expired sessions, the latest time at which such a heartbeat can have been sent. */
+    private final Map<SessionId, Long> confirmableMs = new HashMap<>();
+
     private final Map<SessionId, NavigableSet<Long>> signsOfLifeMs = new HashMap<>();
     private int expiries;
 
@@ -50,7 +51,14 @@ final class ExpiryChecker {
 
     /** A client has the answer to a heartbeat that it sent then. */
     void answered(SessionId session, long sentMs) {
-        note(heartbeatsMs, session, sentMs);
+        confirmedMs.merge(session, sentMs, Math::max);
+        checkLease(session);
+    }
+
+    private void checkLease(SessionId session) {
+        assertThat(confirmedMs.getOrDefault(session, Long.MIN_VALUE))
+                .as("LEASE_WITHIN_SESSION: a heartbeat of %s that was sent then was answered", session)
+                .isLessThanOrEqualTo(confirmableMs.getOrDefault(session, Long.MAX_VALUE));
     }
 
     void committed(MachineState before, Applied applied) {
@@ -73,13 +81,13 @@ final class ExpiryChecker {
 
     void expired(Session session) {
         expiries++;
+        long patienceMs = session.patienceMs() - session.patienceMs() / 100;
         long since = Math.max(lastBeforeDecision(signsOfLifeMs, session.id()), log.leaderReadyMs());
         assertThat(time.nowMs() - since)
                 .as("NO_EARLY_EXPIRY: %s after so many ms without a heartbeat", session)
-                .isGreaterThanOrEqualTo(session.patienceMs());
-        assertThat(time.nowMs() - lastBeforeDecision(heartbeatsMs, session.id()) + UNNOTICED_MS)
-                .as("NO_EARLY_EXPIRY: %s after so many ms without a heartbeat that was answered", session)
-                .isGreaterThanOrEqualTo(session.patienceMs());
+                .isGreaterThanOrEqualTo(patienceMs);
+        confirmableMs.put(session.id(), time.nowMs() - patienceMs);
+        checkLease(session.id());
     }
 
     private static void note(Map<SessionId, NavigableSet<Long>> times, SessionId session, long ms) {

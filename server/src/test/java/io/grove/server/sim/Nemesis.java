@@ -1,8 +1,10 @@
 package io.grove.server.sim;
 
+import io.grove.replication.MemberId;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 
 /** Does harm, now and then, that ends by itself. */
 public final class Nemesis {
@@ -12,6 +14,12 @@ public final class Nemesis {
         LEADER_CHANGE,
         /** A member is cut off from the others, not from its clients. */
         CUT_OFF,
+        /** What a member sends to the leader is lost; it receives the log all the same. */
+        MUTE,
+        /** The leader's answers to a member's reports are lost. */
+        DEAF,
+        /** A new leader is elected, to which no member can open a stream. */
+        UNDIALABLE,
         /** The disk of a member takes nothing; it receives from the others all the same. */
         DISK_STALL,
         /** As kill -9 of a member. */
@@ -73,8 +81,12 @@ public final class Nemesis {
     }
 
     void inflict(Fault fault) {
+        inflict(fault, victim(), span());
+    }
+
+    /** Inflicts one fault on a member, for this time where it has a duration. */
+    public void inflict(Fault fault, SimNode victim, int spanMs) {
         counts.merge(fault, 1, Integer::sum);
-        SimNode victim = victim();
         switch (fault) {
             case LEADER_CHANGE -> {
                 log.dropLeader();
@@ -83,17 +95,26 @@ public final class Nemesis {
             case CUT_OFF -> {
                 log.cut(victim.id());
                 replaceLeader(victim);
-                later(() -> log.heal(victim.id()), span());
+                later(() -> log.heal(victim.id()), spanMs);
+            }
+            case MUTE -> addFor(ensemble.peers.mute(), victim, spanMs);
+            case DEAF -> addFor(ensemble.peers.deaf(), victim, spanMs);
+            case UNDIALABLE -> {
+                log.dropLeader();
+                log.electIfNeeded();
+                ensemble.nodes.stream()
+                        .filter(ensemble::leads)
+                        .forEach(leader -> addFor(ensemble.peers.undialable(), leader, spanMs));
             }
             case DISK_STALL -> {
                 log.stall(victim.id());
                 replaceLeader(victim);
-                later(() -> log.heal(victim.id()), span());
+                later(() -> log.heal(victim.id()), spanMs);
             }
             case CRASH -> {
                 victim.crash();
                 later(log::electIfNeeded, 100 + random.nextInt(600));
-                later(victim::restart, span());
+                later(victim::restart, spanMs);
             }
             case CRASH_ALL -> {
                 ensemble.nodes.forEach(SimNode::crash);
@@ -103,9 +124,9 @@ public final class Nemesis {
             case STOP -> {
                 victim.stop();
                 replaceLeader(victim);
-                later(victim::goOn, span());
+                later(victim::goOn, spanMs);
             }
-            case TIMERS_STALL -> victim.clock().stallTimers(span());
+            case TIMERS_STALL -> victim.clock().stallTimers(spanMs);
             case CLOCK_JUMP ->
                 victim.clock()
                         .setWall(victim.clock().wallOffsetMs()
@@ -116,6 +137,11 @@ public final class Nemesis {
                 later(() -> ensemble.lossProbability(USUAL_LOSS), 500);
             }
         }
+    }
+
+    private void addFor(Set<MemberId> members, SimNode victim, int spanMs) {
+        members.add(victim.id());
+        later(() -> members.remove(victim.id()), spanMs);
     }
 
     private void later(Runnable task, int delayMs) {

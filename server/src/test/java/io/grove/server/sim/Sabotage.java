@@ -47,6 +47,16 @@ class Sabotage {
         return List.of(frame);
     }
 
+    /** Whether a follower answers heartbeats by itself. */
+    boolean confirmsItself() {
+        return false;
+    }
+
+    /** Whether a leader takes its role for a confirmation by the majority. */
+    boolean trustsItsRole() {
+        return false;
+    }
+
     /** The answer of a member to a call without a session; empty when it is lost. */
     Optional<Answer> answered(Answer answer) {
         return Optional.of(answer);

@@ -336,10 +336,7 @@ final class SimClient implements SimTransport.Listener {
             events(events, bytesAhead);
         } else if (frame instanceof OutboundFrame.Progress progress) {
             ordered(progress.zxid());
-            long sentMs = heartbeatsMs.removeFirst();
-            if (transport != null && !transport.node().clock().areTimersStalled()) {
-                ensemble.expiries.answered(sessionId, sentMs);
-            }
+            ensemble.expiries.answered(sessionId, heartbeatsMs.removeFirst());
             liveWatches().forEach(watch -> watch.progress(progress.zxid(), progress, told));
         } else if (frame instanceof OutboundFrame.ContactChanged contact) {
             if (!contact.inContact()) {

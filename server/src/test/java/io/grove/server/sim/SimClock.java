@@ -16,6 +16,7 @@ public final class SimClock implements Ticker, Scheduler, Executor {
     private final ArrayDeque<Runnable> held = new ArrayDeque<>();
     private long wallOffsetMs;
     private long timersStalledUntilMs;
+    private boolean isFast;
     private boolean isHeld;
     private boolean isEnded;
 
@@ -27,12 +28,21 @@ public final class SimClock implements Ticker, Scheduler, Executor {
 
     @Override
     public long nanos() {
-        return time.nanos();
+        return time.nanos() + gainedNanos();
     }
 
     @Override
     public long wallMillis() {
-        return time.wallMillis() + wallOffsetMs;
+        return time.wallMillis() + wallOffsetMs + gainedNanos() / 1_000_000;
+    }
+
+    private long gainedNanos() {
+        return isFast ? time.nanos() / 100 : 0;
+    }
+
+    /** Lets both clocks gain 1 % on the true time. Must be called before any time has passed. */
+    public void runFast() {
+        isFast = true;
     }
 
     long wallOffsetMs() {
@@ -98,11 +108,6 @@ public final class SimClock implements Ticker, Scheduler, Executor {
         timersStalledUntilMs = Math.max(timersStalledUntilMs, time.nowMs() + ms);
     }
 
-    /** Whether its periodic timers stand still. */
-    boolean areTimersStalled() {
-        return timersStalledUntilMs > time.nowMs();
-    }
-
     /** Nothing runs from now on. */
     public void hold() {
         isHeld = true;
@@ -119,6 +124,13 @@ public final class SimClock implements Ticker, Scheduler, Executor {
     /** Whether it stands still. */
     public boolean isHeld() {
         return isHeld;
+    }
+
+    /** The clock of the next process on the same machine. */
+    SimClock next() {
+        SimClock next = new SimClock(time, wallOffsetMs);
+        next.isFast = isFast;
+        return next;
     }
 
     /** The process is gone. */

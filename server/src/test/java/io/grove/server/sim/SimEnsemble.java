@@ -60,13 +60,23 @@ public final class SimEnsemble {
 
     /** The settings of a member with these bounds. */
     static GroveConfig config(SimBounds bounds) {
+        return settings(bounds)
+                .with(Settings.TICK, TICK_MS)
+                .with(Settings.STALENESS_MAX, STALENESS_MAX_MS)
+                .build();
+    }
+
+    /** Three members with the tick and the staleness bound of real ones. */
+    public static SimEnsemble withDefaultTiming(long seed) {
+        return new SimEnsemble(seed, SimBounds.WIDE, settings(SimBounds.WIDE).build());
+    }
+
+    private static TestConfig settings(SimBounds bounds) {
         return new TestConfig()
                 .with(Settings.SESSION_TIMEOUT_MIN, 1_000L)
                 .with(Settings.SESSION_TIMEOUT_MAX, SESSION_TIMEOUT_MS)
                 .with(Settings.SESSION_LINGER_MAX, LINGER_MAX_MS)
-                .with(Settings.TICK, TICK_MS)
                 .with(Settings.REQUEST_TIMEOUT, 1_000L)
-                .with(Settings.STALENESS_MAX, STALENESS_MAX_MS)
                 .with(Settings.REAP_INTERVAL, 500L)
                 .with(Settings.CONTAINER_EMPTY_MAX, 500L)
                 .with(Settings.DATA_BYTES_MAX, DATA_BYTES_MAX)
@@ -89,11 +99,14 @@ public final class SimEnsemble {
                 .with(Settings.HISTORY_STATES_MAX, 50)
                 .with(Settings.HISTORY_STATES_BYTES_MAX, 1_000_000)
                 .with(Settings.PINS_MAX, 8)
-                .with(Settings.PIN_TIME, 1_000L)
-                .build();
+                .with(Settings.PIN_TIME, 1_000L);
     }
 
     SimEnsemble(long seed, SimBounds bounds) {
+        this(seed, bounds, config(bounds));
+    }
+
+    private SimEnsemble(long seed, SimBounds bounds, GroveConfig config) {
         oracle = new Oracle(bounds);
         random = new Random(seed);
         log = new SimulatedLog(time, random, oracle);
@@ -102,7 +115,6 @@ public final class SimEnsemble {
         expiries = new ExpiryChecker(time, log);
         peers.onHeartbeat(expiries::seen);
         oracle.observe(expiries::committed);
-        GroveConfig config = config(bounds);
         for (int i = 1; i <= 3; i++) {
             SimNode node = new SimNode(this, new MemberId("m" + i), config);
             ids.add(node.id());
@@ -144,6 +156,36 @@ public final class SimEnsemble {
         peers.lossProbability(probability);
     }
 
+    /** Whether this member leads, as the majority sees it. */
+    public boolean leads(SimNode node) {
+        return log.leads(node.id());
+    }
+
+    /** From now on leaders take reports without an answer, as those of earlier versions. */
+    public void leaveReportsUnanswered() {
+        peers.leaveReportsUnanswered();
+    }
+
+    /** Sabotage: from now on followers answer heartbeats by themselves. */
+    public void letFollowersConfirm() {
+        oracle.sabotage = new Sabotage() {
+            @Override
+            boolean confirmsItself() {
+                return true;
+            }
+        };
+    }
+
+    /** Sabotage: from now on leaders take their role for a confirmation by the majority. */
+    public void letLeadersTrustTheirRole() {
+        oracle.sabotage = new Sabotage() {
+            @Override
+            boolean trustsItsRole() {
+                return true;
+            }
+        };
+    }
+
     /** Whether this member is cut off from the others, stands still or is down. */
     public boolean isAbsent(SimNode node) {
         return log.isCut(node.id());
@@ -152,6 +194,7 @@ public final class SimEnsemble {
     /** Ends all faults, whichever there are; the clocks agree with the one that is furthest ahead. */
     public void heal() {
         lossProbability(0);
+        peers.heal();
         long aheadMs = 0;
         for (SimNode node : nodes) {
             node.restart();

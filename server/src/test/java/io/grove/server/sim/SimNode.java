@@ -103,7 +103,7 @@ public final class SimNode {
             return;
         }
         disturbedAtMs = ensemble.time.nowMs();
-        clock = new SimClock(ensemble.time, clock.wallOffsetMs());
+        clock = clock.next();
         core = start();
         ensemble.restarted(this);
     }

@@ -6,18 +6,24 @@ import io.grove.server.pipeline.MemberCore;
 import io.grove.server.pipeline.PeerInbox;
 import io.grove.server.pipeline.PeerLink;
 import io.grove.server.pipeline.UnverifiedHeartbeat;
+import io.grove.server.session.ActivityReport;
+import io.grove.server.session.Confirmation;
 import io.grove.tree.SessionId;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The network between members: each stream ordered, slow, and lossy for a while; what an older stream carried may come
- * again, behind what its successor has brought.
+ * again, behind what its successor has brought. The streams to the leader may fail in one direction, or only when they
+ * are opened, while the log is replicated as ever.
  */
 final class SimPeers {
     private static final int LATE_MS = 400;
@@ -26,6 +32,10 @@ final class SimPeers {
     private final Random random;
     private final SimulatedLog log;
     private final Map<MemberId, Life> processes = new HashMap<>();
+    private final Set<MemberId> mute = new HashSet<>();
+    private final Set<MemberId> deaf = new HashSet<>();
+    private final Set<MemberId> undialable = new HashSet<>();
+    private boolean answersReports = true;
     private double lossProbability;
     private BiConsumer<SessionId, MemberId> lifeListener = (session, member) -> {};
 
@@ -39,6 +49,30 @@ final class SimPeers {
 
     void lossProbability(double probability) {
         lossProbability = probability;
+    }
+
+    /** The members whose frames do not reach the leader. */
+    Set<MemberId> mute() {
+        return mute;
+    }
+
+    /** The members that the leader's answers do not reach. */
+    Set<MemberId> deaf() {
+        return deaf;
+    }
+
+    /** The members to which no new stream can be opened. */
+    Set<MemberId> undialable() {
+        return undialable;
+    }
+
+    /** From now on leaders take reports without an answer, as those of earlier versions. */
+    void leaveReportsUnanswered() {
+        answersReports = false;
+    }
+
+    void heal() {
+        List.of(mute, deaf, undialable).forEach(Set::clear);
     }
 
     /** Passes every heartbeat that arrives to this listener, with the member. */
@@ -61,6 +95,8 @@ final class SimPeers {
     private final class Link implements PeerLink {
         private final MemberId from;
         private final Wire wire = new Wire(time, random, 5);
+        private final Wire back = new Wire(time, random, 5);
+        private @Nullable MemberId connectedTo;
 
         Link(MemberId from) {
             this.from = from;
@@ -82,7 +118,7 @@ final class SimPeers {
         }
 
         private void arrive(MemberId leader, List<CommandEnvelope> commands, boolean isLost, boolean isNoticed) {
-            if (isLost || log.isCut(from) || log.isCut(leader)) {
+            if (isLost || !reaches(leader)) {
                 if (isNoticed) {
                     nack();
                 }
@@ -95,7 +131,15 @@ final class SimPeers {
             });
         }
 
+        private boolean reaches(MemberId leader) {
+            if (!leader.equals(connectedTo)) {
+                connectedTo = undialable.contains(leader) ? null : leader;
+            }
+            return connectedTo != null && !mute.contains(from) && !log.isCut(from) && !log.isCut(leader);
+        }
+
         private void nack() {
+            connectedTo = null;
             Life told = processes.get(from);
             time.schedule(
                     () -> told.clock().execute(() -> told.core().peerInbox().commandsLost()), 1 + random.nextInt(5));
@@ -110,6 +154,30 @@ final class SimPeers {
         }
 
         @Override
+        public boolean sendReport(MemberId leader, ActivityReport report) {
+            Life sender = processes.get(from);
+            Consumer<Confirmation> answered = answer ->
+                    sender.clock().execute(() -> sender.core().peerInbox().reportAnswered(answer));
+            if (log.sabotage().confirmsItself()) {
+                answered.accept(new Confirmation.Granted(report.stamp(), Set.of()));
+            }
+            return sendHeartbeats(leader, to -> {
+                report.alive().forEach(session -> lifeListener.accept(session, leader));
+                if (!answersReports) {
+                    to.activityReceived(report.alive());
+                    return;
+                }
+                to.reportReceived(
+                        report,
+                        answer -> back.send(() -> {
+                            if (!deaf.contains(from) && !log.isCut(from) && !log.isCut(leader)) {
+                                answered.accept(answer);
+                            }
+                        }));
+            });
+        }
+
+        @Override
         public boolean sendUnverified(MemberId leader, UnverifiedHeartbeat heartbeat) {
             return sendHeartbeats(leader, to -> to.unverifiedReceived(heartbeat));
         }
@@ -119,10 +187,15 @@ final class SimPeers {
                 return false;
             }
             boolean isLost = isLost();
+            Life sender = processes.get(from);
             wire.send(() -> {
-                if (!isLost && !log.isCut(from) && !log.isCut(leader)) {
+                if (!isLost && reaches(leader)) {
                     Life to = processes.get(leader);
                     to.clock().execute(() -> arrival.accept(to.core().peerInbox()));
+                } else if (isLost || !log.isCut(from)) {
+                    // A stream has no gaps: before another one carries anything, its member knows of the loss.
+                    connectedTo = null;
+                    sender.clock().execute(() -> sender.core().peerInbox().commandsLost());
                 }
             });
             return true;

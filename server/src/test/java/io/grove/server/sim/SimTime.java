@@ -15,6 +15,7 @@ public final class SimTime implements Ticker, Scheduler, Executor {
 
     private final PriorityQueue<Task> tasks =
             new PriorityQueue<>(Comparator.comparingLong(Task::atMs).thenComparingLong(Task::place));
+    private Runnable invariant = () -> {};
     private long nowMs;
     private long places;
 
@@ -63,6 +64,11 @@ public final class SimTime implements Ticker, Scheduler, Executor {
         }
     }
 
+    /** Runs a check after each task. */
+    public void afterEachStep(Runnable check) {
+        invariant = check;
+    }
+
     /** Advances the time. */
     public void advance(long ms) {
         long untilMs = nowMs + ms;
@@ -70,6 +76,7 @@ public final class SimTime implements Ticker, Scheduler, Executor {
             tasks.remove();
             nowMs = next.atMs();
             next.body().run();
+            invariant.run();
         }
         nowMs = untilMs;
     }

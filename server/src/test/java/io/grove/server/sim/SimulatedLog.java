@@ -98,6 +98,10 @@ public final class SimulatedLog {
         returned(id, Absence.STOPPED);
     }
 
+    Sabotage sabotage() {
+        return oracle.sabotage;
+    }
+
     /** When the present leader became ready. */
     long leaderReadyMs() {
         return leaderReadyMs;
@@ -443,6 +447,18 @@ public final class SimulatedLog {
             }
             known = new Leadership(term, Optional.ofNullable(now).map(replica -> replica.id), isReady);
             leadershipListener.leadershipChanged(known);
+        }
+
+        @Override
+        public void confirmLeadership(long askedTerm, long spacingMs, Runnable confirmed) {
+            time.schedule(
+                    () -> {
+                        boolean hasMajority = leader == this && term == askedTerm && isReachable();
+                        if (hasMajority || (oracle.sabotage.trustsItsRole() && known.isReadyHere())) {
+                            confirmed.run();
+                        }
+                    },
+                    1 + random.nextInt((int) spacingMs));
         }
 
         @Override

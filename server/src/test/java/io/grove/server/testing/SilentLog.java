@@ -14,6 +14,9 @@ public record SilentLog(Leadership leadership) implements ReplicatedLog {
     }
 
     @Override
+    public void confirmLeadership(long term, long spacingMs, Runnable confirmed) {}
+
+    @Override
     public ReplicationStatus status() {
         return new ReplicationStatus(ReplicationStatus.Role.FOLLOWER, 0, 0, 0, 0, 0);
     }

@@ -80,7 +80,7 @@ public final class GrpcEndpoint implements AutoCloseable {
     public GrpcEndpoint(EndpointServices services, String version, @Nullable EndpointTls tls) {
         this.services = services;
         GroveConfig config = services.config();
-        Headers headers = new Headers(config.ensemble(), services.log());
+        Headers headers = new Headers(config.ensemble(), services.log(), services.core()::staleMs);
         Spans spans = services.spans();
         this.calls = new UnaryAnswers(
                 services.meters(), services.ticker(), executor, config.get(Settings.REQUEST_TIMEOUT), spans != null);

@@ -6,13 +6,16 @@ import io.grove.api.v1.ResponseHeader;
 import io.grove.replication.ReplicatedLog;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.session.Answer;
+import java.util.function.LongSupplier;
 
 /** Creates the headers of answers. */
 final class Headers {
     private final GroveConfig.Ensemble ensemble;
     private final ReplicatedLog log;
+    private final LongSupplier staleness;
 
-    Headers(GroveConfig.Ensemble ensemble, ReplicatedLog log) {
+    Headers(GroveConfig.Ensemble ensemble, ReplicatedLog log, LongSupplier staleness) {
+        this.staleness = staleness;
         this.ensemble = ensemble;
         this.log = log;
     }
@@ -36,7 +39,7 @@ final class Headers {
 
     /** The header of the answer to a STALE read. Before this member has caught up, the staleness is unknown. */
     private ResponseHeader ofStale(Answer answer) {
-        long staleMs = log.status().staleMs();
+        long staleMs = staleness.getAsLong();
         ResponseHeader header = of(answer);
         return staleMs < 0
                 ? header

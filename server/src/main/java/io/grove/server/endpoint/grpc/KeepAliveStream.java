@@ -13,20 +13,29 @@ import io.grove.server.session.Credential;
 import io.grove.server.session.Reply.Refusal;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/** Heartbeats of sessions without a stream of their own: one at a time, each answered before the next is read. */
+/**
+ * Heartbeats of sessions without a stream of their own, answered in their order. Many wait for their confirmation
+ * together, because one stream may keep many sessions alive.
+ */
 final class KeepAliveStream implements StreamObserver<KeepAliveRequest> {
+    /** Further heartbeats are read when these are answered. */
+    private static final int UNANSWERED_MAX = 5_000;
+
     private final EndpointServices services;
     private final Headers headers;
     private final Executor executor;
     private final ServerCallStreamObserver<KeepAliveResponse> call;
     private final long requestTimeoutMs;
-    private boolean isAnswering;
+    private final ArrayDeque<Heartbeat> unanswered = new ArrayDeque<>();
     private boolean isHeldBack;
     private boolean isHalfClosed;
     private boolean isEnded;
+
+    private record Heartbeat(long sessionId, long start, CompletableFuture<Answer> answer) {}
 
     KeepAliveStream(
             EndpointServices services,
@@ -47,41 +56,49 @@ final class KeepAliveStream implements StreamObserver<KeepAliveRequest> {
     @Override
     public void onNext(KeepAliveRequest request) {
         long start = services.ticker().nanos();
-        Credential credential;
-        try {
-            credential = FieldMapping.credential(request.hasSession(), request.getSession());
-        } catch (RefusedException e) {
-            refuse(e.refusal(), start);
-            return;
-        }
+        Heartbeat heartbeat = new Heartbeat(request.getSession().getSessionId(), start, submit(request));
         synchronized (this) {
-            isAnswering = true;
+            unanswered.addLast(heartbeat);
+            isHeldBack = true;
+            readOn();
         }
-        CompletableFuture<Answer> future = services.core().pipeline().keepAlive(credential, requestTimeoutMs);
-        UnaryAnswers.whenAnswered(future, executor, answer -> answer(credential, answer, start));
+        UnaryAnswers.whenAnswered(heartbeat.answer(), executor, answer -> answerInOrder());
     }
 
-    private synchronized void answer(Credential credential, Answer answer, long start) {
-        isAnswering = false;
-        if (answer.reply() instanceof Refusal refusal) {
-            refuse(refusal, start);
-        } else if (!isEnded) {
-            call.onNext(KeepAliveResponse.newBuilder()
-                    .setHeader(headers.of(answer))
-                    .setSessionId(credential.sessionId().value())
-                    .build());
-            services.meters()
-                    .requestAnswered(
-                            Operation.KEEP_ALIVE,
-                            ServerMeters.OK,
-                            services.ticker().nanos() - start);
-            if (isHalfClosed) {
-                complete();
-            } else {
-                isHeldBack = true;
-                readOn();
-            }
+    private CompletableFuture<Answer> submit(KeepAliveRequest request) {
+        try {
+            Credential credential = FieldMapping.credential(request.hasSession(), request.getSession());
+            return services.core().pipeline().keepAlive(credential, requestTimeoutMs);
+        } catch (RefusedException e) {
+            return CompletableFuture.completedFuture(Answer.at(0, e.refusal()));
         }
+    }
+
+    private synchronized void answerInOrder() {
+        while (!isEnded
+                && !unanswered.isEmpty()
+                && unanswered.getFirst().answer().isDone()) {
+            answer(unanswered.removeFirst());
+        }
+        if (isHalfClosed && unanswered.isEmpty() && !isEnded) {
+            complete();
+        }
+        readOn();
+    }
+
+    private void answer(Heartbeat heartbeat) {
+        Answer answer = heartbeat.answer().join();
+        if (answer.reply() instanceof Refusal refusal) {
+            refuse(refusal, heartbeat.start());
+            return;
+        }
+        call.onNext(KeepAliveResponse.newBuilder()
+                .setHeader(headers.of(answer))
+                .setSessionId(heartbeat.sessionId())
+                .build());
+        services.meters()
+                .requestAnswered(
+                        Operation.KEEP_ALIVE, ServerMeters.OK, services.ticker().nanos() - heartbeat.start());
     }
 
     /**
@@ -89,7 +106,7 @@ final class KeepAliveStream implements StreamObserver<KeepAliveRequest> {
      * limit.
      */
     private synchronized void readOn() {
-        if (isHeldBack && !isEnded && call.isReady()) {
+        if (isHeldBack && !isEnded && call.isReady() && unanswered.size() < UNANSWERED_MAX) {
             isHeldBack = false;
             call.request(1);
         }
@@ -125,7 +142,7 @@ final class KeepAliveStream implements StreamObserver<KeepAliveRequest> {
     @Override
     public synchronized void onCompleted() {
         isHalfClosed = true;
-        if (!isAnswering && !isEnded) {
+        if (unanswered.isEmpty() && !isEnded) {
             complete();
         }
     }

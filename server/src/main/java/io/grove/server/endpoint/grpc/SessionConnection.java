@@ -40,7 +40,8 @@ final class SessionConnection implements StreamObserver<ConnectRequest> {
             ServerCallStreamObserver<ConnectResponse> call) {
         spans = services.spans();
         times = new StreamTimes(services.meters(), services.ticker(), services.audit(), Callers.current());
-        SessionDrain drain = new SessionDrain(services.config(), headers, call, times);
+        SessionDrain drain = new SessionDrain(
+                services.config(), headers, new MemberAddresses(services.members()::membership), call, times);
         SerialDrain serial = new SerialDrain(executor, drain::drain);
         // A request to the drain only uses the executor, so that it may be made under the state lock.
         stream = services.core()

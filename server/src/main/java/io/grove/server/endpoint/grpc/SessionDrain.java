@@ -15,6 +15,7 @@ import io.grove.server.endpoint.StreamTimes;
 import io.grove.server.metrics.Operation;
 import io.grove.server.pipeline.RequestPipeline;
 import io.grove.server.pipeline.SessionStream;
+import io.grove.server.session.ConfirmationTimes;
 import io.grove.server.session.OutboundFrame;
 import io.grove.server.session.RefusalReason;
 import io.grove.server.session.Reply.Refusal;
@@ -37,6 +38,7 @@ final class SessionDrain {
 
     private final GroveConfig config;
     private final Headers headers;
+    private final MemberAddresses members;
     private final ServerCallStreamObserver<ConnectResponse> call;
     private final StreamTimes times;
     private volatile @Nullable SessionStream stream;
@@ -45,9 +47,14 @@ final class SessionDrain {
     private boolean isEnded;
 
     SessionDrain(
-            GroveConfig config, Headers headers, ServerCallStreamObserver<ConnectResponse> call, StreamTimes times) {
+            GroveConfig config,
+            Headers headers,
+            MemberAddresses members,
+            ServerCallStreamObserver<ConnectResponse> call,
+            StreamTimes times) {
         this.config = config;
         this.headers = headers;
+        this.members = members;
         this.call = call;
         this.times = times;
     }
@@ -160,9 +167,10 @@ final class SessionDrain {
         }
         if (frame instanceof OutboundFrame.Opened opened) {
             times.opened(opened.sessionId());
-            response.setOpened(opened(opened));
+            response.setOpened(opened(opened).addAllMembers(members.takeNews(source)));
         } else if (frame instanceof OutboundFrame.Progress progress) {
-            response.setHeartbeatAck(HeartbeatAck.newBuilder().setZxid(progress.zxid()));
+            response.setHeartbeatAck(
+                    HeartbeatAck.newBuilder().setZxid(progress.zxid()).addAllMembers(members.takeNews(source)));
         } else if (frame instanceof OutboundFrame.ContactChanged changed) {
             response.setContactChanged(ContactChanged.newBuilder().setInContact(changed.inContact()));
         } else if (frame instanceof OutboundFrame.Closed closed) {
@@ -176,13 +184,14 @@ final class SessionDrain {
         }
     }
 
-    private Opened opened(OutboundFrame.Opened opened) {
+    private Opened.Builder opened(OutboundFrame.Opened opened) {
         byte[] secret = opened.secret();
         SessionCredential credential = secret == null
                 ? SessionCredential.newBuilder()
                         .setSessionId(opened.sessionId().value())
                         .build()
                 : FieldMapping.credential(opened.sessionId(), secret);
+        long limitMs = new ConfirmationTimes(config.get(Settings.TICK)).limitMs(opened.timeoutMs());
         return Opened.newBuilder()
                 .setSession(credential)
                 .setTimeout(FieldMapping.duration(opened.timeoutMs()))
@@ -193,6 +202,6 @@ final class SessionDrain {
                 .setRequestBytesMax(config.get(Settings.REQUEST_BYTES_MAX))
                 .setWatchesMax(config.get(Settings.WATCHES_MAX))
                 .setEphemeralsMax(opened.ephemeralsMax())
-                .build();
+                .setConfirmationLimit(FieldMapping.duration(limitMs));
     }
 }

@@ -95,7 +95,7 @@ final class SimEndpoint {
                 null,
                 member.time(),
                 member.time());
-        Headers headers = new Headers(CONFIG.ensemble(), member.log());
+        Headers headers = new Headers(CONFIG.ensemble(), member.log(), member.core()::staleMs);
         UnaryAnswers calls = new UnaryAnswers(METERS, member.time(), member.time(), REQUEST_TIMEOUT_MS, false);
         ScanCalls scans = new ScanCalls(
                 (page, caller) -> member.core().pipeline().submitUnary(page, caller, REQUEST_TIMEOUT_MS),

@@ -42,8 +42,8 @@ public final class SimSessionEndpoint {
                 clock,
                 clock);
         UnaryAnswers calls = new UnaryAnswers(METERS, clock, clock, REQUEST_TIMEOUT_MS, false);
-        service =
-                new SessionGrpcService(services, calls, new Headers(CONFIG.ensemble(), node.log()), clock, () -> clock);
+        service = new SessionGrpcService(
+                services, calls, new Headers(CONFIG.ensemble(), node.log(), node.core()::staleMs), clock, () -> clock);
     }
 
     private static GroveConfig config() {

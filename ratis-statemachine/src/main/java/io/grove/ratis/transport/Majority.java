@@ -1,0 +1,137 @@
+package io.grove.ratis.transport;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.Timestamp;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Proves that this member leads, from the answers of its followers. A follower that answers a request in the leader's
+ * term had not voted in a later term when the request was sent. When a majority has answered requests that were sent
+ * after some moment, no later leader was elected before that moment. The proof depends on no clock of another machine,
+ * and not on the role: Ratis lets a leader keep its role without a majority while it fills a new member.
+ *
+ * <p>Thread-safe; its lock is a leaf.
+ */
+public final class Majority {
+    /** Members ask several times a second; further questions are not answered. */
+    private static final int QUESTIONS_MAX = 10_000;
+
+    private final Map<RaftPeerId, Answer> answers = new ConcurrentHashMap<>();
+    private final Set<LongConsumer> appenders = ConcurrentHashMap.newKeySet();
+    private final ArrayDeque<Question> questions = new ArrayDeque<>();
+
+    /** Null while no question waits. */
+    private volatile @Nullable Demand demand;
+
+    /** A follower has answered a request of this term that was sent at this time. */
+    private record Answer(long term, long sentNanos) {}
+
+    private record Question(long term, long askedNanos, long spacingMs, Runnable confirmed) {}
+
+    /** The time of the newest question, and the shortest spacing of all. */
+    private record Demand(long askedNanos, long spacingMs) {}
+
+    /**
+     * Runs a task when a majority has confirmed this member as the leader of a term, after this call; never if it has
+     * lost that leadership.
+     *
+     * @param spacingMs a follower gets a heartbeat for this purpose when its last request is this old
+     * @param confirmed must be short, and must not block
+     */
+    public void confirm(RaftServer.Division division, long term, long spacingMs, Runnable confirmed) {
+        synchronized (this) {
+            if (questions.size() < QUESTIONS_MAX) {
+                Question question = new Question(term, Timestamp.currentTimeNanos(), spacingMs, confirmed);
+                questions.addLast(question);
+                demand = with(demand, question);
+            }
+        }
+        answerQuestions(division);
+        appenders.forEach(appender -> appender.accept(spacingMs));
+    }
+
+    private static Demand with(@Nullable Demand earlier, Question question) {
+        long spacingMs = earlier == null ? question.spacingMs() : Math.min(earlier.spacingMs(), question.spacingMs());
+        return new Demand(question.askedNanos(), spacingMs);
+    }
+
+    /** Whether a majority has answered requests of this term that were sent after this time. */
+    public boolean hasAnswered(RaftServer.Division division, long term, long sinceNanos) {
+        RaftConfiguration members = division.getRaftConf();
+        Collection<RaftPeer> previous = members.getPreviousPeers();
+        return hasAnswered(members.getCurrentPeers(), division.getId(), term, sinceNanos)
+                && (previous.isEmpty() || hasAnswered(previous, division.getId(), term, sinceNanos));
+    }
+
+    private boolean hasAnswered(Collection<RaftPeer> voters, RaftPeerId self, long term, long sinceNanos) {
+        int count = 0;
+        for (RaftPeer voter : voters) {
+            Answer answer = answers.get(voter.getId());
+            if (voter.getId().equals(self)
+                    || (answer != null && answer.term() == term && answer.sentNanos() - sinceNanos > 0)) {
+                count++;
+            }
+        }
+        return count > voters.size() / 2;
+    }
+
+    /** A follower in this term has answered a request of the same term. */
+    void answered(RaftServer.Division division, RaftPeerId follower, long term, long sentNanos) {
+        answers.put(follower, new Answer(term, sentNanos));
+        if (demand != null) {
+            answerQuestions(division);
+        }
+    }
+
+    private void answerQuestions(RaftServer.Division division) {
+        List<Runnable> confirmed = new ArrayList<>();
+        synchronized (this) {
+            // The term is read first: this member's own vote counts only if it was in the term after the question.
+            long term = division.getInfo().getCurrentTerm();
+            boolean leads = division.getInfo().isLeader();
+            int waiting = questions.size();
+            questions.removeIf(question -> !leads || question.term() != term);
+            while (!questions.isEmpty()
+                    && hasAnswered(division, term, questions.getFirst().askedNanos())) {
+                confirmed.add(questions.removeFirst().confirmed());
+            }
+            if (questions.size() < waiting) {
+                Demand left = null;
+                for (Question question : questions) {
+                    left = with(left, question);
+                }
+                demand = left;
+            }
+        }
+        confirmed.forEach(Runnable::run);
+    }
+
+    /** Milliseconds until a question needs a heartbeat to a follower whose last request was sent at this time. */
+    long beatWaitMs(long sentNanos) {
+        Demand now = demand;
+        return now == null || sentNanos - now.askedNanos() > 0
+                ? Long.MAX_VALUE
+                : now.spacingMs() - TimeUnit.NANOSECONDS.toMillis(Timestamp.currentTimeNanos() - sentNanos);
+    }
+
+    /** Adds a listener for the spacing of each new question. */
+    void add(LongConsumer appender) {
+        appenders.add(appender);
+    }
+
+    void remove(LongConsumer appender) {
+        appenders.remove(appender);
+    }
+}

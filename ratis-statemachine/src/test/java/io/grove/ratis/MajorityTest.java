@@ -1,0 +1,86 @@
+package io.grove.ratis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.grove.replication.Membership;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Only the answers of a majority prove that a member leads. */
+class MajorityTest {
+    @TempDir
+    Path folder;
+
+    @Test
+    void aMemberThatIsAloneIsConfirmedAtOnceAndOnlyForItsTerm() throws Exception {
+        try (TestGroup group = new TestGroup(folder, 1).start()) {
+            RatisNode leader = group.awaitLeader().node;
+            long term = leader.leadership().term();
+
+            assertThat(confirmation(leader, term - 1)).isNotDone();
+            assertThat(confirmation(leader, term)).isDone();
+        }
+    }
+
+    @Test
+    void oneFollowerOfTwoConfirmsALeaderWithoutALogEntry() throws Exception {
+        try (TestGroup group = patient()) {
+            RatisNode leader = group.awaitLeader().node;
+            RatisNode follower = group.anyFollower().node;
+            long term = leader.leadership().term();
+            CompletableFuture<Void> ofFollower = confirmation(follower, term);
+            group.kill(group.idOf(group.anyFollower()));
+            long last = leader.logEnd().index();
+
+            // The usual heartbeats, one each second, would need longer than the limit for these.
+            await().atMost(TestGroup.LIMIT).untilAsserted(() -> {
+                for (int i = 0; i < 50; i++) {
+                    confirmation(leader, term).get();
+                }
+            });
+
+            assertThat(leader.logEnd().index()).isEqualTo(last);
+            assertThat(ofFollower).isNotDone();
+        }
+    }
+
+    /** Ratis does not look at the majority while it waits for a new member. */
+    @Test
+    void aLeaderThatLosesItsMajorityWhileItFillsAMemberIsNotConfirmedAndStepsDown() throws Exception {
+        try (TestGroup group = patient()) {
+            TestMember leader = group.awaitLeader();
+            long term = leader.node.leadership().term();
+            Membership now = leader.node.membership();
+            CompletableFuture<Void> adding =
+                    leader.node.change(now, new Membership(0, true, now.voters(), List.of(TestPeers.next("n4"))));
+            confirmation(leader.node, term).get(TestGroup.LIMIT.toSeconds(), TimeUnit.SECONDS);
+            assertThat(adding).isNotDone();
+
+            group.ids().stream().filter(id -> !id.equals(group.idOf(leader))).forEach(group::kill);
+            CompletableFuture<Void> late = confirmation(leader.node, term);
+
+            await().atMost(TestGroup.LIMIT).until(() -> !leader.leads());
+            await().atMost(TestGroup.LIMIT).until(adding::isCompletedExceptionally);
+            assertThat(late).isNotDone();
+            assertThat(leader.failures).isEmpty();
+        }
+    }
+
+    /** Three members whose leader stays on a busy machine. */
+    private TestGroup patient() throws StartRefusedException {
+        TestGroup group = new TestGroup(folder, 3);
+        group.timing = new RatisSettings.Timing(2_000, 3_000, 3_000, 10_000, 0);
+        return group.start();
+    }
+
+    private static CompletableFuture<Void> confirmation(RatisNode node, long term) {
+        CompletableFuture<Void> confirmed = new CompletableFuture<>();
+        node.confirmLeadership(term, 1, () -> confirmed.complete(null));
+        return confirmed;
+    }
+}

@@ -1,0 +1,98 @@
+package io.grove.server.pipeline;
+
+import io.grove.replication.ReplicatedLog;
+import io.grove.server.session.ActivityReport;
+import io.grove.server.session.ActivityReporter;
+import io.grove.server.session.ActivitySink;
+import io.grove.server.session.Confirmation;
+import io.grove.server.session.ConfirmationTimes;
+import io.grove.server.session.SessionExpirer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The way of a report to the leader, and of its confirmation back (LEASE_WITHIN_SESSION). The leader first renews the
+ * sessions, and then asks its majority. It does not expire them within their timeout; and any later leader was elected
+ * after the report, and gives every session its full timeout. Nothing of this is written to the log.
+ *
+ * <p>Thread-safe; never takes the state lock.
+ */
+final class Confirmations {
+    private final Forwarder forwarder;
+    private final SessionExpirer expirer;
+    private final SilentLeader silent;
+    private final ConfirmationTimes times;
+    private final ActivityReporter reporter;
+    private volatile @Nullable ReplicatedLog log;
+
+    /** {@code newReporter} creates this member's reporter for a sink. */
+    Confirmations(
+            Forwarder forwarder,
+            SessionExpirer expirer,
+            SilentLeader silent,
+            ConfirmationTimes times,
+            Function<ActivitySink, ActivityReporter> newReporter) {
+        this.forwarder = forwarder;
+        this.expirer = expirer;
+        this.silent = silent;
+        this.times = times;
+        this.reporter = newReporter.apply(this::send);
+    }
+
+    ActivityReporter reporter() {
+        return reporter;
+    }
+
+    void start(ReplicatedLog startedLog) {
+        log = startedLog;
+    }
+
+    void leaderChanged() {
+        silent.leaderChanged();
+        reporter.leaderChanged();
+    }
+
+    /** The stream to the leader may have lost a report. */
+    void streamLost() {
+        silent.streamLost();
+        reporter.hurry();
+    }
+
+    private boolean send(ActivityReport report) {
+        if (forwarder.leadership().isReadyHere()) {
+            received(report, reporter::answered);
+            return true;
+        }
+        if (forwarder.otherLeader().isEmpty()) {
+            return false;
+        }
+        boolean needsBarrier = silent.needsBarrier(report);
+        if (!forwarder.sendReport(report)) {
+            silent.streamLost();
+            return false;
+        }
+        if (needsBarrier) {
+            silent.follow(report, reporter::answered);
+        }
+        return true;
+    }
+
+    /** On the leader: a member reports, perhaps this one. */
+    void received(ActivityReport report, Consumer<Confirmation> answer) {
+        ReplicatedLog started = log;
+        SessionExpirer.Renewed renewed = expirer.touched(report.alive()).orElse(null);
+        if (started == null || renewed == null) {
+            answer.accept(new Confirmation.NotLeading());
+            return;
+        }
+        Confirmation granted = new Confirmation.Granted(report.stamp(), renewed.refused());
+        started.confirmLeadership(renewed.term(), times.spacingMs(report), () -> answer.accept(granted));
+    }
+
+    /** Another member has answered a report. */
+    void answered(Confirmation answer) {
+        silent.answered();
+        reporter.answered(answer);
+    }
+}

@@ -1,0 +1,65 @@
+package io.grove.server.pipeline;
+
+import io.grove.server.session.Answer;
+import io.grove.server.session.RefusalReason;
+import io.grove.server.session.Renewal;
+import io.grove.server.session.Reply;
+import io.grove.server.state.LocalState;
+import io.grove.tree.SessionId;
+import java.util.concurrent.CompletableFuture;
+
+/** One heartbeat of a client without a stream, until it is answered. Compared by identity. */
+final class KeepAliveCall implements Renewal {
+    private final LocalState state;
+    private final SessionId sessionId;
+    private final long timeoutMs;
+    private final CompletableFuture<Answer> answer = new CompletableFuture<>();
+
+    KeepAliveCall(LocalState state, SessionId sessionId, long timeoutMs) {
+        this.state = state;
+        this.sessionId = sessionId;
+        this.timeoutMs = timeoutMs;
+    }
+
+    CompletableFuture<Answer> answer() {
+        return answer;
+    }
+
+    @Override
+    public SessionId sessionId() {
+        return sessionId;
+    }
+
+    @Override
+    public long timeoutMs() {
+        return timeoutMs;
+    }
+
+    @Override
+    public int takeHeartbeats() {
+        return 1;
+    }
+
+    @Override
+    public boolean isOver() {
+        return state.current().sessions().find(sessionId) == null;
+    }
+
+    @Override
+    public void confirmed(int heartbeats) {
+        complete(new Reply.KeptAlive());
+    }
+
+    @Override
+    public void abandon() {
+        complete(isOver() ? expired(sessionId) : UNCONFIRMED);
+    }
+
+    static Reply.Refusal expired(SessionId sessionId) {
+        return Reply.Refusal.of(RefusalReason.SESSION_EXPIRED, "session " + sessionId + " does not exist");
+    }
+
+    private void complete(Reply reply) {
+        answer.complete(Answer.at(state.current().zxid(), reply));
+    }
+}

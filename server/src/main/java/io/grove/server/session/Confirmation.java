@@ -1,0 +1,24 @@
+package io.grove.server.session;
+
+import io.grove.tree.SessionId;
+import java.util.Set;
+
+/** The answer to an {@link ActivityReport}. */
+public sealed interface Confirmation {
+    /**
+     * The leader has renewed the sessions of a report, and a majority has confirmed the leader afterwards. So none of
+     * them expires before its timeout has passed since the report was made, whoever leads by then.
+     *
+     * @param stamp the stamp of the report
+     * @param refused the exceptions: sessions that the leader does not know, or whose expiry it has proposed
+     */
+    record Granted(long stamp, Set<SessionId> refused) implements Confirmation {
+        /** Copies the set. */
+        public Granted {
+            refused = Set.copyOf(refused);
+        }
+    }
+
+    /** The member that received the report does not lead, or not yet. */
+    record NotLeading() implements Confirmation {}
+}

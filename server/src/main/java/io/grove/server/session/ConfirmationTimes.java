@@ -1,0 +1,37 @@
+package io.grove.server.session;
+
+/**
+ * The times that follow from the tick. A confirmation usually takes up to two ticks: a heartbeat waits for the next
+ * report, and the report for the leader's next heartbeats to its followers.
+ *
+ * @param tickMs how often a member reports
+ */
+public record ConfirmationTimes(long tickMs) {
+    /** The delay of an urgent report, and of the leader's heartbeats for it. It limits their rate. */
+    public static final long URGENT_MS = 20;
+
+    private static final long LIMIT_MIN_MS = 750;
+
+    /** The age from which a report without an answer shows a fault. */
+    public long overdueMs() {
+        return Math.max(LIMIT_MIN_MS, 3 * tickMs);
+    }
+
+    /**
+     * How long a member keeps a client whose session it cannot confirm. An idle client sends its heartbeat after a
+     * third of the timeout, so that more than two fifths are left to reach another member.
+     */
+    public long limitMs(long timeoutMs) {
+        return Math.max(overdueMs(), timeoutMs / 5);
+    }
+
+    /** Whether two ticks are too long for the answer to a heartbeat: kazoo waits for as little as a sixth of 2 s. */
+    public boolean isUrgent(long timeoutMs) {
+        return timeoutMs < 16 * tickMs;
+    }
+
+    /** The time between two heartbeats of the leader to a follower while a report waits for the majority. */
+    public long spacingMs(ActivityReport report) {
+        return report.isUrgent() ? URGENT_MS : Math.max(URGENT_MS, tickMs * 4 / 5);
+    }
+}

@@ -1,0 +1,178 @@
+package io.grove.server.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grove.server.pipeline.OpenSessionParams;
+import io.grove.server.pipeline.SessionStream;
+import io.grove.server.session.Answer;
+import io.grove.server.session.AnswerEncoder;
+import io.grove.server.session.Credential;
+import io.grove.server.session.OutboundFrame;
+import io.grove.server.session.RefusalReason;
+import io.grove.server.session.Renewal;
+import io.grove.server.session.Reply;
+import io.grove.server.sim.Nemesis.Fault;
+import io.grove.tree.Caller;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Only a leader's confirmation answers a heartbeat and proves contact. */
+class ConfirmationsTest {
+    private static final long TIMEOUT_MS = 10_000;
+    private static final long TICK_MS = 250;
+    private static final long STALENESS_MAX_MS = 5_000;
+    private static final int FOREVER_MS = 600_000;
+    private static final OutboundFrame SENT_AWAY = new OutboundFrame.Ended(Renewal.UNCONFIRMED);
+
+    private final SimEnsemble ensemble = SimEnsemble.withDefaultTiming(1);
+
+    @BeforeEach
+    void settle() {
+        ensemble.time.advance(2_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void eachHeartbeatHasOneAnswerAndNoneIsInTheLog(boolean atLeader) {
+        SessionStream stream = connect(node(atLeader));
+        open(stream, TIMEOUT_MS);
+        long zxid = ensemble.oracle.zxid();
+
+        for (int i = 0; i < 30; i++) {
+            stream.heartbeat();
+            ensemble.time.advance(100);
+        }
+        ensemble.time.advance(2 * TICK_MS);
+
+        assertThat(frames(stream)).hasSize(30).containsOnly(new OutboundFrame.Progress(zxid));
+        assertThat(ensemble.oracle.zxid()).isEqualTo(zxid);
+    }
+
+    @Test
+    void theHeartbeatOfAShortSessionDoesNotWaitForATick() {
+        SessionStream stream = connect(node(false));
+        open(stream, 2_000);
+
+        for (int i = 0; i < 10; i++) {
+            stream.heartbeat();
+            ensemble.time.advance(60);
+            assertThat(frames(stream)).singleElement().isInstanceOf(OutboundFrame.Progress.class);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CUT_OFF,true", "CUT_OFF,false", "MUTE,false", "DEAF,false"})
+    void aMemberWithoutConfirmationsSendsItsClientsAwayAndLosesContact(Fault fault, boolean atLeader) {
+        SimNode node = node(atLeader);
+        SessionStream stream = connect(node);
+        Credential session = open(stream, TIMEOUT_MS);
+        new Nemesis(ensemble).inflict(fault, node, FOREVER_MS);
+
+        stream.heartbeat();
+        CompletableFuture<Answer> call = node.core().pipeline().keepAlive(session, FOREVER_MS);
+        ensemble.time.advance(TIMEOUT_MS / 5 - 1);
+        assertThat(frames(stream)).isEmpty();
+        assertThat(call).isNotDone();
+
+        ensemble.time.advance(TICK_MS + 1);
+        assertThat(frames(stream)).containsExactly(SENT_AWAY);
+        assertThat(call).isCompletedWithValueMatching(answer -> answer.reply().equals(Renewal.UNCONFIRMED));
+        SessionStream again = connect(node);
+        again.attach(session, 0);
+        assertThat(frames(again)).containsExactly(SENT_AWAY);
+
+        ensemble.time.advance(STALENESS_MAX_MS - TIMEOUT_MS / 5);
+        assertThat(node.core().isInContact()).isFalse();
+        assertThat(node.core().staleMs()).isGreaterThan(STALENESS_MAX_MS);
+
+        ensemble.heal();
+        ensemble.time.advance(3 * TICK_MS);
+        assertThat(node.core().isInContact()).isTrue();
+    }
+
+    @Test
+    void aStreamStaysThroughAnElection() {
+        SessionStream stream = connect(node(false));
+        open(stream, TIMEOUT_MS);
+
+        stream.heartbeat();
+        ensemble.log.dropLeader();
+        ensemble.time.advance(1_000);
+        assertThat(frames(stream)).isEmpty();
+        ensemble.log.elect();
+        ensemble.time.advance(TIMEOUT_MS / 3);
+
+        assertThat(frames(stream)).singleElement().isInstanceOf(OutboundFrame.Progress.class);
+    }
+
+    @Test
+    void aLeaderOfAnEarlierVersionConfirmsByBarriers() {
+        ensemble.leaveReportsUnanswered();
+        ensemble.log.dropLeader();
+        ensemble.log.elect();
+        ensemble.time.advance(2 * STALENESS_MAX_MS);
+        SimNode follower = node(false);
+        assertThat(follower.core().isInContact()).isTrue();
+        SessionStream stream = connect(follower);
+        open(stream, TIMEOUT_MS);
+
+        stream.heartbeat();
+        ensemble.time.advance(2 * TICK_MS);
+        assertThat(frames(stream)).singleElement().isInstanceOf(OutboundFrame.Progress.class);
+
+        new Nemesis(ensemble).inflict(Fault.MUTE, follower, FOREVER_MS);
+        stream.heartbeat();
+        ensemble.time.advance(TIMEOUT_MS / 3);
+        assertThat(frames(stream)).containsExactly(SENT_AWAY);
+    }
+
+    @Test
+    void aHeartbeatOfASessionThatEndsMeanwhileSaysSo() {
+        SimNode follower = node(false);
+        Credential session = open(connect(follower), TIMEOUT_MS);
+        ensemble.time.advance(TICK_MS - ensemble.time.nowMs() % TICK_MS + 1);
+
+        CompletableFuture<Answer> call = follower.core().pipeline().keepAlive(session, FOREVER_MS);
+        CompletableFuture<Answer> closing =
+                node(true).core().pipeline().closeSession(session, Caller.ANONYMOUS, FOREVER_MS);
+        ensemble.time.advance(TICK_MS);
+
+        assertThat(closing).isCompletedWithValueMatching(answer -> !answer.isRefused());
+        assertThat(call)
+                .isCompletedWithValueMatching(answer -> answer.reply() instanceof Reply.Refusal refusal
+                        && refusal.reason() == RefusalReason.SESSION_EXPIRED);
+    }
+
+    private SimNode node(boolean leads) {
+        return ensemble.nodes().stream()
+                .filter(node -> ensemble.leads(node) == leads)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private SessionStream connect(SimNode to) {
+        return to.core().pipeline().connect(Caller.ANONYMOUS, ensemble.time, () -> {}, AnswerEncoder.NONE);
+    }
+
+    private Credential open(SessionStream stream, long timeoutMs) {
+        stream.open(new OpenSessionParams(timeoutMs, "test"));
+        ensemble.time.advance(100);
+        OutboundFrame.Opened opened = (OutboundFrame.Opened) stream.outbox().poll();
+        return new Credential(opened.sessionId(), opened.secret());
+    }
+
+    static List<OutboundFrame> frames(SessionStream stream) {
+        List<OutboundFrame> frames = new ArrayList<>();
+        for (OutboundFrame frame = stream.outbox().poll();
+                frame != null;
+                frame = stream.outbox().poll()) {
+            frames.add(frame);
+        }
+        return frames;
+    }
+}
