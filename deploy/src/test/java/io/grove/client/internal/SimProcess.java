@@ -8,6 +8,7 @@ import io.grove.server.sim.SimEnsemble;
 import io.grove.server.sim.SimNode;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The process of one real client in a simulated ensemble. */
@@ -17,6 +18,8 @@ public final class SimProcess {
     private final StreamClient client;
     private final Interference interference;
     private @Nullable SimStream stream;
+    private @Nullable SimNode dialledNode;
+    private Predicate<SimNode> reachable = node -> true;
 
     /**
      * A client that does nothing yet.
@@ -59,7 +62,22 @@ public final class SimProcess {
                 .orElseThrow();
         SimStream dialled = new SimStream(ensemble, node, clock, listener, frames, interference);
         stream = dialled;
+        dialledNode = node;
+        reachOnly(reachable);
         return dialled;
+    }
+
+    /** Whether it has dialled this member last. */
+    public boolean isAt(SimNode node) {
+        return node.equals(dialledNode);
+    }
+
+    /** From now on everything to and from other members is lost, without a notification. */
+    public void reachOnly(Predicate<SimNode> members) {
+        reachable = members;
+        if (dialledNode != null && !members.test(dialledNode)) {
+            loseEverything();
+        }
     }
 
     /** Stands still for a while, as in a long garbage collection. */
