@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# What cron runs on each machine: waits for the others, since one of them may fail.
+# What cron runs on each machine: waits for the others, since one of them may fail. A job that is not to be
+# repeated after a failure needs only `grove lock PATH --once-within 10m -- JOB`.
 #
 #   cron.sh NIGHT
 set -euo pipefail

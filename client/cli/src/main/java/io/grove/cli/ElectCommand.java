@@ -20,8 +20,9 @@ import picocli.CommandLine.Command;
         description = {
             "Stands for election at PATH and runs COMMAND while elected. When the leadership is lost, the program is"
                     + " ended as by 'grove lock', and this command stands for election again.",
-            "It ends when the program ends by itself, or at a signal. The program finds GROVE_ELECTION_PATH and"
-                    + " GROVE_FENCING_TOKEN in its environment. --wait limits the wait for the first election."
+            "It ends when the program and all processes that it started have ended by themselves, or at a signal."
+                    + " The program finds GROVE_ELECTION_PATH and GROVE_FENCING_TOKEN in its environment."
+                    + " --wait limits the wait for the first election."
         },
         footer = {
             "",
@@ -46,7 +47,7 @@ final class ElectCommand extends HoldingCommand {
     /** One candidacy, with a session of its own; empty when it is over and another one has to follow. */
     private OptionalInt lead(SignalRelay signals) throws InterruptedException {
         try (GroveClient client = connect()) {
-            LeaderElection election = new LeaderElection(client, path(), name().getBytes(UTF_8));
+            LeaderElection election = new LeaderElection(client, path(), name().getBytes(UTF_8)).withNaming(naming());
             Optional<Leadership> elected =
                     await(election.campaign(), hasLed ? null : connection().waitingLimit(), signals);
             if (elected.isEmpty()) {

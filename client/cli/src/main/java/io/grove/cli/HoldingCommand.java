@@ -2,12 +2,14 @@ package io.grove.cli;
 
 import io.grove.Grove;
 import io.grove.cli.program.CannotStartException;
+import io.grove.cli.program.Job;
 import io.grove.cli.program.LeaseGuard;
 import io.grove.cli.program.Program;
 import io.grove.cli.program.SignalRelay;
 import io.grove.client.ClientConfig;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
+import io.grove.client.recipe.Naming;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -38,9 +40,6 @@ abstract class HoldingCommand extends ConnectedCommand {
     /** What {@link ClientConfig} accepts of a client's name after "grove ". */
     private static final int NAME_MAX = 194;
 
-    private static final int GRACE_DIVISOR = 5;
-    private static final int LAST_DIVISOR = 20;
-
     @Parameters(index = "0", paramLabel = "PATH")
     private String path = "";
 
@@ -69,6 +68,12 @@ abstract class HoldingCommand extends ConnectedCommand {
             description = "What others see of you. Default: user, host and process")
     private @Nullable String name;
 
+    @Option(
+            names = "--naming",
+            paramLabel = "grove|curator|kazoo",
+            description = "Names the znode so that programs which use this library wait for it. Default: grove")
+    private Naming naming = Naming.GROVE;
+
     /**
      * What the session holds.
      *
@@ -82,6 +87,15 @@ abstract class HoldingCommand extends ConnectedCommand {
 
     final String path() {
         return path;
+    }
+
+    final Naming naming() {
+        return naming;
+    }
+
+    /** Whether the program is to be started, now that all is ready for that. If not, this has said why. */
+    boolean admits(GroveClient client) throws InterruptedException {
+        return true;
     }
 
     final String name() {
@@ -104,7 +118,10 @@ abstract class HoldingCommand extends ConnectedCommand {
         return Grove.connect(config.withSessionTimeout(sessionTimeout).withClientName("grove " + name()));
     }
 
-    /** Heartbeats are a third of the timeout apart, so even a healthy session is certain only for the other two. */
+    /**
+     * Heartbeats are a third of the timeout apart, so even a healthy session is certain for less than the other two. The
+     * guard shortens a grace that is just below this limit.
+     */
     private void checkGrace(Duration timeout, String whatItIs) {
         long certainMs = timeout.toMillis() * 2 / 3;
         if (grace != null && grace.toMillis() >= certainMs) {
@@ -157,31 +174,43 @@ abstract class HoldingCommand extends ConnectedCommand {
         return TAKEN;
     }
 
-    /** Runs the program: its exit code, or empty when what it relies on was lost. */
+    /** Runs the program until all its processes have ended: its exit code, or empty when what it relies on was lost. */
     final OptionalInt run(GroveClient client, Holding holding, SignalRelay signals) throws InterruptedException {
         if (signals.stopped().isDone()) {
             return OptionalInt.of(STOPPED);
         }
         Duration timeout = client.connected().join().timeout();
         checkGrace(timeout, "the session timeout that the ensemble grants (session.timeout.max)");
-        LeaseGuard guard = new LeaseGuard(
-                client::leaseRemaining,
-                holding.ended(),
-                grace == null ? timeout.dividedBy(GRACE_DIVISOR) : grace,
-                timeout.dividedBy(LAST_DIVISOR));
-        Program program;
+        Duration wanted = grace == null ? LeaseGuard.defaultGrace(timeout) : grace;
+        LeaseGuard guard = LeaseGuard.of(client::leaseRemaining, holding.ended(), timeout, wanted);
+        if (guard.grace().compareTo(wanted) < 0) {
+            output().remark("--grace is shortened to " + guard.grace().toMillis()
+                    + "ms: no more may be left of a healthy session");
+        }
+        Map<String, String> variables =
+                Map.of(pathVariable(), path, "GROVE_FENCING_TOKEN", Long.toString(holding.fencingToken()));
         try {
-            program = Program.start(
-                    words, Map.of(pathVariable(), path, "GROVE_FENCING_TOKEN", Long.toString(holding.fencingToken())));
+            Program.require(words.get(0));
+            if (!admits(client)) {
+                return OptionalInt.of(TAKEN);
+            }
+            if (guard.isLost()) {
+                return OptionalInt.empty();
+            }
+            try (Job job = Job.start(words, variables, this::explainOutliving)) {
+                signals.runs(job);
+                return guard.await(job);
+            } finally {
+                signals.ended();
+            }
         } catch (CannotStartException e) {
             output().failure("NOT_STARTED", String.valueOf(e.getMessage()), Optional.empty());
             return OptionalInt.of(e.exitCode());
         }
-        signals.runs(program);
-        try {
-            return guard.await(program);
-        } finally {
-            signals.ended();
-        }
+    }
+
+    private void explainOutliving(String processes) {
+        output().remark("the program has ended, but " + path + " is not released while processes that it started run: "
+                + processes);
     }
 }

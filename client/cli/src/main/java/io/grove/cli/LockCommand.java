@@ -22,7 +22,8 @@ import picocli.CommandLine.Option;
         customSynopsis = "grove lock [OPTIONS] PATH -- COMMAND [ARGUMENTS]",
         description = {
             "Waits for the lock at PATH and runs COMMAND while holding it. Signals reach the program, and this command"
-                    + " ends with its exit code.",
+                    + " ends with its exit code. The lock is held until all processes that the program started have"
+                    + " ended, too.",
             "The program is asked to end (SIGTERM) when the session may soon be over, for example when the network"
                     + " fails, and killed before another client can get the lock. It finds GROVE_LOCK_PATH and"
                     + " GROVE_FENCING_TOKEN in its environment.",
@@ -30,8 +31,9 @@ import picocli.CommandLine.Option;
         },
         footer = {
             "",
-            "Exit codes: that of the program; 75 the lock was lost, 76 it was not free in time, 126 and 127 the program"
-                    + " can't be executed or does not exist; before it starts also those of other commands."
+            "Exit codes: that of the program; 75 the lock was lost, 76 it was not free in time or --once-within"
+                    + " forbids the run, 126 and 127 the program can't be executed or does not exist; before it starts"
+                    + " also those of other commands."
         })
 final class LockCommand extends HoldingCommand {
     @Option(names = "--try", description = "Does not wait: exit code 76 if the lock is taken.")
@@ -46,11 +48,23 @@ final class LockCommand extends HoldingCommand {
             description = "This number of clients may hold the lock at the same time; the same for all of them.")
     private @Nullable Integer slots;
 
+    @Option(
+            names = "--once-within",
+            paramLabel = "TIME",
+            description = "For cron on several machines: as --try, and exit code 76 also if a command with this option"
+                    + " has started its program less than this time ago.",
+            converter = ConnectionOptions.Time.class)
+    private @Nullable Duration onceWithin;
+
     @Override
     public Integer call() throws Exception {
         if (isShared && slots != null) {
             throw wrongUsage("--shared and --slots exclude each other");
         }
+        if (onceWithin != null && (isShared || slots != null)) {
+            throw wrongUsage("--once-within excludes --shared and --slots");
+        }
+        isTry |= onceWithin != null;
         Reachability.require(connection().servers(), connection().waiting());
         Duration limit = connection().waitingLimit();
         if (isTry && limit == null) {
@@ -76,6 +90,10 @@ final class LockCommand extends HoldingCommand {
                 if (e.reason() == Reason.SESSION_EXPIRED) {
                     return OptionalInt.empty();
                 }
+                if (isTry && isOfOtherKind(e)) {
+                    output().failure("TAKEN", String.valueOf(e.getMessage()), Optional.of(path()));
+                    return OptionalInt.of(TAKEN);
+                }
                 throw e;
             }
             if (held.isEmpty()) {
@@ -91,10 +109,29 @@ final class LockCommand extends HoldingCommand {
         }
     }
 
+    /** Whether the path is in use as another kind of queue. Other bad arguments concern the contender's own znode. */
+    private boolean isOfOtherKind(GroveException failure) {
+        return failure.reason() == Reason.BAD_ARGUMENTS && failure.path().equals(Optional.of(path()));
+    }
+
     private Optional<Held> acquire(DistributedLock lock, @Nullable Duration limit, SignalRelay signals) {
         return isTry
                 ? await(lock.tryAcquireAsync(), limit, signals).flatMap(outcome -> outcome)
                 : await(lock.acquireAsync(), limit, signals);
+    }
+
+    /** The record comes before the start, so that no failure of the program or of this process leads to a second run. */
+    @Override
+    boolean admits(GroveClient client) throws InterruptedException {
+        RunRecord record = RunRecord.ofLock(path());
+        if (onceWithin == null || record.claim(client, name(), onceWithin)) {
+            return true;
+        }
+        output().failure(
+                        "TAKEN",
+                        "the program was started a short time ago; " + record.path() + " says by whom",
+                        Optional.of(path()));
+        return false;
     }
 
     @Override
@@ -104,12 +141,15 @@ final class LockCommand extends HoldingCommand {
 
     private DistributedLock lock(GroveClient client) {
         if (isShared) {
-            return new DistributedReadWriteLock(client, path()).readLock();
+            return new DistributedReadWriteLock(client, path())
+                    .withNaming(naming())
+                    .readLock();
         }
         try {
-            return slots == null
+            DistributedLock lock = slots == null
                     ? new DistributedLock(client, path())
                     : new DistributedSemaphore(client, path(), slots).permit();
+            return lock.withNaming(naming());
         } catch (IllegalArgumentException e) {
             throw wrongUsage(String.valueOf(e.getMessage()));
         }

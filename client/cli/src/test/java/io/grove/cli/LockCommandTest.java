@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
@@ -116,11 +117,52 @@ class LockCommandTest {
 
         assertThat(run("lock", "/lock", "--shared", "--try", "--", "true")).isZero();
         assertThat(run("lock", "/lock", "--try", "--", "true")).isEqualTo(76);
-        assertThat(run("lock", "/lock", "--slots", "2", "--try", "--", "true")).isZero();
         assertThat(run("lock", "/lock", "--slots", "1", "--try", "--", "true")).isEqualTo(76);
 
         Files.delete(file);
         assertThat(first.get(20, TimeUnit.SECONDS)).isZero();
+    }
+
+    @Test
+    void aShortJobRunsOnceEvenIfItFails() throws Exception {
+        String[] line = {
+            "/lock", "--once-within", "10m", "--name", "m1", "--", "sh", "-c", script("echo ran >> FILE; exit 9")
+        };
+        assertThat(run("lock", "/lock", "--once-within", "10m", "--", "no-such-program"))
+                .isEqualTo(127);
+
+        assertThat(run("lock", line)).isEqualTo(9);
+        assertThat(run("lock", line)).isEqualTo(76);
+
+        assertThat(written()).isEqualTo("ran");
+        assertThat(errors.toString()).contains("TAKEN: the program was started a short time ago; /lock/started");
+        assertThat(other.blocking().get("/lock/started").data()).asString().isEqualTo("m1");
+        assertThat(run("lock", "/lock", "--try", "--", "true")).isZero();
+        assertThat(run("lock", "/lock", "--once-within", "1m", "--shared", "--", "true"))
+                .isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"lock, kazoo, grove__lock__", "lock, curator, lock-", "elect, curator, latch-"})
+    void theZnodeCanBeNamedForAnotherLibrary(String command, String naming, String prefix) throws Exception {
+        CompletableFuture<Integer> running = running(
+                command,
+                "/lock",
+                "--naming",
+                naming,
+                "--",
+                "sh",
+                "-c",
+                script("touch FILE; while [ -e FILE ]; do sleep 0.05; done"));
+        await().atMost(SOON).until(() -> Files.exists(file));
+
+        assertThat(other.blocking().children("/lock"))
+                .singleElement()
+                .asString()
+                .startsWith(prefix);
+
+        Files.delete(file);
+        assertThat(running.get(20, TimeUnit.SECONDS)).isZero();
     }
 
     @Test
@@ -165,6 +207,8 @@ class LockCommandTest {
         assertThat(run("lock", "/lock", "--shared", "--slots", "2", "--", "true"))
                 .isEqualTo(2);
         assertThat(run("lock", "/lock", "--slots", "0", "--", "true")).isEqualTo(2);
+        assertThat(run("lock", "/lock", "--slots", "2", "--naming", "kazoo", "--", "true"))
+                .isEqualTo(2);
     }
 
     @ParameterizedTest

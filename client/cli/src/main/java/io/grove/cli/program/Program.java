@@ -3,24 +3,17 @@ package io.grove.cli.program;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /**
  * A program that was started with the standard input and output of this one. Its words are taken as they are, without a
- * shell. Thread-safe.
+ * shell. Where the system can do that, it is killed when the thread that started it ends. Thread-safe.
  */
-public final class Program {
+public final class Program implements Running {
     private final Process process;
     private final CompletableFuture<Integer> ended;
-
-    /** What the program had started when it was asked to end: without their parent they are not found any more. */
-    private final Set<ProcessHandle> asked = ConcurrentHashMap.newKeySet();
 
     private Program(Process process) {
         this.process = process;
@@ -28,17 +21,14 @@ public final class Program {
     }
 
     /**
-     * Starts a program that is killed when this process is killed, where the system can do that.
+     * Starts a program.
      *
      * @param words the program and its arguments
      * @param variables added to the environment
      * @throws CannotStartException when there is no such program, or it can't be executed
      */
     public static Program start(List<String> words, Map<String, String> variables) throws CannotStartException {
-        Executables.require(words.get(0));
-        List<String> all = new ArrayList<>(Tether.words());
-        all.addAll(words);
-        return new Program(start(all, variables, Redirect.INHERIT));
+        return new Program(start(words, variables, Redirect.INHERIT));
     }
 
     /**
@@ -50,7 +40,6 @@ public final class Program {
      */
     public static Program startWithInput(List<String> words, Map<String, String> variables, byte[] input)
             throws CannotStartException {
-        Executables.require(words.get(0));
         Process process = start(words, variables, Redirect.PIPE);
         Thread writer = new Thread(() -> write(input, process), "grove-input");
         writer.setDaemon(true);
@@ -63,6 +52,11 @@ public final class Program {
         return Executables.find(name).isPresent();
     }
 
+    /** Checks that there is a program with this name, and that it can be executed. */
+    public static void require(String name) throws CannotStartException {
+        Executables.require(name);
+    }
+
     private static void write(byte[] input, Process process) {
         try (OutputStream to = process.getOutputStream()) {
             to.write(input);
@@ -73,7 +67,9 @@ public final class Program {
 
     private static Process start(List<String> words, Map<String, String> variables, Redirect input)
             throws CannotStartException {
-        ProcessBuilder builder = new ProcessBuilder(words).inheritIO().redirectInput(input);
+        require(words.get(0));
+        ProcessBuilder builder =
+                new ProcessBuilder(Wrappers.killedWithParent(words)).inheritIO().redirectInput(input);
         builder.environment().putAll(variables);
         try {
             return builder.start();
@@ -87,24 +83,18 @@ public final class Program {
         return ended.copy();
     }
 
-    /** Asks the program and all that it has started to end. */
+    ProcessHandle handle() {
+        return process.toHandle();
+    }
+
+    /** Asks the program and its descendants to end; the program first, so that it starts nothing more. */
+    @Override
     public void terminate() {
-        List<ProcessHandle> all = all();
-        asked.addAll(all);
-        all.forEach(ProcessHandle::destroy);
+        Processes.withDescendants(List.of(handle())).forEach(ProcessHandle::destroy);
     }
 
-    /** Kills the program and all that it has started, also what has outlived it after {@link #terminate}. */
-    public void kill() {
-        all().forEach(ProcessHandle::destroyForcibly);
-    }
-
-    /** The program first, so that it starts nothing more while the others are ended. */
-    private List<ProcessHandle> all() {
-        return Stream.concat(Stream.of(process.toHandle()), asked.stream())
-                .distinct()
-                .flatMap(one -> Stream.concat(Stream.of(one), one.descendants()))
-                .distinct()
-                .toList();
+    /** Kills the program and its descendants. */
+    void kill() {
+        Processes.withDescendants(List.of(handle())).forEach(ProcessHandle::destroyForcibly);
     }
 }

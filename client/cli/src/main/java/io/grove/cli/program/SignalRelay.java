@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 public final class SignalRelay implements AutoCloseable {
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private final EndSignals signals = new EndSignals(this::received);
-    private volatile @Nullable Program program;
+    private volatile @Nullable Running program;
 
     /** Completes at the first signal. */
     public CompletableFuture<Void> stopped() {
@@ -18,7 +18,7 @@ public final class SignalRelay implements AutoCloseable {
     }
 
     /** From now on, this program gets the signals. */
-    public void runs(Program started) {
+    public void runs(Running started) {
         program = started;
         if (stopped.isDone()) {
             started.terminate();
@@ -32,9 +32,10 @@ public final class SignalRelay implements AutoCloseable {
 
     private void received(String signal) {
         stopped.complete(null);
-        Program running = program;
+        Running running = program;
         // Ctrl-C reaches all programs of a terminal, and some continue after it.
-        if (running != null && !(signal.equals(EndSignals.INTERRUPT) && Terminals.isInput())) {
+        if (running != null
+                && !(signal.equals(EndSignals.INTERRUPT) && running.isInForeground() && Terminals.isInput())) {
             running.terminate();
         }
     }

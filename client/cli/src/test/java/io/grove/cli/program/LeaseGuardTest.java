@@ -2,7 +2,6 @@ package io.grove.cli.program;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,12 +11,17 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** A program and the lease of the session that it relies on. */
+/** A job and the lease of the session that it relies on. */
 @Timeout(60)
 class LeaseGuardTest {
     private static final Duration SOON = Duration.ofSeconds(20);
@@ -25,24 +29,54 @@ class LeaseGuardTest {
     private static final Duration LAST = Duration.ofSeconds(1);
 
     private final CompletableFuture<Void> over = new CompletableFuture<>();
+    private final CompletableFuture<String> outlived = new CompletableFuture<>();
     private volatile Duration remaining = Duration.ofSeconds(10);
 
     @TempDir
     private Path folder;
 
     private Path file;
+    private Job job;
 
     @BeforeEach
     void name() {
         file = folder.resolve("written");
     }
 
+    @AfterEach
+    void end() {
+        if (job != null) {
+            job.close();
+        }
+    }
+
+    /** Ways to leave a process behind. */
+    static List<String> escapes() {
+        return List.of("", "setsid", "setsid env -i", "prlimit --locks=unlimited: setsid");
+    }
+
+    /** A program that ends at once, and leaves an orphan that ignores SIGTERM and runs while the file exists. */
+    private static String leaving(String escape) {
+        return "(" + escape + " sh -c 'trap \"\" TERM; echo $$ > \"$1.child\"; echo begun > \"$1\";"
+                + " while [ -e \"$1\" ]; do sleep 0.05; done' sh \"$1\" &); exit 5";
+    }
+
+    private String child() throws Exception {
+        return Files.readString(folder.resolve("written.child")).strip();
+    }
+
+    private boolean isChildRunning() throws Exception {
+        return ProcessHandle.of(Long.parseLong(child()))
+                .filter(Processes::isRunning)
+                .isPresent();
+    }
+
     private CompletableFuture<OptionalInt> run(String script) throws Exception {
-        Program program = Program.start(List.of("sh", "-c", script, "sh", file.toString()), Map.of());
+        job = Job.start(List.of("sh", "-c", script, "sh", file.toString()), Map.of(), outlived::complete);
         LeaseGuard guard = new LeaseGuard(() -> remaining, over, GRACE, LAST);
         CompletableFuture<OptionalInt> outcome = CompletableFuture.supplyAsync(() -> {
             try {
-                return guard.await(program);
+                return guard.await(job);
             } catch (InterruptedException e) {
                 throw new IllegalStateException(e);
             }
@@ -83,15 +117,11 @@ class LeaseGuardTest {
     @Test
     void whatTheProgramHasStartedIsKilledWithIt() throws Exception {
         CompletableFuture<OptionalInt> outcome = run("sleep 1000 & echo $! > \"$1.child\"; echo begun > \"$1\"; wait");
-        long child =
-                Long.parseLong(Files.readString(folder.resolve("written.child")).strip());
 
         over.complete(null);
 
         assertThat(outcome.get(20, TimeUnit.SECONDS)).isEmpty();
-        await().atMost(SOON)
-                .until(() ->
-                        ProcessHandle.of(child).filter(ProcessHandle::isAlive).isEmpty());
+        assertThat(isChildRunning()).isFalse();
     }
 
     @Test
@@ -99,40 +129,81 @@ class LeaseGuardTest {
         CompletableFuture<OptionalInt> outcome = run("(trap '' TERM; touch \"$1.ready\"; while :; do sleep 0.05; done)"
                 + " & echo $! > \"$1.child\"; while [ ! -e \"$1.ready\" ]; do sleep 0.05; done; echo begun > \"$1\";"
                 + " wait");
-        long child =
-                Long.parseLong(Files.readString(folder.resolve("written.child")).strip());
 
         remaining = GRACE;
+        job.programEnded().get(20, TimeUnit.SECONDS);
+        remaining = Duration.ofSeconds(10);
 
         assertThat(outcome.get(20, TimeUnit.SECONDS)).isEmpty();
-        await().atMost(SOON)
-                .until(() ->
-                        ProcessHandle.of(child).filter(ProcessHandle::isAlive).isEmpty());
+        assertThat(isChildRunning()).isFalse();
     }
 
     @Test
-    void theKernelKillsAProgramWhoseParentIsKilled() throws Exception {
-        List<String> tether = Tether.words();
-        assumeFalse(tether.isEmpty(), "needs setpriv");
-        Process parent = new ProcessBuilder(
-                        "sh",
-                        "-c",
-                        String.join(" ", tether) + " sleep 1000 & echo $! > \"$1\"; wait",
-                        "sh",
-                        file.toString())
-                .start();
-        await().atMost(SOON).until(() -> written().endsWith("\n"));
-        long child = Long.parseLong(written().strip());
-        await().atMost(SOON)
-                .until(() -> ProcessHandle.of(child)
-                        .flatMap(process -> process.info().command())
-                        .filter(command -> command.endsWith("sleep"))
-                        .isPresent());
+    @EnabledOnOs(OS.LINUX)
+    void anOrphanIsNamedAndWaitedFor() throws Exception {
+        CompletableFuture<OptionalInt> outcome = run(leaving("setsid env -i"));
 
-        parent.destroyForcibly();
+        assertThat(outlived.get(20, TimeUnit.SECONDS)).contains(child() + " (sh)");
+        assertThat(outcome).isNotDone();
+        Files.delete(file);
 
-        await().atMost(SOON)
-                .until(() ->
-                        ProcessHandle.of(child).filter(ProcessHandle::isAlive).isEmpty());
+        assertThat(outcome.get(20, TimeUnit.SECONDS)).hasValue(5);
+        assertThat(isChildRunning()).isFalse();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aChainOfShortProcessesIsWaitedFor() throws Exception {
+        CompletableFuture<OptionalInt> outcome = run("echo begun > \"$1\"; next() { if [ $2 -lt 300 ];"
+                + " then next \"$1\" $(($2 + 1)) & else echo last >> \"$1\"; fi; }; next \"$1\" 0");
+
+        assertThat(outcome.get(20, TimeUnit.SECONDS)).hasValue(0);
+        assertThat(written()).isEqualTo("begun\nlast\n");
+    }
+
+    @ParameterizedTest
+    @MethodSource("escapes")
+    @EnabledOnOs(OS.LINUX)
+    void anOrphanIsKilledAtTheEndOfTheLease(String escape) throws Exception {
+        CompletableFuture<OptionalInt> outcome = run(leaving(escape));
+        job.programEnded().get(20, TimeUnit.SECONDS);
+
+        remaining = LAST;
+
+        assertThat(outcome.get(20, TimeUnit.SECONDS)).isEmpty();
+        assertThat(isChildRunning()).isFalse();
+    }
+
+    @ParameterizedTest
+    @MethodSource("escapes")
+    @EnabledOnOs(OS.LINUX)
+    void theKeeperKillsAnOrphanWithoutAGuard(String escape) throws Exception {
+        job = Job.start(List.of("sh", "-c", leaving(escape), "sh", file.toString()), Map.of(), outlived::complete);
+        await().atMost(SOON).until(() -> written().startsWith("begun"));
+
+        job.close();
+
+        await().atMost(SOON).until(() -> !isChildRunning());
+    }
+
+    @Test
+    void aGraceEndsNoJobOfAHealthySession() {
+        Duration timeout = Duration.ofSeconds(10);
+        // The lease is 9,800 ms; the next heartbeat is sent after 3,333 ms and answered up to 500 ms later.
+        Duration healthy = Duration.ofMillis(9_800 - 3_334 - 500);
+
+        assertThat(LeaseGuard.of(() -> healthy, over, timeout, Duration.ofMillis(6_600))
+                        .grace())
+                .isBetween(Duration.ofMillis(5_700), healthy.minusMillis(1));
+        assertThat(LeaseGuard.of(() -> healthy, over, timeout, GRACE).grace()).isEqualTo(GRACE);
+    }
+
+    @Test
+    void theDefaultGraceLeavesTimeToMoveToAnotherMember() {
+        Duration timeout = Duration.ofSeconds(6);
+        // The client leaves 3,400 ms after its last confirmed heartbeat, and the next member answers within 500 ms.
+        Duration afterTheMove = Duration.ofMillis(5_880 - 3_400 - 500);
+
+        assertThat(LeaseGuard.defaultGrace(timeout)).isLessThan(afterTheMove);
     }
 }

@@ -1,0 +1,131 @@
+package io.grove.cli.program;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * A program and all processes that it has started: those with its {@link Mark}, and their descendants. They stay in the
+ * process group and the session of this process, so the terminal works for them as it would without it. A
+ * {@link Keeper} kills them when this process ends. Thread-safe.
+ */
+public final class Job implements Running, AutoCloseable {
+    /** Processes that outlive the program by less are not worth a remark. */
+    private static final Duration SHORT_WHILE = Duration.ofSeconds(1);
+
+    private static final int NAMED_MAX = 5;
+
+    private final Mark mark;
+    private final Keeper keeper;
+    private final Program program;
+    private final CompletableFuture<Long> programEndNanos;
+    private final Consumer<String> outlived;
+    private volatile boolean isOutlived;
+
+    /** The result of the last search. Guarded by this object. */
+    private List<ProcessHandle> known;
+
+    private Job(Mark mark, Keeper keeper, Program program, Consumer<String> outlived) {
+        this.mark = mark;
+        this.keeper = keeper;
+        this.program = program;
+        this.programEndNanos = program.ended().thenApply(code -> System.nanoTime());
+        this.outlived = outlived;
+        this.known = List.of(program.handle());
+    }
+
+    /**
+     * Starts a program with the standard input and output of this process. The calling thread must outlive it.
+     *
+     * @param words the program and its arguments
+     * @param variables added to the environment
+     * @param outlived receives a list of the processes, once, when they have outlived the program for a while
+     * @throws CannotStartException when there is no such program, or it can't be executed
+     */
+    public static Job start(List<String> words, Map<String, String> variables, Consumer<String> outlived)
+            throws CannotStartException {
+        Program.require(words.get(0));
+        Mark mark = Mark.random();
+        Keeper keeper;
+        try {
+            keeper = Keeper.start(mark);
+        } catch (IOException e) {
+            throw CannotStartException.notExecutable("/bin/sh, which watches over the program,");
+        }
+        try {
+            Program program = Program.start(mark.on(words), mark.in(variables));
+            keeper.follow(program);
+            return new Job(mark, keeper, program, outlived);
+        } catch (CannotStartException e) {
+            keeper.close();
+            throw e;
+        }
+    }
+
+    /** Completes with the exit code of the program, which others of the processes may outlive. */
+    CompletableFuture<Integer> programEnded() {
+        return program.ended();
+    }
+
+    /** Whether all processes have ended. This is cheap as long as one that was found before still runs. */
+    synchronized boolean isOver() {
+        if (!programEndNanos.isDone()) {
+            return false;
+        }
+        if (known.stream().noneMatch(Processes::isRunning) && search().isEmpty()) {
+            return true;
+        }
+        if (!isOutlived && System.nanoTime() - programEndNanos.join() > SHORT_WHILE.toNanos()) {
+            if (search().isEmpty()) {
+                return true;
+            }
+            isOutlived = true;
+            String names =
+                    known.stream().limit(NAMED_MAX).map(Processes::describe).collect(Collectors.joining(", "));
+            String list = known.size() > NAMED_MAX ? names + " and " + (known.size() - NAMED_MAX) + " more" : names;
+            // On another thread, because a full pipe must not stop the caller from ending the job.
+            var unused = CompletableFuture.runAsync(() -> outlived.accept(list));
+        }
+        return false;
+    }
+
+    private synchronized List<ProcessHandle> search() {
+        List<ProcessHandle> roots = new ArrayList<>(known);
+        roots.addAll(Processes.marked(mark));
+        known = Processes.withDescendants(roots);
+        return known;
+    }
+
+    @Override
+    public void terminate() {
+        search().forEach(ProcessHandle::destroy);
+    }
+
+    /** What a program leaves behind has mostly left the terminal, or ignores Ctrl-C. */
+    @Override
+    public boolean isInForeground() {
+        return !isOutlived;
+    }
+
+    /** Kills the processes. Some may start others meanwhile, so the caller repeats this until the job is over. */
+    synchronized void kill() {
+        // These first, because to read the environment of some process can take long.
+        known = Processes.withDescendants(known);
+        known.forEach(ProcessHandle::destroyForcibly);
+        search().forEach(ProcessHandle::destroyForcibly);
+    }
+
+    /** Kills what is left. */
+    @Override
+    public synchronized void close() {
+        if (known.isEmpty()) {
+            keeper.dismiss();
+        }
+        keeper.close();
+    }
+}

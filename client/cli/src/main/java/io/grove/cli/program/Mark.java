@@ -1,0 +1,42 @@
+package io.grove.cli.program;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * A random number that all processes of a job inherit, whatever becomes of their parent, process group and session.
+ * They carry it twice. A resource limit that has no effect survives an environment that is emptied or overwritten, and
+ * every user may read it. The environment needs no wrapper, and keeps the marks of all outer jobs when jobs are nested.
+ *
+ * @param digits the number
+ */
+record Mark(String digits) {
+    private static final String VARIABLE = "GROVE_JOB_MARKS";
+    private static final long LEAST = 100_000_000_000_000_000L;
+
+    static Mark random() {
+        return new Mark(Long.toString(ThreadLocalRandom.current().nextLong(LEAST, 10 * LEAST)));
+    }
+
+    /** The words that start this program with the mark. */
+    List<String> on(List<String> words) {
+        // Linux does not enforce the limit of file locks. A job within a job leaves that one to the outermost, and gets
+        // thousands of years of real-time scheduling instead.
+        return Wrappers.withLimit(System.getenv(VARIABLE) == null ? "locks" : "rttime", digits, words);
+    }
+
+    /** These variables and the mark. */
+    Map<String, String> in(Map<String, String> variables) {
+        Map<String, String> all = new HashMap<>(variables);
+        all.put(VARIABLE, (System.getenv().getOrDefault(VARIABLE, "") + " " + digits).strip());
+        return all;
+    }
+
+    /** Whether this process has the mark; false where the system does not say. */
+    boolean isOn(long pid) {
+        return Processes.file(pid, "limits").contains(digits)
+                || Processes.file(pid, "environ").contains(digits);
+    }
+}

@@ -1,0 +1,59 @@
+package io.grove.cli.program;
+
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * Small programs of Linux (util-linux) that change a property of their process, which Java can't, and then become the
+ * program that follows them. Each method returns the given words unchanged where its wrapper is missing. Thread-safe.
+ */
+final class Wrappers {
+    private static final Map<List<String>, Boolean> WORKING = new ConcurrentHashMap<>();
+
+    private Wrappers() {}
+
+    /** The kernel kills the program when the thread that started it ends in any way, also by SIGKILL. */
+    static List<String> killedWithParent(List<String> words) {
+        return wrapped(List.of("setpriv", "--pdeathsig", "KILL"), words);
+    }
+
+    /** The program has this soft limit, which its processes inherit; the resource is named as by {@code prlimit}. */
+    static List<String> withLimit(String resource, String limit, List<String> words) {
+        List<String> wrapper = List.of("prlimit", "--" + resource + "=" + limit + ":");
+        return works(wrapper) ? joined(wrapper, words) : words;
+    }
+
+    /** The program gets no signal that is sent to the terminal or the process group of this process. */
+    static List<String> inOwnSession(List<String> words) {
+        return wrapped(List.of("setsid"), words);
+    }
+
+    private static List<String> wrapped(List<String> wrapper, List<String> words) {
+        return WORKING.computeIfAbsent(wrapper, Wrappers::works) ? joined(wrapper, words) : words;
+    }
+
+    private static List<String> joined(List<String> wrapper, List<String> words) {
+        return Stream.concat(wrapper.stream(), words.stream()).toList();
+    }
+
+    /** Small systems have these programs with fewer options. */
+    private static boolean works(List<String> wrapper) {
+        try {
+            return new ProcessBuilder(joined(wrapper, List.of("true")))
+                            .redirectOutput(Redirect.DISCARD)
+                            .redirectError(Redirect.DISCARD)
+                            .start()
+                            .waitFor()
+                    == 0;
+        } catch (IOException e) {
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+}
