@@ -27,7 +27,8 @@ import picocli.CommandLine.Parameters;
             "Prints the events of a znode as they happen, until Ctrl-C. The znode need not exist.",
             "With --exec it runs a program at each event instead, never two at a time and without a shell. The program"
                     + " finds GROVE_EVENT_TYPE, GROVE_EVENT_PATH and GROVE_EVENT_ZXID in its environment, and the data"
-                    + " of the znode on its standard input."
+                    + " of the znode on its standard input. GROVE_EVENT_DATA says which data that is: event, current"
+                    + " (read later, because the event has none) or none (there is no znode)."
         })
 final class WatchCommand extends ClientCommand {
     @Parameters(index = "0", paramLabel = "PATH", description = "The znode.")

@@ -2,11 +2,11 @@ package io.grove.cli;
 
 import io.grove.cli.program.CannotStartException;
 import io.grove.cli.program.ChangeRunner;
+import io.grove.cli.program.CurrentZnodes;
 import io.grove.cli.program.ResumeFile;
 import io.grove.cli.program.ResumeFile.Position;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
-import io.grove.client.GroveException.Reason;
 import io.grove.client.WatchMode;
 import io.grove.client.WatchOptions;
 import java.io.IOException;
@@ -66,21 +66,15 @@ final class WatchedProgram {
             throws InterruptedException {
         String path = target.path();
         ResumeFile file = resume == null ? null : new ResumeFile(resume);
-        Position from;
-        try {
-            Optional<Position> last = file == null ? Optional.empty() : file.read();
-            from = last.isPresent()
-                    ? last.get()
-                    : new Position(client.blocking().sync(), 0);
-        } catch (IOException e) {
-            throw command.wrongUsage("can't read " + resume + ": " + e.getMessage());
-        }
-        ChangeRunner runner = new ChangeRunner(words(arguments), settle, file, from);
+        Position from = start(command, client, file);
+        CurrentZnodes znodes = new CurrentZnodes(command.connection().clientConfig());
+        ChangeRunner runner =
+                new ChangeRunner(words(arguments), settle, file, from, znodes::get, command.output()::remark);
         StopSignal signal = command.source().takeStopSignal();
-        var unused = signal.stopped().thenRun(runner::stop);
-        try {
+        var unused = signal.stopped().thenRun(runner::stop).thenRun(znodes::close);
+        try (znodes) {
             if (isInitial) {
-                runner.run("INITIAL", path, from.zxid(), dataOf(client, path));
+                runner.runInitial(path);
             }
             WatchOptions resumed = target.options()
                     .withDetail(WatchOptions.Detail.DATA)
@@ -93,8 +87,27 @@ final class WatchedProgram {
         } catch (CompletionException e) {
             return failed(command.output(), e.getCause());
         } finally {
+            runner.awaitProgram();
             var unusedRemoval = client.removeWatches(path, runner);
             command.source().giveBack(signal);
+        }
+    }
+
+    /** Where the watch begins. A new file gets that at once, because the very first run may be interrupted. */
+    private Position start(ConnectedCommand command, GroveClient client, @Nullable ResumeFile file)
+            throws InterruptedException {
+        try {
+            Optional<Position> last = file == null ? Optional.empty() : file.read();
+            if (last.isPresent()) {
+                return last.get();
+            }
+            Position now = new Position(client.blocking().sync(), 0);
+            if (file != null) {
+                file.write(now);
+            }
+            return now;
+        } catch (IOException e) {
+            throw command.wrongUsage("can't read or write " + resume + ": " + e.getMessage());
         }
     }
 
@@ -110,17 +123,5 @@ final class WatchedProgram {
         }
         output.failure("NOT_RUN", String.valueOf(cause == null ? null : cause.getMessage()), Optional.empty());
         return cause instanceof CannotStartException e ? e.exitCode() : GroveCli.REFUSED;
-    }
-
-    private static byte[] dataOf(GroveClient client, String path) throws InterruptedException {
-        try {
-            byte[] data = client.blocking().get(path).data();
-            return data == null ? new byte[0] : data;
-        } catch (GroveException e) {
-            if (e.reason() == Reason.NO_NODE) {
-                return new byte[0];
-            }
-            throw e;
-        }
     }
 }

@@ -4,19 +4,27 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.grove.Grove;
 import io.grove.cli.program.ChangeRunner;
+import io.grove.cli.program.CurrentZnodes;
 import io.grove.cli.program.ResumeFile;
 import io.grove.cli.program.ResumeFile.Position;
+import io.grove.client.ClientConfig;
+import io.grove.client.GroveClient;
 import io.grove.client.NodeKind;
 import io.grove.client.Stat;
 import io.grove.client.WatchEvent;
+import io.grove.client.fake.FakeEnsemble;
+import io.grove.client.fake.FakeGrpcMembers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -26,6 +34,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class WatchedProgramTest {
     private static final Duration SOON = Duration.ofSeconds(20);
+
+    private final FakeGrpcMembers members = new FakeGrpcMembers(new FakeEnsemble(), 1);
+    private final CurrentZnodes znodes = new CurrentZnodes(ClientConfig.of(members.addresses()));
+    private final List<String> remarks = new CopyOnWriteArrayList<>();
 
     @TempDir
     private Path folder;
@@ -46,6 +58,20 @@ class WatchedProgramTest {
                 file.toString());
     }
 
+    @AfterEach
+    void end() {
+        znodes.close();
+        members.close();
+    }
+
+    private ChangeRunner runner(List<String> program, Duration settle, ResumeFile position, Position from) {
+        return new ChangeRunner(program, settle, position, from, znodes::get, remarks::add);
+    }
+
+    private List<String> script(String text) {
+        return List.of("sh", "-c", text, "sh", file.toString());
+    }
+
     private static WatchEvent event(long zxid, String data) {
         Stat stat = new Stat(1, 1, 1, 1, 1, 1, 1, 1, 0, data.length(), 0, NodeKind.PERSISTENT, 0);
         return new WatchEvent(
@@ -58,7 +84,7 @@ class WatchedProgramTest {
 
     @Test
     void aProgramRunsOnceForEachEventWithItsData() throws Exception {
-        ChangeRunner runner = new ChangeRunner(words, Duration.ZERO, null, new Position(4, 0));
+        ChangeRunner runner = runner(words, Duration.ZERO, null, new Position(4, 0));
 
         runner.changed(event(5, "one two"));
         runner.changed(event(6, "* $(date)"));
@@ -68,13 +94,13 @@ class WatchedProgramTest {
 
     @Test
     void aNextCommandContinuesAfterTheLastEventAlsoWithinOneCommit() throws Exception {
-        ChangeRunner first = new ChangeRunner(words, Duration.ZERO, resume, new Position(4, 0));
+        ChangeRunner first = runner(words, Duration.ZERO, resume, new Position(4, 0));
         first.changed(event(5, "a"));
         first.changed(event(5, "b"));
         Position last = resume.read().orElseThrow();
         assertThat(last.watchedFrom()).isEqualTo(4);
 
-        ChangeRunner second = new ChangeRunner(words, Duration.ZERO, resume, last);
+        ChangeRunner second = runner(words, Duration.ZERO, resume, last);
         second.changed(event(5, "a"));
         second.changed(event(5, "b"));
         second.changed(event(5, "c"));
@@ -87,7 +113,7 @@ class WatchedProgramTest {
 
     @Test
     void aBurstLeadsToOneRun() throws Exception {
-        ChangeRunner runner = new ChangeRunner(words, Duration.ofMillis(300), resume, new Position(4, 0));
+        ChangeRunner runner = runner(words, Duration.ofMillis(300), resume, new Position(4, 0));
 
         for (int zxid = 5; zxid < 50; zxid++) {
             runner.changed(event(zxid, "x"));
@@ -99,11 +125,47 @@ class WatchedProgramTest {
     }
 
     @Test
-    void stoppingEndsTheRunningProgram() throws Exception {
-        ChangeRunner runner = new ChangeRunner(
-                List.of("sh", "-c", "touch \"$1\"; exec sleep 60", "sh", file.toString()),
+    void dataThatIsNoLongerKeptIsReplacedByTheCurrentOneAndNeverByNone() throws Exception {
+        try (GroveClient client = Grove.connect(ClientConfig.of(members.addresses()))) {
+            client.blocking().create("/a", "now".getBytes(UTF_8));
+        }
+        ChangeRunner runner = runner(
+                script("echo $GROVE_EVENT_TYPE $GROVE_EVENT_DATA $(cat) >> \"$1\""),
                 Duration.ZERO,
-                null,
+                resume,
+                new Position(5, 1));
+
+        runner.changed(new WatchEvent(WatchEvent.Type.RESYNC, "/a", 5));
+        runner.changed(new WatchEvent(WatchEvent.Type.DATA_CHANGED, "/a", 6));
+        runner.changed(new WatchEvent(WatchEvent.Type.DATA_CHANGED, "/gone", 7));
+        runner.changed(new WatchEvent(WatchEvent.Type.DELETED, "/gone", 8));
+        runner.changed(event(9, "kept"));
+
+        assertThat(runs())
+                .containsExactly(
+                        "RESYNC current now", "DATA_CHANGED current now", "DELETED none", "DATA_CHANGED event kept");
+        assertThat(remarks).singleElement().asString().startsWith("no run for DATA_CHANGED of /gone");
+    }
+
+    @Test
+    void aFailedRunIsHandledAndOneThatASignalHasEndedIsNot() throws Exception {
+        ChangeRunner runner = runner(script("eval \"$(cat)\""), Duration.ZERO, resume, new Position(4, 0));
+
+        runner.changed(event(5, "exit 7"));
+        runner.changed(event(6, "kill -KILL $$"));
+        runner.changed(event(7, "true"));
+        runner.progressed(9);
+
+        assertThat(resume.read()).contains(new Position(5, 1));
+        assertThat(remarks).hasSize(2).first().isEqualTo("sh ended with exit code 7 at DATA_CHANGED of /a");
+    }
+
+    @Test
+    void stoppingEndsTheRunningProgramWhoseEventIsNotHandled() throws Exception {
+        ChangeRunner runner = runner(
+                script("trap 'exit 0' TERM; touch \"$1\"; while :; do sleep 0.05; done"),
+                Duration.ZERO,
+                resume,
                 new Position(4, 0));
         Thread callback = new Thread(() -> runner.changed(event(5, "large".repeat(100_000))));
         callback.start();
@@ -114,11 +176,13 @@ class WatchedProgramTest {
         callback.join(SOON.toMillis());
         assertThat(callback.isAlive()).isFalse();
         assertThat(runner.done().get(20, TimeUnit.SECONDS)).isNull();
+        runner.progressed(9);
+        assertThat(resume.read()).isEmpty();
     }
 
     @Test
     void aProgramThatCannotBeStartedEndsTheWatch() {
-        ChangeRunner runner = new ChangeRunner(List.of("no-such-program"), Duration.ZERO, null, new Position(4, 0));
+        ChangeRunner runner = runner(List.of("no-such-program"), Duration.ZERO, null, new Position(4, 0));
 
         runner.changed(event(5, ""));
 

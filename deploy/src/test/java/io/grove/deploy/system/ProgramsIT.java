@@ -1,12 +1,18 @@
 package io.grove.deploy.system;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.grove.Grove;
+import io.grove.cli.ClientVariables;
+import io.grove.client.ClientConfig;
+import io.grove.client.GroveClient;
 import io.grove.deploy.ensemble.EnsembleLayout;
 import io.grove.deploy.ensemble.LocalEnsemble;
 import io.grove.deploy.system.Distribution.Outcome;
 import java.io.IOException;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class ProgramsIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final int STATES_KEPT = 20;
     private static final int CONTENDERS = Integer.getInteger("programs.contenders", 5);
     private static final int ROUNDS = Integer.getInteger("programs.rounds", 1);
 
@@ -40,7 +47,7 @@ class ProgramsIT {
     @BeforeAll
     void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path members) throws Exception {
         EnsembleLayout layout = EnsembleLayout.atFreePorts(members, 1);
-        ensemble = LocalEnsemble.at(layout, Distribution.launcher(), List.of());
+        ensemble = LocalEnsemble.at(layout, Distribution.launcher(), List.of("--history.states.max=" + STATES_KEPT));
         ensemble.startAll();
         ensemble.awaitReady(Distribution.patience());
         server = layout.clientAddresses();
@@ -61,9 +68,10 @@ class ProgramsIT {
         return Files.exists(file) ? Files.readAllLines(file) : List.of();
     }
 
+    /** A process that has ended has no command, even while no parent takes its exit code. */
     private static boolean isAlive(String pid) {
         return ProcessHandle.of(Long.parseLong(pid))
-                .filter(ProcessHandle::isAlive)
+                .flatMap(process -> process.info().command())
                 .isPresent();
     }
 
@@ -113,17 +121,119 @@ class ProgramsIT {
     }
 
     @Test
-    void aProgramDoesNotOutliveItsCommand() throws Exception {
-        Path file = folder.resolve("pid");
-        Process command =
-                start("lock", "/jobs/c", "--", "sh", "-c", "echo $$ > \"$1\"; exec sleep 1000", "sh", file.toString());
-        await().atMost(PATIENCE).until(() -> !lines(file).isEmpty());
-        String program = lines(file).get(0);
-        assertThat(isAlive(program)).isTrue();
+    void noProcessOfAJobOutlivesItsCommandEvenWithinAnotherJob() throws Exception {
+        Path file = folder.resolve("pids");
+        String job = "p='echo $$ >> \"$0\"; exec sleep 1000'; (sh -c \"$p\" \"$1\" &);"
+                + " (setsid env -i sh -c \"$p\" \"$1\" &); exec sh -c \"$p\" \"$1\"";
+        List<String> words = new ArrayList<>(List.of("/jobs/c", "--"));
+        words.addAll(Distribution.launcher()
+                .command(List.of("lock", "/jobs/inner", "--servers", server, "--"))
+                .command());
+        words.addAll(List.of("sh", "-c", job, "sh", file.toString()));
+        Process command = start("lock", words.toArray(String[]::new));
+        await().atMost(PATIENCE)
+                .until(() -> lines(file).size() == 3 && lines(file).stream().allMatch(ProgramsIT::isAlive));
 
         command.destroyForcibly();
 
-        await().atMost(PATIENCE).until(() -> !isAlive(program));
+        await().atMost(PATIENCE).until(() -> lines(file).stream().noneMatch(ProgramsIT::isAlive));
+    }
+
+    @Test
+    void theLockIsKeptForAServerThatOutlivesItsStartScript() throws Exception {
+        Path file = folder.resolve("serving");
+        String script = "(trap '' TERM; touch \"$1\"; while [ -e \"$1\" ]; do sleep 0.05; done) & wait";
+        Process command = start("lock", "/jobs/d", "--", "sh", "-c", script, "sh", file.toString());
+        await().atMost(PATIENCE).until(() -> Files.exists(file));
+
+        command.destroy();
+
+        await().atMost(PATIENCE)
+                .until(() -> Files.readString(folder.resolve("err")).contains("/jobs/d is not released"));
+        assertThat(Distribution.run("lock", "/jobs/d", "--try", "--servers", server, "--", "true")
+                        .exitCode())
+                .isEqualTo(76);
+        Files.delete(file);
+        assertThat(command.waitFor()).isEqualTo(143);
+    }
+
+    @Test
+    void aProgramReadsItsTerminalAndGetsCtrlCOnce() throws Exception {
+        Path file = folder.resolve("typed");
+        Path program = Files.writeString(folder.resolve("asking.sh"), """
+                trap 'echo INT >> "$1"' INT
+                trap 'echo TERM >> "$1"' TERM
+                until [ "$line" = last ]; do read -r line </dev/tty && echo "$line" >> "$1"; done
+                """);
+        ProcessBuilder builder = Distribution.launcher()
+                .command(List.of(
+                        "lock", "/jobs/e", "--servers", server, "--", "sh", program.toString(), file.toString()));
+        String line = String.join(
+                " ", builder.command().stream().map(ClientVariables::quoted).toList());
+        Process terminal = builder.command("script", "-qec", "exec " + line, "/dev/null")
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("screen").toFile())
+                .start();
+        try (Writer keys = terminal.outputWriter(UTF_8)) {
+            for (String typed : List.of("first\n", "\003", "last\n")) {
+                int before = lines(file).size();
+                keys.append(typed).flush();
+                await().atMost(PATIENCE).until(() -> lines(file).size() > before);
+            }
+            assertThat(terminal.waitFor()).isZero();
+        } finally {
+            terminal.destroy();
+        }
+        assertThat(lines(file)).containsExactly("first", "INT", "last");
+    }
+
+    @Test
+    void theEnsembleForgetsAStartAfterItsTime() throws Exception {
+        assertThat(start("lock", "/jobs/f", "--once-within", "100ms", "--", "true")
+                        .waitFor())
+                .isZero();
+
+        await().atMost(PATIENCE)
+                .until(() -> Distribution.run("ls", "/jobs/f", "--servers", server)
+                        .out()
+                        .isEmpty());
+    }
+
+    @Test
+    void anInterruptedRunIsRepeatedWithDataEvenIfThatIsNoLongerKept() throws Exception {
+        Path file = folder.resolve("runs");
+        String handler = "echo \"$GROVE_EVENT_DATA $(cat)\" >> \"$1\"; exec sleep 1000";
+        String[] watch = {
+            "/slow",
+            "--exec",
+            "sh",
+            "--resume",
+            folder.resolve("slow").toString(),
+            "--",
+            "-c",
+            handler,
+            "sh",
+            file.toString()
+        };
+        try (GroveClient client = Grove.connect(ClientConfig.of(server))) {
+            client.blocking().create("/other", null);
+            Process first = start("watch", watch);
+            await().atMost(PATIENCE).until(() -> Files.exists(folder.resolve("slow")));
+            client.blocking().create("/slow", "value".getBytes(UTF_8));
+            await().atMost(PATIENCE).until(() -> lines(file).size() == 1);
+            first.destroy();
+            first.waitFor();
+            for (int write = 0; write < 2 * STATES_KEPT; write++) {
+                client.blocking().set("/other", null);
+            }
+        }
+
+        Process second = start("watch", watch);
+
+        await().atMost(PATIENCE).until(() -> lines(file).size() == 2);
+        second.destroy();
+        second.waitFor();
+        assertThat(lines(file)).containsExactly("event value", "current value");
     }
 
     @Test

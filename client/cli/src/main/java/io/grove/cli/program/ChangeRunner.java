@@ -4,12 +4,16 @@ import io.grove.cli.program.ResumeFile.Position;
 import io.grove.client.GroveException;
 import io.grove.client.WatchEvent;
 import io.grove.client.WatchListener;
+import io.grove.client.Znode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,11 +22,22 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class ChangeRunner implements WatchListener {
-    private static final byte[] NOTHING = {};
+    /** Exit codes of a program that a signal has ended. */
+    private static final int SIGNALLED_MIN = 129;
+
+    private static final int SIGNALLED_MAX = 159;
+
+    /** A signal to the whole process group can make the program fail before {@link #stop} is called. */
+    private static final long SIGNAL_DELAY_MS = 250;
+
+    /** How long the program may take to end after {@link #stop}; the process waits 5 s for its command. */
+    private static final long STOP_LIMIT_MS = 4_000;
 
     private final List<String> words;
     private final Duration settle;
     private final @Nullable ResumeFile file;
+    private final Function<String, Znode> reader;
+    private final Consumer<String> remarks;
     private final CompletableFuture<Void> done = new CompletableFuture<>();
 
     /** The events that an earlier command has handled, and the watch delivers again. */
@@ -33,10 +48,12 @@ public final class ChangeRunner implements WatchListener {
     private @Nullable Change waiting;
     private long waitingSinceNanos;
     private boolean isScheduled;
-    private boolean isStopped;
     private @Nullable Program program;
 
-    private record Change(WatchEvent event, Position position) {}
+    /** Whether a run was interrupted, so that the file has to stay before its event. */
+    private boolean isOwing;
+
+    private record Change(WatchEvent event, RunInput input, Position position) {}
 
     /**
      * Runs this program.
@@ -45,48 +62,106 @@ public final class ChangeRunner implements WatchListener {
      * @param settle how long no event may come before the program runs; zero runs it for each
      * @param file remembers the last handled event, null for none
      * @param from the position from which the watch begins
+     * @param reader reads a znode as it is now, or throws {@link GroveException}; called within the callback
+     * @param remarks receives sentences about runs that failed or were left out
      */
-    public ChangeRunner(List<String> words, Duration settle, @Nullable ResumeFile file, Position from) {
+    public ChangeRunner(
+            List<String> words,
+            Duration settle,
+            @Nullable ResumeFile file,
+            Position from,
+            Function<String, Znode> reader,
+            Consumer<String> remarks) {
         this.words = List.copyOf(words);
         this.settle = settle;
         this.file = file;
+        this.reader = reader;
+        this.remarks = remarks;
         this.handledBefore = from;
         this.seen = new Position(from.watchedFrom(), 0);
     }
 
-    /** Completes when no program will run any more: exceptionally if it can't be started, or the watch has ended. */
+    /**
+     * Completes when no further program will start: exceptionally if it or its input can't be had, or the watch has
+     * ended.
+     */
     public CompletableFuture<Void> done() {
         return done.copy();
     }
 
-    /** Asks the running program to end, and starts no other. */
+    /** Asks the running program to end, kills it if that takes too long, and starts no other. */
     public synchronized void stop() {
-        isStopped = true;
-        if (program != null) {
-            program.terminate();
-        }
         done.complete(null);
+        Program running = program;
+        if (running != null) {
+            isOwing = true;
+            running.terminate();
+            CompletableFuture.delayedExecutor(STOP_LIMIT_MS, TimeUnit.MILLISECONDS)
+                    .execute(running::kill);
+        }
+    }
+
+    /** Waits for the end of the program that runs now, if there is one. */
+    public void awaitProgram() {
+        Program running;
+        synchronized (this) {
+            running = program;
+        }
+        if (running != null) {
+            running.ended().join();
+        }
+    }
+
+    /** Runs the program for the state at the start, and waits for its end. */
+    public void runInitial(String path) {
+        try {
+            var unused = run("INITIAL", path, handledBefore.zxid(), RunInput.current(path, reader));
+        } catch (GroveException e) {
+            done.completeExceptionally(e);
+        }
     }
 
     @Override
     public void changed(WatchEvent event) {
-        Change change;
+        Position position;
         synchronized (this) {
-            seen = seen.after(event);
-            if (seen.zxid() == handledBefore.zxid() && seen.events() <= handledBefore.events()) {
-                return;
+            position = seen.after(event);
+            seen = position;
+        }
+        boolean isRepeated = event.type() != WatchEvent.Type.RESYNC
+                && position.zxid() == handledBefore.zxid()
+                && position.events() <= handledBefore.events();
+        if (!isRepeated && !done.isDone()) {
+            inputFor(event).ifPresent(input -> accept(new Change(event, input, position)));
+        }
+    }
+
+    private Optional<RunInput> inputFor(WatchEvent event) {
+        try {
+            Optional<RunInput> input = RunInput.of(event, reader);
+            if (input.isEmpty()) {
+                remarks.accept("no run for " + event.type() + " of " + event.path()
+                        + ": its data is no longer kept, and the znode is gone or may not be read");
             }
-            change = new Change(event, seen);
-            if (!settle.isZero()) {
-                waiting = change;
-                waitingSinceNanos = System.nanoTime();
-                if (!isScheduled) {
-                    schedule(settle.toNanos());
-                }
-                return;
+            return input;
+        } catch (GroveException e) {
+            done.completeExceptionally(e);
+            return Optional.empty();
+        }
+    }
+
+    private void accept(Change change) {
+        if (settle.isZero()) {
+            run(change);
+            return;
+        }
+        synchronized (this) {
+            waiting = change;
+            waitingSinceNanos = System.nanoTime();
+            if (!isScheduled) {
+                schedule(settle.toNanos());
             }
         }
-        run(change);
     }
 
     /** Guarded by this object. */
@@ -119,47 +194,57 @@ public final class ChangeRunner implements WatchListener {
 
     private void run(Change change) {
         WatchEvent event = change.event();
-        byte[] data = event.node().map(WatchEvent.Node::data).orElse(NOTHING);
-        if (run(event.type().name(), event.path(), event.zxid(), data)) {
+        if (run(event.type().name(), event.path(), event.zxid(), change.input())) {
             handled(change.position());
         }
     }
 
-    /**
-     * Runs the program and waits for its end.
-     *
-     * @param type what has happened, for the program
-     * @param path where
-     * @param zxid when
-     * @param data the data of the znode after that
-     * @return whether it ran; otherwise {@link #done} says why
-     */
-    public boolean run(String type, String path, long zxid, byte[] data) {
+    /** Runs the program and waits for its end. Returns whether it was started and not ended by a signal. */
+    private boolean run(String type, String path, long zxid, RunInput input) {
         Program started;
         synchronized (this) {
-            if (isStopped || done.isDone()) {
+            if (done.isDone()) {
                 return false;
             }
             try {
                 started = Program.startWithInput(
                         words,
                         Map.of(
-                                "GROVE_EVENT_TYPE", type,
-                                "GROVE_EVENT_PATH", path,
-                                "GROVE_EVENT_ZXID", Long.toString(zxid)),
-                        data);
+                                "GROVE_EVENT_TYPE",
+                                type,
+                                "GROVE_EVENT_PATH",
+                                path,
+                                "GROVE_EVENT_ZXID",
+                                Long.toString(zxid),
+                                "GROVE_EVENT_DATA",
+                                input.origin().word()),
+                        input.data());
             } catch (CannotStartException e) {
                 done.completeExceptionally(e);
                 return false;
             }
             program = started;
         }
-        started.ended().join();
-        return true;
+        int code = started.ended().join();
+        boolean isSignalled = code >= SIGNALLED_MIN && code <= SIGNALLED_MAX;
+        if (code != 0 && file != null) {
+            done.handle((stopped, failure) -> true)
+                    .completeOnTimeout(false, SIGNAL_DELAY_MS, TimeUnit.MILLISECONDS)
+                    .join();
+        }
+        if (code != 0 && !done.isDone()) {
+            remarks.accept(words.get(0) + " ended with exit code " + code + " at " + type + " of " + path
+                    + (isSignalled && file != null ? "; the next start resumes before this event" : ""));
+        }
+        synchronized (this) {
+            program = null;
+            isOwing |= isSignalled;
+        }
+        return !isSignalled;
     }
 
-    private void handled(Position position) {
-        if (file == null) {
+    private synchronized void handled(Position position) {
+        if (file == null || isOwing) {
             return;
         }
         try {
@@ -174,7 +259,7 @@ public final class ChangeRunner implements WatchListener {
     public void progressed(long zxid) {
         Position position;
         synchronized (this) {
-            if (isScheduled || zxid <= seen.zxid()) {
+            if (done.isDone() || isScheduled || zxid <= seen.zxid()) {
                 return;
             }
             position = new Position(zxid, 0);

@@ -30,6 +30,10 @@ public record ResumeFile(Path path) {
 
         /** The position after this event. */
         Position after(WatchEvent event) {
+            if (event.type() == WatchEvent.Type.RESYNC) {
+                // It stands for all events up to its zxid.
+                return new Position(event.zxid(), 0);
+            }
             return new Position(event.zxid(), event.zxid() == zxid ? events + 1 : 1);
         }
     }

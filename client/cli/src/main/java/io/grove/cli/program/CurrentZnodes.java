@@ -1,0 +1,56 @@
+package io.grove.cli.program;
+
+import io.grove.Grove;
+import io.grove.client.ClientConfig;
+import io.grove.client.GroveClient;
+import io.grove.client.GroveException;
+import io.grove.client.GroveException.Reason;
+import io.grove.client.ReadOptions;
+import io.grove.client.Znode;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads znodes during the callback of a watch, in which the watching client can't answer. It connects a client of its
+ * own at the first read. Thread-safe.
+ */
+public final class CurrentZnodes implements AutoCloseable {
+    private final ClientConfig config;
+
+    // Guarded by this object.
+    private @Nullable GroveClient client;
+    private boolean isClosed;
+
+    /** Reads from this ensemble. */
+    public CurrentZnodes(ClientConfig config) {
+        this.config = config;
+    }
+
+    /** The znode after all writes so far. Waits through an outage; throws {@link GroveException}. */
+    public Znode get(String path) {
+        try {
+            return client().patient().get(path, ReadOptions.linearizable()).join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof GroveException failure ? failure.rethrown() : e;
+        }
+    }
+
+    private synchronized GroveClient client() {
+        if (isClosed) {
+            throw new GroveException(Reason.CLOSED, "the watch has ended");
+        }
+        if (client == null) {
+            client = Grove.connect(config);
+        }
+        return client;
+    }
+
+    /** Also ends the reads that wait. */
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        if (client != null) {
+            client.close();
+        }
+    }
+}
