@@ -119,8 +119,8 @@ abstract class HoldingCommand extends ConnectedCommand {
     }
 
     /**
-     * Heartbeats are a third of the timeout apart, so even a healthy session is certain for less than the other two. The
-     * guard shortens a grace that is just below this limit.
+     * Heartbeats are a third of the timeout apart, so even a healthy session is certain for less than the other two.
+     * The guard shortens a grace that is just below this limit.
      */
     private void checkGrace(Duration timeout, String whatItIs) {
         long certainMs = timeout.toMillis() * 2 / 3;

@@ -120,7 +120,7 @@ final class LockCommand extends HoldingCommand {
                 : await(lock.acquireAsync(), limit, signals);
     }
 
-    /** The record comes before the start, so that no failure of the program or of this process leads to a second run. */
+    /** The record comes before the start, so that a failure of the job or of this process causes no second run. */
     @Override
     boolean admits(GroveClient client) throws InterruptedException {
         RunRecord record = RunRecord.ofLock(path());

@@ -27,8 +27,9 @@ public final class Job implements Running, AutoCloseable {
     private final Consumer<String> outlived;
     private volatile boolean isOutlived;
 
-    /** The result of the last search. Guarded by this object. */
+    // The results of the last search. Guarded by this object.
     private List<ProcessHandle> known;
+    private boolean hasEnded;
 
     private Job(Mark mark, Keeper keeper, Program program, Consumer<String> outlived) {
         this.mark = mark;
@@ -77,13 +78,11 @@ public final class Job implements Running, AutoCloseable {
         if (!programEndNanos.isDone()) {
             return false;
         }
-        if (known.stream().noneMatch(Processes::isRunning) && search().isEmpty()) {
+        boolean isDue = !isOutlived && System.nanoTime() - programEndNanos.join() > SHORT_WHILE.toNanos();
+        if ((isDue || known.stream().noneMatch(Processes::isRunning)) && !search()) {
             return true;
         }
-        if (!isOutlived && System.nanoTime() - programEndNanos.join() > SHORT_WHILE.toNanos()) {
-            if (search().isEmpty()) {
-                return true;
-            }
+        if (isDue && !known.isEmpty()) {
             isOutlived = true;
             String names =
                     known.stream().limit(NAMED_MAX).map(Processes::describe).collect(Collectors.joining(", "));
@@ -94,16 +93,21 @@ public final class Job implements Running, AutoCloseable {
         return false;
     }
 
-    private synchronized List<ProcessHandle> search() {
+    /** Renews the known processes. Returns whether any was seen: one that has ended since may have started another. */
+    private synchronized boolean search() {
+        List<Long> marked = Processes.marked(mark);
         List<ProcessHandle> roots = new ArrayList<>(known);
-        roots.addAll(Processes.marked(mark));
+        // In the order of their start, mostly, so that no script continues with its next command when a child is ended.
+        marked.stream().sorted().forEach(pid -> ProcessHandle.of(pid).ifPresent(roots::add));
         known = Processes.withDescendants(roots);
-        return known;
+        hasEnded = marked.isEmpty() && known.isEmpty();
+        return !hasEnded;
     }
 
     @Override
-    public void terminate() {
-        search().forEach(ProcessHandle::destroy);
+    public synchronized void terminate() {
+        search();
+        known.forEach(ProcessHandle::destroy);
     }
 
     /** What a program leaves behind has mostly left the terminal, or ignores Ctrl-C. */
@@ -117,13 +121,14 @@ public final class Job implements Running, AutoCloseable {
         // These first, because to read the environment of some process can take long.
         known = Processes.withDescendants(known);
         known.forEach(ProcessHandle::destroyForcibly);
-        search().forEach(ProcessHandle::destroyForcibly);
+        search();
+        known.forEach(ProcessHandle::destroyForcibly);
     }
 
     /** Kills what is left. */
     @Override
     public synchronized void close() {
-        if (known.isEmpty()) {
+        if (hasEnded) {
             keeper.dismiss();
         }
         keeper.close();

@@ -59,7 +59,7 @@ public record LeaseGuard(Supplier<Duration> remaining, CompletableFuture<Void> o
         return over.isDone() || remaining.get().compareTo(last) <= 0;
     }
 
-    /** Waits until all processes of the job have ended: the program's exit code, or empty when this guard ended them. */
+    /** Waits for the end of all processes of the job: the program's exit code, or empty if this guard ended them. */
     public OptionalInt await(Job job) throws InterruptedException {
         boolean isAsked = false;
         while (!isLost()) {

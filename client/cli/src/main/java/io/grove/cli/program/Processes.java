@@ -6,14 +6,19 @@ import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** What the system says about its processes. Much of it needs {@code /proc} of Linux. */
 final class Processes {
@@ -23,46 +28,59 @@ final class Processes {
     private static final int THREADS = 17;
     private static final int START = 19;
 
-    private static final int SEARCHES_MAX = 10;
+    /** A search on a machine that starts processes without a pause ends when both of these limits are reached. */
+    private static final int LISTINGS_MAX = 50;
+
+    private static final Duration SEARCH_MAX = Duration.ofMillis(100);
 
     private Processes() {}
 
-    /** The running processes that have this mark. */
-    static List<ProcessHandle> marked(Mark mark) {
-        // A process can start another one and end between the listing and the look at it. So to find nothing counts
-        // only when the listing has stayed the same, or on a busy machine many times in a row.
-        List<Long> before = null;
-        for (int search = 0; search < SEARCHES_MAX; search++) {
-            List<Long> candidates = notOlderThanThis();
-            List<ProcessHandle> found = candidates.stream()
-                    .filter(mark::isOn)
-                    .flatMap(pid -> ProcessHandle.of(pid).stream())
-                    .filter(Processes::isRunning)
-                    .toList();
-            if (!found.isEmpty() || candidates.equals(before)) {
-                return found;
-            }
-            before = candidates;
-        }
-        return List.of();
-    }
-
-    /** Includes those that have just ended. */
-    private static List<Long> notOlderThanThis() {
+    /**
+     * The ids of processes that have this mark and ran during the call; empty when there are none.
+     *
+     * <p>A process can start another one and end between a listing and the look at it. So to find nothing counts only
+     * when the next listing has no new process.
+     */
+    static List<Long> marked(Mark mark) {
         List<String> own = status(ProcessHandle.current().pid());
-        String[] names = new File("/proc").list();
-        if (own.isEmpty() || names == null) {
+        if (own.isEmpty()) {
             return List.of();
         }
         long ownStart = Long.parseLong(own.get(START));
-        return Arrays.stream(names)
+        Set<Long> listed = new HashSet<>();
+        List<Long> fresh = newlyListed(listed);
+        List<Long> young =
+                fresh.stream().filter(pid -> runsSince(pid, ownStart)).toList();
+        List<Long> found = young.stream().filter(mark::isOn).toList();
+        long begin = System.nanoTime();
+        for (int listing = 0; found.isEmpty() && !fresh.isEmpty(); listing++) {
+            if (listing >= LISTINGS_MAX && System.nanoTime() - begin > SEARCH_MAX.toNanos()) {
+                break;
+            }
+            fresh = newlyListed(listed);
+            // The last ones are looked at again, because a process shows no environment while it changes its program.
+            found = Stream.concat(fresh.stream(), young.stream())
+                    .filter(mark::isOn)
+                    .toList();
+            young = fresh;
+        }
+        return found;
+    }
+
+    /** The ids that are not in this set yet, the highest first; adds them to it. */
+    private static List<Long> newlyListed(Set<Long> listed) {
+        return Arrays.stream(Objects.requireNonNullElse(new File("/proc").list(), new String[0]))
                 .filter(name -> Character.isDigit(name.charAt(0)))
                 .map(Long::valueOf)
-                .filter(pid -> {
-                    List<String> status = status(pid);
-                    return status.isEmpty() || Long.parseLong(status.get(START)) >= ownStart;
-                })
+                .filter(listed::add)
+                .sorted(Comparator.reverseOrder())
                 .toList();
+    }
+
+    /** Whether this process runs, and has not started before this time. */
+    private static boolean runsSince(long pid, long start) {
+        List<String> status = status(pid);
+        return !status.isEmpty() && !hasEnded(status) && Long.parseLong(status.get(START)) >= start;
     }
 
     /** Those of these processes that run, and after them all their running descendants. */
@@ -88,16 +106,28 @@ final class Processes {
         return all;
     }
 
-    /**
-     * Java calls a process alive until its parent has taken the exit code, which in a container may never happen. A
-     * process also looks like that when only its first thread has ended.
-     */
+    /** Java calls a process alive until its parent has taken the exit code, which in a container may never happen. */
     static boolean isRunning(ProcessHandle process) {
-        List<String> status = status(process.pid());
-        boolean hasEnded = !status.isEmpty()
+        return !hasEnded(status(process.pid())) && process.isAlive();
+    }
+
+    /** A process also has this state when only its first thread has ended. */
+    private static boolean hasEnded(List<String> status) {
+        return !status.isEmpty()
                 && status.get(STATE).equals("Z")
                 && status.get(THREADS).equals("1");
-        return !hasEnded && process.isAlive();
+    }
+
+    /** Runs a short program that answers a question by its exit code; false if it can't be started. */
+    static boolean succeeds(ProcessBuilder question) {
+        try {
+            return question.start().waitFor() == 0;
+        } catch (IOException e) {
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 
     /** The id of a process, and its name if that is known. */

@@ -1,7 +1,5 @@
 package io.grove.cli.program;
 
-import java.io.IOException;
-
 /** What this process is connected to. */
 public final class Terminals {
     private Terminals() {}
@@ -17,17 +15,6 @@ public final class Terminals {
     }
 
     private static boolean isTerminal(String descriptor) {
-        try {
-            return new ProcessBuilder("test", "-t", descriptor)
-                            .inheritIO()
-                            .start()
-                            .waitFor()
-                    == 0;
-        } catch (IOException e) {
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
+        return Processes.succeeds(new ProcessBuilder("test", "-t", descriptor).inheritIO());
     }
 }

@@ -1,6 +1,5 @@
 package io.grove.cli.program;
 
-import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.util.List;
 import java.util.Map;
@@ -42,18 +41,8 @@ final class Wrappers {
 
     /** Small systems have these programs with fewer options. */
     private static boolean works(List<String> wrapper) {
-        try {
-            return new ProcessBuilder(joined(wrapper, List.of("true")))
-                            .redirectOutput(Redirect.DISCARD)
-                            .redirectError(Redirect.DISCARD)
-                            .start()
-                            .waitFor()
-                    == 0;
-        } catch (IOException e) {
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
+        return Processes.succeeds(new ProcessBuilder(joined(wrapper, List.of("true")))
+                .redirectOutput(Redirect.DISCARD)
+                .redirectError(Redirect.DISCARD));
     }
 }
