@@ -403,7 +403,8 @@ type ResponseHeader struct {
 	// On the answer to a write: the zxid at which the write took effect. Equal to `zxid`, except when a write was sent
 	// again and the answer repeats its first result.
 	WriteZxid *int64 `protobuf:"varint,5,opt,name=write_zxid,json=writeZxid,proto3,oneof" json:"write_zxid,omitempty"`
-	// On the answer to a STALE read: time since this member last heard from a leader. Zero on the leader.
+	// On the answer to a STALE read: the largest possible age of this member's state. It is at least the time since a
+	// leader with a majority last confirmed the member, which an idle member requests about once a second.
 	Staleness     *durationpb.Duration `protobuf:"bytes,6,opt,name=staleness,proto3" json:"staleness,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -69,6 +69,8 @@ class SessionStreamTest {
         assertThat(opened.getHeader().getZxid()).isEqualTo(opened.getSession().getSessionId());
         assertThat(opened.getDataBytesMax()).isEqualTo(1 << 20);
         assertThat(opened.getWritesInFlightMax()).isEqualTo(1_000);
+        assertThat(opened.getConfirmationLimit())
+                .isEqualTo(Duration.newBuilder().setNanos(750_000_000).build());
     }
 
     @Test

@@ -278,6 +278,29 @@ class UnaryApiTest {
                 .isFalse();
     }
 
+    /** One after the other, each would wait a tick for its confirmation, and the sessions would expire. */
+    @Test
+    void oneStreamKeepsManySessionsAliveAndAnswersInOrder() throws InterruptedException {
+        List<SessionCredential> sessions = List.of(openSession(30), openSession(30), openSession(30));
+        BlockingQueue<Object> answers = new LinkedBlockingQueue<>();
+        StreamObserver<KeepAliveRequest> alive =
+                SessionServiceGrpc.newStub(channel()).keepAlive(collect(answers));
+        int count = 6_000;
+
+        for (int i = 0; i < count; i++) {
+            alive.onNext(KeepAliveRequest.newBuilder()
+                    .setSession(sessions.get(i % 3))
+                    .build());
+        }
+        await().atMost(TestEnsemble.LONG).until(() -> answers.size() == count);
+
+        for (int i = 0; i < count; i++) {
+            assertThat(((KeepAliveResponse) answers.take()).getSessionId())
+                    .isEqualTo(sessions.get(i % 3).getSessionId());
+        }
+        alive.onCompleted();
+    }
+
     @Test
     void anEphemeralLivesAsLongAsItsSessionIsKeptAlive() throws InterruptedException {
         SessionCredential session = openSession(1);

@@ -314,8 +314,8 @@ public final class Settings {
             "5s",
             100,
             600_000,
-            "How old a member's state may be. An older member answers only STALE reads, and its clients go to"
-                    + " another one; session timeouts have to be longer than this."));
+            "How old a member's state, and its last confirmation by a leader with a majority, may be. An older member"
+                    + " is not ready, answers only STALE reads, and its clients go to another one."));
     public static final Setting<Long> ELECTION_TIMEOUT_MIN = ROWS.add(duration(
             "election.timeout.min",
             "400ms",

@@ -99,7 +99,7 @@ public enum ServerMeter {
     IN_CONTACT(
             "grove.member.in.contact",
             "",
-            "1 while this member follows a leader without delay, or leads; 0 otherwise."),
+            "1 while a leader with a majority confirms this member, and it is not behind; 0 otherwise."),
     /** Staleness. */
     LEADER_SILENCE(
             "grove.member.leader.silence",

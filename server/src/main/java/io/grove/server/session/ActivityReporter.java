@@ -5,6 +5,7 @@ import io.grove.server.time.Ticker;
 import io.grove.tree.SessionId;
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -16,6 +17,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reports to the leader, every tick, which sessions have sent data to this member, because heartbeats are not commands.
@@ -27,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * lock may be busy, and the reports would be late.
  */
 public final class ActivityReporter {
+    private static final Logger LOG = LoggerFactory.getLogger(ActivityReporter.class);
+
     private final SessionRegistry registry;
     private final Ports ports;
     private final ConfirmationTimes times;
@@ -136,7 +141,7 @@ public final class ActivityReporter {
         for (Renewal call = calls.poll(); call != null; call = calls.poll()) {
             note(call, stamp);
         }
-        waiting.entrySet().removeIf(entry -> isAbandoned(entry.getKey(), entry.getValue()));
+        sendAwayLate();
         boolean isProbeDue = ticksSinceReport >= probeTicks || unansweredSince != null;
         if (waiting.isEmpty() && unsent.isEmpty() && !isUrgent && !isProbeDue) {
             return;
@@ -159,13 +164,24 @@ public final class ActivityReporter {
                 .addLast(new Activity(stamp, client.takeHeartbeats()));
     }
 
-    private boolean isAbandoned(Renewal client, ArrayDeque<Activity> unconfirmed) {
-        if (!client.isOver() && ageMs(unconfirmed.getFirst().stamp()) < times.limitMs(client.timeoutMs())) {
-            return false;
+    private void sendAwayLate() {
+        int late = 0;
+        for (Iterator<Map.Entry<Renewal, ArrayDeque<Activity>>> all =
+                        waiting.entrySet().iterator();
+                all.hasNext(); ) {
+            Map.Entry<Renewal, ArrayDeque<Activity>> entry = all.next();
+            Renewal client = entry.getKey();
+            boolean isOver = client.isOver();
+            if (isOver || ageMs(entry.getValue().getFirst().stamp()) >= times.limitMs(client.timeoutMs())) {
+                all.remove();
+                client.abandon();
+                unsent.add(client.sessionId());
+                late += isOver ? 0 : 1;
+            }
         }
-        client.abandon();
-        unsent.add(client.sessionId());
-        return true;
+        if (late > 0) {
+            LOG.info("event=clients_sent_away count={} reason=\"no leader has confirmed their sessions\"", late);
+        }
     }
 
     /** The answer to a report has arrived. */
