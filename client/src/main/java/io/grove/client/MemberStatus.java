@@ -1,6 +1,9 @@
 package io.grove.client;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,7 +95,13 @@ public record MemberStatus(
             long committedIndex,
             long appliedIndex,
             Map<String, String> members,
-            Set<String> voters) {}
+            Set<String> voters) {
+        /** Copies the members and the voters, in their order. */
+        public Raft {
+            members = Collections.unmodifiableMap(new LinkedHashMap<>(members));
+            voters = Collections.unmodifiableSet(new LinkedHashSet<>(voters));
+        }
+    }
 
     /**
      * A member's copy of the replicated state.

@@ -3,7 +3,7 @@ package io.grove.client;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** One operation of a {@link GroveClient#commit}. */
+/** One operation of a {@link GroveClient#commit}. Immutable: it may be used any number of times. */
 public sealed interface Operation {
     /** The znode that it concerns. */
     String path();
@@ -53,6 +53,10 @@ public sealed interface Operation {
         return new Reading(read);
     }
 
+    private static byte @Nullable [] copy(byte @Nullable [] data) {
+        return data == null ? null : data.clone();
+    }
+
     /**
      * A condition.
      *
@@ -73,11 +77,22 @@ public sealed interface Operation {
      * Creates a znode.
      *
      * @param path path of the znode
-     * @param data its data; null and empty are different
+     * @param data its data; null and empty are different. Copied
      * @param options its type, access control list and so on
      */
-    @SuppressWarnings("ArrayRecordComponent") // Never compared; a copy of up to 1 MiB would be wasted.
-    record Create(String path, byte @Nullable [] data, CreateOptions options) implements Operation {}
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    record Create(String path, byte @Nullable [] data, CreateOptions options) implements Operation {
+        /** Copies the data. */
+        public Create {
+            data = copy(data);
+        }
+
+        /** A copy. */
+        @Override
+        public byte @Nullable [] data() {
+            return copy(data);
+        }
+    }
 
     /**
      * Deletes a znode.
@@ -99,11 +114,22 @@ public sealed interface Operation {
      * Sets the data of a znode.
      *
      * @param path path of the znode
-     * @param data the data; null and empty are different
+     * @param data the data; null and empty are different. Copied
      * @param options the condition
      */
-    @SuppressWarnings("ArrayRecordComponent") // Never compared; a copy of up to 1 MiB would be wasted.
-    record Set(String path, byte @Nullable [] data, SetOptions options) implements Operation {}
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    record Set(String path, byte @Nullable [] data, SetOptions options) implements Operation {
+        /** Copies the data. */
+        public Set {
+            data = copy(data);
+        }
+
+        /** A copy. */
+        @Override
+        public byte @Nullable [] data() {
+            return copy(data);
+        }
+    }
 
     /**
      * A read.
