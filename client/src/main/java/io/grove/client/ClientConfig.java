@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param tls how to secure connections; null for plain text
  * @param identity labels, credentials, and the session to continue
  * @param tracing makes calls parts of the program's traces; null for none
+ * @param learnMembers whether the client also connects to the members that the ensemble names
  */
 public record ClientConfig(
         List<MemberAddress> members,
@@ -28,7 +29,8 @@ public record ClientConfig(
         ClientLimits limits,
         @Nullable ClientTls tls,
         ClientIdentity identity,
-        @Nullable Tracing tracing) {
+        @Nullable Tracing tracing,
+        boolean learnMembers) {
 
     private static final int CLIENT_NAME_MAX = 200;
 
@@ -50,7 +52,20 @@ public record ClientConfig(
         }
     }
 
-    /** A configuration without tracing. */
+    /** A configuration that learns the members. */
+    public ClientConfig(
+            List<MemberAddress> members,
+            Duration sessionTimeout,
+            String clientName,
+            Duration requestTimeout,
+            ClientLimits limits,
+            @Nullable ClientTls tls,
+            ClientIdentity identity,
+            @Nullable Tracing tracing) {
+        this(members, sessionTimeout, clientName, requestTimeout, limits, tls, identity, tracing, true);
+    }
+
+    /** A configuration without tracing, which learns the members. */
     public ClientConfig(
             List<MemberAddress> members,
             Duration sessionTimeout,
@@ -85,37 +100,53 @@ public record ClientConfig(
 
     /** The same with other members to begin with. */
     public ClientConfig withMembers(List<MemberAddress> others) {
-        return new ClientConfig(others, sessionTimeout, clientName, requestTimeout, limits, tls, identity, tracing);
+        return new ClientConfig(
+                others, sessionTimeout, clientName, requestTimeout, limits, tls, identity, tracing, learnMembers);
+    }
+
+    /**
+     * The same with or without learning the members from the ensemble, which is on by default. Switch it off if the
+     * client must use the configured addresses only, such as those of a proxy.
+     */
+    public ClientConfig withLearnMembers(boolean learn) {
+        return new ClientConfig(
+                members, sessionTimeout, clientName, requestTimeout, limits, tls, identity, tracing, learn);
     }
 
     /** The same with another requested session timeout. */
     public ClientConfig withSessionTimeout(Duration timeout) {
-        return new ClientConfig(members, timeout, clientName, requestTimeout, limits, tls, identity, tracing);
+        return new ClientConfig(
+                members, timeout, clientName, requestTimeout, limits, tls, identity, tracing, learnMembers);
     }
 
     /** The same with another name. */
     public ClientConfig withClientName(String name) {
-        return new ClientConfig(members, sessionTimeout, name, requestTimeout, limits, tls, identity, tracing);
+        return new ClientConfig(
+                members, sessionTimeout, name, requestTimeout, limits, tls, identity, tracing, learnMembers);
     }
 
     /** The same with another request timeout. */
     public ClientConfig withRequestTimeout(Duration timeout) {
-        return new ClientConfig(members, sessionTimeout, clientName, timeout, limits, tls, identity, tracing);
+        return new ClientConfig(
+                members, sessionTimeout, clientName, timeout, limits, tls, identity, tracing, learnMembers);
     }
 
     /** The same with other limits. */
     public ClientConfig withLimits(ClientLimits other) {
-        return new ClientConfig(members, sessionTimeout, clientName, requestTimeout, other, tls, identity, tracing);
+        return new ClientConfig(
+                members, sessionTimeout, clientName, requestTimeout, other, tls, identity, tracing, learnMembers);
     }
 
     /** The same with TLS connections. */
     public ClientConfig withTls(ClientTls how) {
-        return new ClientConfig(members, sessionTimeout, clientName, requestTimeout, limits, how, identity, tracing);
+        return new ClientConfig(
+                members, sessionTimeout, clientName, requestTimeout, limits, how, identity, tracing, learnMembers);
     }
 
     /** The same with calls that are parts of the program's traces, in the client and in the members. */
     public ClientConfig withTracing(Tracing how) {
-        return new ClientConfig(members, sessionTimeout, clientName, requestTimeout, limits, tls, identity, how);
+        return new ClientConfig(
+                members, sessionTimeout, clientName, requestTimeout, limits, tls, identity, how, learnMembers);
     }
 
     /** The same with these human-readable facts, which the ensemble shows. */
@@ -137,6 +168,7 @@ public record ClientConfig(
     }
 
     private ClientConfig with(ClientIdentity other) {
-        return new ClientConfig(members, sessionTimeout, clientName, requestTimeout, limits, tls, other, tracing);
+        return new ClientConfig(
+                members, sessionTimeout, clientName, requestTimeout, limits, tls, other, tracing, learnMembers);
     }
 }

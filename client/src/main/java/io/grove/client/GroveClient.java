@@ -140,11 +140,11 @@ public interface GroveClient extends GroveReader {
     SessionState state();
 
     /**
-     * How long the session certainly lives from now on, by this machine's clocks, given the last heartbeat that its
-     * member acknowledged. Zero or negative when that is unknown, for example after the machine was suspended. Ask for
-     * it before an action that relies on an ephemeral, after a pause of unknown length. It has one limit: a member that
-     * has just lost contact with the others acknowledges heartbeats until it notices (its {@code staleness.max}); if
-     * the session timeout is not well above that, rely on a fencing token instead.
+     * How long the session certainly lives from now on, unless an administrator ends it: the session timeout less 2 %,
+     * counted from the sending of the last heartbeat that a leader has confirmed. Zero or negative when that is unknown,
+     * for example after the machine was suspended, or while a slow callback keeps the client from reading. Ask for it
+     * before an action that relies on an ephemeral. A process can be paused after it has asked; only a fencing token
+     * protects against that.
      */
     Duration leaseRemaining();
 
@@ -177,7 +177,7 @@ public interface GroveClient extends GroveReader {
 
     /**
      * Closes the session, which deletes its ephemerals, after all earlier operations are answered, even if the session
-     * is not open yet. If no member can be reached, the remaining operations fail with CLOSED, and
+     * is not open yet or has no member at the moment. If no member can be reached, the remaining operations fail with CLOSED, and
      * {@link GroveException#mayBeApplied()} says whether each may have been applied; the session then expires. The
      * future never fails.
      */

@@ -180,6 +180,53 @@ class GrpcClientTest {
         busy.close();
     }
 
+    /** The member may have ended the stream, which the client does not see while it does not read. */
+    @Test
+    void aClientThatDoesNotReadKeepsItsSessionAliveBesideTheStream() throws Exception {
+        CountDownLatch done = new CountDownLatch(1);
+        try (GroveClient busy =
+                Grove.connect(ClientConfig.of(members.addresses()).withSessionTimeout(Duration.ofSeconds(1)))) {
+            long session = busy.connected().join().id();
+            busy.blocking().addWatch("/", WatchMode.PERSISTENT, event -> Uninterruptibles.awaitUninterruptibly(done));
+            try {
+                for (int i = 0; i < 20; i++) {
+                    grove.create("/n" + i, null);
+                }
+
+                await().until(() -> !members.keptAlive().isEmpty());
+            } finally {
+                done.countDown();
+            }
+            assertThat(members.keptAlive().get(0).getSessionId()).isEqualTo(session);
+            assertThat(members.keptAlive().get(0).getSecret()).isNotEmpty();
+        }
+    }
+
+    @Test
+    void theClientKeepsNoValueOfItsCaller() throws Exception {
+        byte[] data = {1};
+        grove.create("/a", null);
+        Operation set = Operation.set("/a", data, SetOptions.any());
+        Operation create = Operation.create("/b", data, CreateOptions.persistent());
+        List<Operation> operations = new ArrayList<>(List.of(set, create));
+        ensemble.hold();
+        var created = client.create("/c", data);
+        data[0] = 2;
+        ((Operation.Set) set).data()[0] = 3;
+        var committed = client.commit(operations);
+        operations.clear();
+        ensemble.release();
+        created.join();
+        committed.join();
+
+        grove.commit(List.of(set));
+
+        assertThat(grove.get("/a").stat().version()).isEqualTo(2);
+        for (String path : List.of("/a", "/b", "/c")) {
+            assertThat(grove.get(path).data()).containsExactly(1);
+        }
+    }
+
     @Test
     void theBlockingViewRefusesToWaitForItself() throws Exception {
         CompletableFuture<Boolean> inCallback = client.exists("/", ReadOptions.session())

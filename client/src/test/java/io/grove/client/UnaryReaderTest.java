@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grove.Grove;
+import io.grove.api.v1.ErrorReason;
 import io.grove.client.GroveException.Reason;
 import io.grove.client.fake.FakeEnsemble;
 import io.grove.client.fake.FakeGrpcMembers;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -58,6 +61,23 @@ class UnaryReaderTest {
         for (int i = 0; i < 5; i++) {
             assertThat(reader.blocking().exists("/a")).isTrue();
         }
+    }
+
+    /** Behind a balancer, only a new connection leads to another member. */
+    @Test
+    void dialsItsOnlyAddressAgainWhenTheMemberIsStale() throws Exception {
+        int before = members.connections();
+        ensemble.refuse(request -> members.connections() == before + 1 ? ErrorReason.ERROR_REASON_NO_LEADER : null);
+
+        try (GroveReader single =
+                Grove.reader(ClientConfig.of(members.addresses().split(",", -1)[0]))) {
+            List<CompletableFuture<Znode>> reads = Stream.generate(() -> single.get("/a", ReadOptions.session()))
+                    .limit(20)
+                    .toList();
+
+            assertThat(reads).allSatisfy(read -> assertThat(read).succeedsWithin(20, TimeUnit.SECONDS));
+        }
+        assertThat(members.connections()).as("one for all calls").isEqualTo(before + 2);
     }
 
     @Test

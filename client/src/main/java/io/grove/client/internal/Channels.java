@@ -36,6 +36,7 @@ final class Channels {
 
     private final @Nullable ClientTls tls;
     private final Function<NettyChannelBuilder, ManagedChannel> threads;
+    private final AddressTurns turns = new AddressTurns();
     private volatile @Nullable Secured lastGood;
 
     /**
@@ -71,12 +72,12 @@ final class Channels {
 
     /** A connection, which opens when it is first used. */
     ManagedChannel to(MemberAddress member) {
-        return open(HostResolver.connectionTo(member));
+        return open(HostResolver.connectionTo(member, turns));
     }
 
     /** The same for the stream of a session, which the client itself opens again. gRPC would prepare for that, too. */
     ManagedChannel forStreamTo(MemberAddress member) {
-        return open(HostResolver.connectionTo(member).disableRetry());
+        return open(HostResolver.connectionTo(member, turns).disableRetry());
     }
 
     private ManagedChannel open(NettyChannelBuilder builder) {

@@ -43,8 +43,10 @@ public final class Connections {
         GrpcDialer dialer = new GrpcDialer(loop, channels.servedBy(loop::open));
         ClientRuntime runtime = environment(loop, way.apply(loop, dialer));
         StreamClient client = new StreamClient(config, runtime);
+        if (config.learnMembers()) {
+            client.followMembers();
+        }
         client.start();
-        new MemberFollower(runtime.loop(), MemberFollower.watching(client.ofLibrary()), client::membersLearned).start();
         return client;
     }
 
@@ -63,8 +65,10 @@ public final class Connections {
         ThreadLoop loop = new ThreadLoop();
         Channels channels = secured.servedBy(loop::open);
         UnaryCaller caller = new UnaryCaller(config, environment(loop, new GrpcDialer(loop, channels)), channels);
-        new MemberFollower(loop, MemberFollower.asking(new UnaryReader(caller, null), loop), caller::membersLearned)
-                .start();
+        if (config.learnMembers()) {
+            MemberFollower.Source source = MemberFollower.asking(new UnaryReader(caller, null), loop);
+            new MemberFollower(loop, source, caller::membersLearned).start();
+        }
         return caller;
     }
 

@@ -1,32 +1,24 @@
 package io.grove.client.internal;
 
-import com.google.protobuf.Empty;
-import com.google.protobuf.Int32Value;
-import io.grpc.CallOptions;
+import io.grove.api.v1.KeepAliveRequest;
+import io.grove.api.v1.KeepAliveResponse;
+import io.grove.api.v1.SessionCredential;
+import io.grove.api.v1.SessionServiceGrpc;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
-import io.grpc.MethodDescriptor;
-import io.grpc.protobuf.ProtoUtils;
-import io.grpc.stub.ClientCalls;
+import io.grpc.stub.StreamObserver;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Detects whether a connection is open and its member answers while the messages of its stream are not read, because
- * gRPC reports the end of a stream only after its last message. The probe uses gRPC's health check, which members
- * answer with their contact to the ensemble; its messages have one field each, so the types here are sufficient.
+ * Looks after a session while the messages of its stream are not read. gRPC reports the end of a stream only after its
+ * last message, so the member may have ended the stream long ago, and heartbeats on it may go nowhere. The probe is
+ * therefore a heartbeat itself, in a call of its own on the same connection.
  */
 final class ContactProbe {
-    private static final int SERVING = 1;
-    private static final long LIMIT_SECONDS = 30;
-    private static final MethodDescriptor<Empty, Int32Value> CHECK = MethodDescriptor.<Empty, Int32Value>newBuilder()
-            .setType(MethodDescriptor.MethodType.UNARY)
-            .setFullMethodName("grpc.health.v1.Health/Check")
-            .setRequestMarshaller(ProtoUtils.marshaller(Empty.getDefaultInstance()))
-            .setResponseMarshaller(ProtoUtils.marshaller(Int32Value.getDefaultInstance()))
-            .build();
+    private static final long LIMIT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final ManagedChannel channel;
     private volatile boolean isLost;
@@ -59,17 +51,18 @@ final class ContactProbe {
     }
 
     /** Asks as {@link Dialer.MemberStream#ask} describes; the answer arrives on the executor. */
-    void ask(Executor executor, Consumer<Optional<Boolean>> answered) {
-        CallOptions options =
-                CallOptions.DEFAULT.withExecutor(executor).withDeadlineAfter(LIMIT_SECONDS, TimeUnit.SECONDS);
-        ClientCalls.asyncUnaryCall(
-                channel.newCall(CHECK, options),
-                Empty.getDefaultInstance(),
-                UnaryCall.observer(health -> answered.accept(Optional.of(health.getValue() == SERVING)), end -> {
+    void ask(SessionCredential session, Executor executor, Consumer<Optional<Boolean>> answered) {
+        StreamObserver<KeepAliveResponse> outcome =
+                UnaryCall.observer(kept -> answered.accept(Optional.of(true)), end -> {
                     switch (end.error().reason()) {
                         case REQUEST_TIMEOUT, TLS_FAILED -> {} // The connection's fault, not the member's.
-                        default -> answered.accept(Optional.empty());
+                        default -> answered.accept(Optional.of(false));
                     }
-                }));
+                });
+        StreamObserver<KeepAliveRequest> call = UnaryCall.stub(
+                        SessionServiceGrpc.newStub(channel), executor, LIMIT_NANOS)
+                .keepAlive(outcome);
+        call.onNext(KeepAliveRequest.newBuilder().setSession(session).build());
+        call.onCompleted();
     }
 }

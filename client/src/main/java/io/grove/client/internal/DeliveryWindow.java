@@ -26,12 +26,9 @@ final class DeliveryWindow {
         this.takeMore = takeMore;
     }
 
-    /**
-     * Number of frames that a new stream may send at first; at least one, so that the member can report that the
-     * session is open.
-     */
+    /** Number of frames that a new stream may send at first: the one that says that it is open, and the free room. */
     int firstFrames() {
-        return Math.max(1, FRAMES_MAX - frames);
+        return 1 + Math.max(0, FRAMES_MAX - frames);
     }
 
     /** Counts a received frame with callbacks. */

@@ -50,8 +50,8 @@ interface Dialer {
         boolean isLost();
 
         /**
-         * Asks the member whether it has contact with the ensemble, ahead of all frames that may not arrive yet. There
-         * may be no answer, and an empty one means only that the member is running.
+         * Asks the member whether it can keep the session alive, ahead of all frames that may not arrive yet. There may
+         * be no answer, and an empty one means only that the member is running.
          */
         void ask(Consumer<Optional<Boolean>> answered);
 

@@ -12,9 +12,9 @@ final class FirstConnection {
     private final Loop loop;
     private final CallbackQueue callbackQueue;
     private final long timeoutMs;
-    private final TriedMembers tried;
+    private final MemberSearch tried;
 
-    FirstConnection(Loop loop, CallbackQueue callbackQueue, Duration timeout, TriedMembers tried) {
+    FirstConnection(Loop loop, CallbackQueue callbackQueue, Duration timeout, MemberSearch tried) {
         this.loop = loop;
         this.callbackQueue = callbackQueue;
         this.opened = new Promise<>(callbackQueue);

@@ -2,6 +2,7 @@ package io.grove.client.internal;
 
 import io.grove.api.v1.ConnectRequest;
 import io.grove.api.v1.ConnectResponse;
+import io.grove.api.v1.SessionCredential;
 import io.grove.api.v1.SessionServiceGrpc;
 import io.grove.client.MemberAddress;
 import io.grpc.ManagedChannel;
@@ -41,6 +42,8 @@ final class GrpcDialer implements Dialer {
         private final int frames;
         private final ContactProbe probe;
         private @Nullable ClientCallStreamObserver<ConnectRequest> call;
+        private SessionCredential session = SessionCredential.getDefaultInstance();
+        private boolean isOpened;
         private boolean ended;
 
         GrpcStream(ManagedChannel channel, Listener listener, int frames) {
@@ -64,6 +67,9 @@ final class GrpcDialer implements Dialer {
 
         @Override
         public void send(ConnectRequest frame) {
+            if (frame.hasAttach()) {
+                session = frame.getAttach().getSession();
+            }
             if (!ended && call != null) {
                 call.onNext(frame);
             }
@@ -84,7 +90,7 @@ final class GrpcDialer implements Dialer {
         @Override
         public void ask(Consumer<Optional<Boolean>> answered) {
             if (!ended) {
-                probe.ask(loop, answered);
+                probe.ask(session, loop, answered);
             }
         }
 
@@ -99,12 +105,22 @@ final class GrpcDialer implements Dialer {
 
         @Override
         public void onNext(ConnectResponse frame) {
+            if (!isOpened && session.getSecret().isEmpty()) {
+                session = frame.getOpened().getSession();
+            }
+            isOpened = true;
             listener.frame(frame);
         }
 
         @Override
         public void onError(Throwable failure) {
-            end(StreamEnd.of(failure));
+            StreamEnd end = StreamEnd.of(failure);
+            if (!isOpened && end.deniesSession()) {
+                ended = true;
+                ClusterName.ask(channel, loop, name -> end(new StreamEnd(end.error(), name)));
+            } else {
+                end(end);
+            }
         }
 
         @Override

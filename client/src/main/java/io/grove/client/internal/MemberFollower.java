@@ -11,13 +11,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the member list up to date by reading the ensemble's config znode, so that a client that was configured with
- * one member continues when that member has long been replaced.
+ * Keeps the member list up to date by reading the ensemble's config znode, for clients whose stream does not name the
+ * members: readers without a session, and sessions at members of an earlier version.
  */
 final class MemberFollower {
     static final String CONFIG = "/zookeeper/config";
@@ -29,6 +28,7 @@ final class MemberFollower {
     private final Loop loop;
     private final Source source;
     private final Consumer<List<MemberAddress>> learned;
+    private boolean isStarted;
 
     /** How to read the znode. */
     interface Source {
@@ -60,9 +60,14 @@ final class MemberFollower {
         });
     }
 
-    /** Starts; ends with the loop. */
+    /** Starts, unless it has; ends with the loop. */
     void start() {
-        loop.execute(() -> loop.after(FIRST_MS, this::check));
+        loop.execute(() -> {
+            if (!isStarted) {
+                isStarted = true;
+                loop.after(FIRST_MS, this::check);
+            }
+        });
     }
 
     private void check() {
@@ -86,19 +91,10 @@ final class MemberFollower {
 
     /** The client addresses in lines of the form {@code server.id=host:port:port:role;client-port}. */
     static List<MemberAddress> addresses(String text) {
-        return text.lines()
+        return ResponseMapping.addresses(text.lines()
                 .map(MEMBER::matcher)
-                .flatMap(MemberFollower::address)
-                .toList();
-    }
-
-    private static Stream<MemberAddress> address(Matcher line) {
-        try {
-            return line.matches()
-                    ? Stream.of(MemberAddress.parse(line.group(1) + ":" + line.group(2)))
-                    : Stream.empty();
-        } catch (IllegalArgumentException e) {
-            return Stream.empty(); // Whatever it names, it is no member that could be reached.
-        }
+                .filter(Matcher::matches)
+                .map(line -> line.group(1) + ":" + line.group(2))
+                .toList());
     }
 }

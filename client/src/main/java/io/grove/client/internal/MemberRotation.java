@@ -1,82 +1,125 @@
 package io.grove.client.internal;
 
+import com.google.common.net.InetAddresses;
 import io.grove.client.MemberAddress;
+import java.net.InetAddress;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
- * Decides which member to try next, and when. Members are tried in a random but fixed order. The delay grows with each
- * consecutive failure and is random, so that the clients of a failed member do not all connect to the next one at once.
+ * Decides which address to try next, and when. Configured addresses and those that were only learned from the ensemble
+ * take turns, because either kind may be unreachable from here; each kind has a random but fixed order. The delay grows
+ * with each round of failures and is random, so that the clients of a failed member do not all connect to the next one
+ * at once.
  */
 final class MemberRotation {
     private static final long FIRST_DELAY_MS = 50;
     private static final long DELAY_MAX_MS = 1_000;
+    private static final int DOUBLINGS_MAX = 10;
 
-    private final List<MemberAddress> given;
     private final Random random;
-    private List<MemberAddress> round;
-    private int place;
+
+    // Each begins with the address whose turn is next.
+    private final Deque<MemberAddress> configured;
+    private Deque<MemberAddress> learned = new ArrayDeque<>();
+
+    private MemberAddress current;
     private int failures;
+    private int timeouts;
 
     MemberRotation(List<MemberAddress> members, Random random) {
-        this.given = List.copyOf(members);
-        this.round = new ArrayList<>(members);
-        Collections.shuffle(round, random);
         this.random = random;
+        this.configured = shuffled(new LinkedHashSet<>(members));
+        this.current = takeTurn(configured);
+    }
+
+    private Deque<MemberAddress> shuffled(Set<MemberAddress> addresses) {
+        List<MemberAddress> order = new ArrayList<>(addresses);
+        Collections.shuffle(order, random);
+        return new ArrayDeque<>(order);
+    }
+
+    private static MemberAddress takeTurn(Deque<MemberAddress> addresses) {
+        MemberAddress next = addresses.remove();
+        addresses.add(next);
+        return next;
     }
 
     MemberAddress current() {
-        return round.get(place);
+        return current;
+    }
+
+    /** Whether the program has named this address. Any other one may lead to another ensemble. */
+    boolean isConfigured(MemberAddress member) {
+        return configured.contains(member);
     }
 
     /**
-     * Replaces the member list. The current member stays current; the configured members stay in the list, since they
-     * may be the only addresses that this client can reach.
+     * Replaces the learned addresses with those that the current member names. An address that means "this machine" is
+     * useful only if that member runs here, too.
      */
     void learned(List<MemberAddress> members) {
-        MemberAddress present = current();
-        Set<MemberAddress> all = new LinkedHashSet<>(members);
-        all.addAll(given);
-        all.add(present);
-        if (all.equals(Set.copyOf(round))) {
-            return;
+        Set<MemberAddress> others = new LinkedHashSet<>(members);
+        others.removeIf(this::isConfigured);
+        if (!isLocal(current, InetAddress::isLoopbackAddress)) {
+            others.removeIf(member -> isLocal(member, ip -> ip.isLoopbackAddress() || ip.isAnyLocalAddress()));
         }
-        round = new ArrayList<>(all);
-        Collections.shuffle(round, random);
-        place = round.indexOf(present);
+        if (!others.equals(Set.copyOf(learned))) {
+            learned = shuffled(others);
+            if (learned.remove(current)) {
+                learned.add(current);
+            }
+        }
     }
 
+    private static boolean isLocal(MemberAddress member, Predicate<InetAddress> kind) {
+        String host = member.host();
+        return InetAddresses.isInetAddress(host)
+                ? host.indexOf('%') < 0 && kind.test(InetAddresses.forString(host))
+                : host.equalsIgnoreCase("localhost");
+    }
+
+    /** The number of different addresses. */
     int size() {
-        return round.size();
+        return configured.size() + learned.size();
+    }
+
+    /** The number of attempts in a row after which every address had its turn. */
+    int round() {
+        return learned.isEmpty() ? configured.size() : 2 * Math.max(configured.size(), learned.size());
     }
 
     /**
-     * Time limits for the current member. A host that does not answer may use only its share of the session's timeout,
-     * so that the others can be tried before the session expires. The same applies to a member that does not attach the
-     * session; when all members in a row were too slow, each gets twice as long in the next round. Opening a session
-     * may always take long, because there is none yet that could expire.
+     * A time limit for the current address. It doubles whenever as many attempts have run out of time as there are
+     * addresses, so that a slow network is no obstacle. A quick refusal gives no reason to wait longer.
      */
-    StreamAttempt.Limits limits(long timeoutMs, boolean hasSession) {
-        long shareMs = timeoutMs / round.size();
-        long longestMs = timeoutMs / 3 * 2;
-        long rounds = Math.min(failures / round.size(), 10);
-        return new StreamAttempt.Limits(shareMs, hasSession ? Math.min(longestMs, shareMs << rounds) : longestMs);
+    long limitMs(long firstMs, long mostMs) {
+        return Math.min(mostMs, firstMs << Math.min(timeouts / size(), DOUBLINGS_MAX));
     }
 
-    /** The current member has failed: moves to the next one, and returns the delay before the next attempt. */
+    /** An attempt has run out of its time limit. */
+    void timedOut() {
+        timeouts++;
+    }
+
+    /** The current address has failed: moves to the next one, and returns the delay before the next attempt. */
     long failed() {
-        place = (place + 1) % round.size();
-        long most = Math.min(DELAY_MAX_MS, FIRST_DELAY_MS << Math.min(failures / round.size(), 10));
+        current = takeTurn(isConfigured(current) && !learned.isEmpty() ? learned : configured);
+        long most = Math.min(DELAY_MAX_MS, FIRST_DELAY_MS << Math.min(failures / size(), DOUBLINGS_MAX));
         failures++;
         return random.nextInt((int) most + 1);
     }
 
-    /** The current member serves the session. */
+    /** The current address has answered. */
     void succeeded() {
         failures = 0;
+        timeouts = 0;
     }
 }

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * answered, because its number is taken.
  */
 final class PendingRequest<T> {
-    private final Request template;
     private final Function<Response, T> mapping;
     private final Promise<T> promise;
     private final WatchRegistry.@Nullable Entry watch;
@@ -23,6 +22,8 @@ final class PendingRequest<T> {
 
     private final int bytes;
     private final int dataBytesMax;
+
+    private Request template;
 
     long deadlineNanos;
 
@@ -106,6 +107,15 @@ final class PendingRequest<T> {
 
     Request template() {
         return template;
+    }
+
+    /** Lets the watch that this request adds begin after this zxid, unless it names one already. */
+    void watchFrom(long zxid) {
+        if (!template.getAddWatch().hasFromZxid()) {
+            template = template.toBuilder()
+                    .setAddWatch(template.getAddWatch().toBuilder().setFromZxid(zxid))
+                    .build();
+        }
     }
 
     /** The request as it is sent, each time. */

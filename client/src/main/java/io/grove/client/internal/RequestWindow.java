@@ -167,6 +167,24 @@ final class RequestWindow {
     }
 
     /**
+     * The requests in flight that add a watch, and that a write follows. When the stream breaks, that write may have
+     * been applied, and is not applied again after the watch is added on the next stream.
+     */
+    List<PendingRequest<?>> overtakenWatches() {
+        List<PendingRequest<?>> overtaken = new ArrayList<>();
+        List<PendingRequest<?>> sinceWrite = new ArrayList<>();
+        for (PendingRequest<?> request : inFlight.values()) {
+            if (request.isWrite()) {
+                overtaken.addAll(sinceWrite);
+                sinceWrite.clear();
+            } else if (request.template().hasAddWatch()) {
+                sinceWrite.add(request);
+            }
+        }
+        return overtaken;
+    }
+
+    /**
      * The stream has broken: the requests in flight wait again, before all others.
      *
      * @return the requests that need not be sent again

@@ -8,6 +8,7 @@ import io.grove.api.v1.ListSessionsResponse;
 import io.grove.api.v1.Member;
 import io.grove.api.v1.Response;
 import io.grove.client.Committed;
+import io.grove.client.MemberAddress;
 import io.grove.client.MemberStatus;
 import io.grove.client.OperationResult;
 import io.grove.client.Page;
@@ -17,10 +18,12 @@ import io.grove.client.WatchEvent;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Converts the protocol's answers to writes, its events, and the state of members to public results. Throws
@@ -201,5 +204,18 @@ final class ResponseMapping {
 
     static Duration duration(com.google.protobuf.Duration duration) {
         return Duration.ofSeconds(duration.getSeconds(), duration.getNanos());
+    }
+
+    /** The addresses in these texts; a text that is not {@code host:port} names nothing that could be reached. */
+    static List<MemberAddress> addresses(List<String> texts) {
+        return texts.stream().flatMap(ResponseMapping::address).toList();
+    }
+
+    private static Stream<MemberAddress> address(String text) {
+        try {
+            return Stream.of(MemberAddress.parse(text));
+        } catch (IllegalArgumentException e) {
+            return Stream.empty();
+        }
     }
 }

@@ -8,7 +8,6 @@ import io.grove.api.v1.Requests;
 import io.grove.client.ClientConfig;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
-import io.grove.client.MemberAddress;
 import io.grove.client.SessionEvent;
 import io.grove.client.SessionHandover;
 import io.grove.client.SessionInfo;
@@ -49,7 +48,7 @@ final class SessionConnection implements StreamAttempt.Owner {
     private final CallbackQueue callbackQueue;
     private final SessionLife life;
     private final SessionStatus status;
-    private final MemberRotation rotation;
+    private final MemberSearch search;
     private final Lease lease;
     private final Ticks ticks;
     private final Admission admission;
@@ -61,7 +60,6 @@ final class SessionConnection implements StreamAttempt.Owner {
     private final Arrivals arrivals;
     private final Closing closing = new Closing();
     private final DeliveryWindow inDelivery;
-    private final TriedMembers tried = new TriedMembers();
     private final FirstConnection opened;
     private final Promise<@Nullable Void> closed;
 
@@ -69,11 +67,7 @@ final class SessionConnection implements StreamAttempt.Owner {
     private Loop.Timer dialTimer = () -> {};
     private GroveException lastProblem = new GroveException(Reason.REQUEST_TIMEOUT, "no member has answered yet");
     private GroveException end = lastProblem;
-    private long retryAfterMs;
-
-    /** Number of consecutive TLS failures. When all members in a row have failed like this, waiting would not help. */
-    private int tlsFailures;
-
+    private @Nullable MemberFollower follower;
     private boolean closeSent;
 
     SessionConnection(ClientConfig config, ClientRuntime runtime, WatchRegistry watches, SessionStatus status) {
@@ -83,12 +77,12 @@ final class SessionConnection implements StreamAttempt.Owner {
         this.callbackQueue = new CallbackQueue(runtime.callbacks());
         this.inDelivery = new DeliveryWindow(loop, callbackQueue, this::takeMore);
         this.closed = new Promise<>(callbackQueue);
-        this.opened = new FirstConnection(loop, callbackQueue, config.requestTimeout(), tried);
+        this.lease = new Lease(config.sessionTimeout().toNanos());
+        this.search = new MemberSearch(config, runtime.random(), lease);
+        this.opened = new FirstConnection(loop, callbackQueue, config.requestTimeout(), search);
         this.life = new SessionLife(runtime.observer());
         this.status = status;
         this.watches = watches;
-        this.rotation = new MemberRotation(config.members(), runtime.random());
-        this.lease = new Lease(config.sessionTimeout().toNanos());
         this.ticks = new Ticks(loop, lease, this::tick);
         this.admission = new Admission(config.limits());
         this.arrivals = new Arrivals(config, loop, admission, watches, status, callbackQueue, this::takeArrivals);
@@ -110,9 +104,9 @@ final class SessionConnection implements StreamAttempt.Owner {
         });
     }
 
-    /** Replaces the member list. On the loop. */
-    void membersLearned(List<MemberAddress> members) {
-        rotation.learned(members);
+    /** Sets how to learn the members from one that does not name them. Before {@link #start}. */
+    void followMembers(MemberFollower.Source source) {
+        follower = new MemberFollower(loop, source, search::learned);
     }
 
     /** Sends a request when its turn comes. From any thread. */
@@ -169,8 +163,8 @@ final class SessionConnection implements StreamAttempt.Owner {
         if (!closing.isAsked() || status.isOver() || life.state() == State.CLOSING) {
             return;
         }
-        boolean isWaitedFor = handshake.isLeft() || window.isWaitedFor();
-        if (life.state() == State.CONNECTED || !isWaitedFor || !closing.isWorthTrying(rotation.size())) {
+        boolean isWaitedFor = handshake.hasSession() || window.isWaitedFor();
+        if (life.state() == State.CONNECTED || !isWaitedFor || !closing.isWorthTrying(search.round())) {
             step(Event.CLOSE_ASKED);
         }
     }
@@ -198,17 +192,13 @@ final class SessionConnection implements StreamAttempt.Owner {
     }
 
     private void dial() {
-        long timeoutMs = TimeUnit.NANOSECONDS.toMillis(lease.timeoutNanos());
-        attempt = new StreamAttempt(rotation.current(), runtime, lease, inDelivery, this);
-        tried.begun(rotation.current());
-        attempt.begin(handshake.first(status.lastZxidSeen()), rotation.limits(timeoutMs, handshake.hasSession()));
+        attempt = new StreamAttempt(search.current(), runtime, lease, inDelivery, this);
+        attempt.begin(handshake.first(status.lastZxidSeen()), search.begun(handshake.hasSession()));
     }
 
     private void backOff() {
         dropAttempt();
-        long delayMs = Math.max(rotation.failed(), retryAfterMs);
-        retryAfterMs = 0;
-        dialTimer = loop.after(delayMs, () -> step(Event.DIAL_DUE));
+        dialTimer = loop.after(search.next(loop.now()), () -> step(Event.DIAL_DUE));
     }
 
     private void begin() {
@@ -225,6 +215,7 @@ final class SessionConnection implements StreamAttempt.Owner {
         closeSent = false;
         LOG.info("event=session_suspended client={} reason=\"{}\"", config.clientName(), lastProblem.getMessage());
         callbackQueue.post(watches.broken());
+        window.overtakenWatches().forEach(request -> request.watchFrom(watches.completeZxid()));
         for (PendingRequest<?> dropped : window.broken()) {
             admission.leave(dropped);
         }
@@ -242,10 +233,8 @@ final class SessionConnection implements StreamAttempt.Owner {
     }
 
     private void announceServed(SessionEvent event) {
-        rotation.succeeded();
-        tried.clear();
         status.become(SessionState.CONNECTED);
-        LOG.debug("event=session_event client={} type={} member={}", config.clientName(), event, rotation.current());
+        LOG.debug("event=session_event client={} type={} member={}", config.clientName(), event, search.current());
         callbackQueue.post(status.notifyListeners(event));
     }
 
@@ -261,6 +250,9 @@ final class SessionConnection implements StreamAttempt.Owner {
     }
 
     private void finish() {
+        if (handshake.hasSession() && !closing.wasSent()) {
+            LOG.info("event=session_left_to_expire client={} tried=\"{}\"", config.clientName(), search);
+        }
         status.become(SessionState.CLOSED);
         lease.ended();
         if (end.reason() == Reason.REQUEST_TIMEOUT) {
@@ -326,7 +318,7 @@ final class SessionConnection implements StreamAttempt.Owner {
     /** Sends as much as stream and window allow. */
     private void pump() {
         StreamAttempt present = attempt;
-        if (present == null || (life.state() != State.CONNECTED && life.state() != State.CLOSING)) {
+        if (present == null || !isServed()) {
             return;
         }
         while (present.isReady()) {
@@ -338,9 +330,14 @@ final class SessionConnection implements StreamAttempt.Owner {
         }
         if (life.state() == State.CLOSING && window.isAllSent() && !closeSent) {
             closeSent = true;
+            closing.sent();
             lease.ended();
             present.send(handshake.last());
         }
+    }
+
+    private boolean isServed() {
+        return life.state() == State.CONNECTED || life.state() == State.CLOSING;
     }
 
     private void giveUp(PendingRequest<?> request, GroveException error) {
@@ -358,7 +355,7 @@ final class SessionConnection implements StreamAttempt.Owner {
         long now = loop.nowNanos();
         boolean wasPaused = ticks.lateNanos() > lease.timeoutNanos() / 6;
         inDelivery.giveRoom();
-        String detail = life.state() == State.CONNECTED ? "" : "; " + tried;
+        String detail = life.state() == State.CONNECTED ? "" : "; " + search;
         window.giveUpLate(now, detail, this::giveUp);
         if (ticks.takeProgress(now)) {
             callbackQueue.post(watches.progress());
@@ -382,11 +379,26 @@ final class SessionConnection implements StreamAttempt.Owner {
     }
 
     @Override
+    public boolean isForeign(String cluster) {
+        return search.isForeign(cluster);
+    }
+
+    @Override
+    public void timedOut() {
+        search.timedOut();
+    }
+
+    @Override
     public void opened(Opened answer) {
+        search.served(answer.getHeader().getCluster());
+        search.learned(ResponseMapping.addresses(answer.getMembersList()));
+        if (follower != null && !answer.hasConfirmationLimit()) {
+            follower.start();
+        }
         Duration timeout = ResponseMapping.duration(answer.getTimeout());
         window.allow(answer.getWritesInFlightMax(), answer.getDataBytesMax(), answer.getRequestBytesMax());
         status.saw(answer.getHeader().getZxid());
-        status.servedAs(new SessionInfo(handshake.opened(answer), timeout, rotation.current()));
+        status.servedAs(new SessionInfo(handshake.opened(answer), timeout, search.current()));
         step(Event.OPENED);
         continueClosing();
     }
@@ -416,6 +428,7 @@ final class SessionConnection implements StreamAttempt.Owner {
     public void acknowledged(HeartbeatAck answer) {
         status.saw(answer.getZxid());
         watches.completeUpTo(answer.getZxid());
+        search.learned(ResponseMapping.addresses(answer.getMembersList()));
         ticks.restLonger(calmNanos());
     }
 
@@ -428,12 +441,11 @@ final class SessionConnection implements StreamAttempt.Owner {
     @Override
     public void ended(StreamEnd streamEnd) {
         lastProblem = streamEnd.error();
-        tried.failed(rotation.current(), lastProblem);
-        retryAfterMs = streamEnd.retryAfterMs();
+        search.failed(streamEnd);
         if (streamEnd.error().reason() == Reason.OVERLOADED) {
             window.overloaded();
         }
-        if (life.state() != State.CONNECTED && life.state() != State.CLOSING) {
+        if (!isServed()) {
             closing.failed(lastProblem);
         }
         take(streamEnd);
@@ -441,21 +453,30 @@ final class SessionConnection implements StreamAttempt.Owner {
     }
 
     private void take(StreamEnd streamEnd) {
-        boolean hasSession = handshake.hasSession();
-        tlsFailures = streamEnd.error().reason() == Reason.TLS_FAILED ? tlsFailures + 1 : 0;
         switch (streamEnd.error().reason()) {
-            case SESSION_EXPIRED, WRONG_SECRET -> step(hasSession ? Event.GONE : Event.BROKEN);
+            case SESSION_EXPIRED, WRONG_SECRET -> step(denied());
             case BAD_ARGUMENTS -> refused(streamEnd);
             case TLS_FAILED -> {
-                if (tlsFailures < rotation.size()) {
-                    step(Event.BROKEN);
-                } else {
+                if (search.isTlsHopeless()) {
                     refused(streamEnd);
+                } else {
+                    step(Event.BROKEN);
                 }
             }
             case AUTH_FAILED -> step(isFatal(streamEnd.error()) ? Event.REFUSED : Event.BROKEN);
             default -> step(Event.BROKEN);
         }
+    }
+
+    /** What it means that the member denies the session. */
+    private Event denied() {
+        if (isServed()) {
+            return Event.GONE;
+        }
+        if (!handshake.hasSession() || !search.isSessionGone(loop.now())) {
+            return Event.BROKEN;
+        }
+        return closing.wasSent() ? Event.CLOSE_ASKED : Event.GONE;
     }
 
     /** Without a session this is the end; an existing session may still be continued at another member. */

@@ -64,11 +64,6 @@ final class SessionHandshake {
         linger = time;
     }
 
-    /** Whether the session is left to a successor, which requires a member. */
-    boolean isLeft() {
-        return linger != null;
-    }
-
     /** The last frame of a stream. */
     ConnectRequest last() {
         Close.Builder close = Close.newBuilder();

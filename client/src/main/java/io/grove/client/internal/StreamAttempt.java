@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Flow control: the member may send only as many frames as the {@link DeliveryWindow} allows. While the window is
  * full, this client reads nothing, and so does not notice the end of the connection either. Then it does not treat
  * silence as a failure, but probes the member outside the stream, which has to answer within the usual time. Heartbeats
- * continue.
+ * continue, but the lease does not grow until their answers are read.
  */
 final class StreamAttempt implements Dialer.Listener {
     private static final long LIMIT_MIN_MS = 200;
@@ -47,6 +47,12 @@ final class StreamAttempt implements Dialer.Listener {
 
     /** Receives the events of the stream. */
     interface Owner {
+        /** Whether the member, which gives this name of its ensemble, belongs to another one. */
+        boolean isForeign(String cluster);
+
+        /** The member has not accepted the connection or the session in time; {@link #ended} follows. */
+        void timedOut();
+
         /** The member has opened or attached the session. */
         void opened(Opened answer);
 
@@ -95,7 +101,10 @@ final class StreamAttempt implements Dialer.Listener {
 
     private void limit(long delayMs, String what) {
         limit.cancel();
-        limit = runtime.loop().after(delayMs, () -> end(what + " within " + delayMs + " ms"));
+        limit = runtime.loop().after(delayMs, () -> {
+            owner.timedOut();
+            end(what + " within " + delayMs + " ms");
+        });
     }
 
     void drop() {
@@ -150,7 +159,6 @@ final class StreamAttempt implements Dialer.Listener {
             return;
         }
         if (heartbeats == null) {
-            present.takeMore();
             opened(frame.getOpened(), now);
             return;
         }
@@ -176,6 +184,11 @@ final class StreamAttempt implements Dialer.Listener {
     }
 
     private void opened(Opened answer, long nowNanos) {
+        String cluster = answer.getHeader().getCluster();
+        if (owner.isForeign(cluster)) {
+            ended(StreamEnd.ofForeign(cluster));
+            return;
+        }
         limit.cancel();
         turn.end();
         lease.granted(ResponseMapping.duration(answer.getTimeout()).toNanos(), asked);
@@ -188,7 +201,7 @@ final class StreamAttempt implements Dialer.Listener {
     @Override
     public void ended(StreamEnd end) {
         if (stream != null) {
-            owner.ended(end.at(member));
+            owner.ended((owner.isForeign(end.cluster()) ? StreamEnd.ofForeign(end.cluster()) : end).at(member));
         }
     }
 
@@ -245,8 +258,6 @@ final class StreamAttempt implements Dialer.Listener {
     }
 
     private void end(String what) {
-        if (stream != null) {
-            owner.ended(StreamEnd.ofNetwork(what).at(member));
-        }
+        ended(StreamEnd.ofNetwork(what));
     }
 }

@@ -12,7 +12,6 @@ import io.grove.client.DeleteOptions;
 import io.grove.client.DeleteTreeOptions;
 import io.grove.client.GroveClient;
 import io.grove.client.Identity;
-import io.grove.client.MemberAddress;
 import io.grove.client.Operation;
 import io.grove.client.OperationResult;
 import io.grove.client.Quota;
@@ -77,13 +76,13 @@ final class StreamClient extends Reads implements GroveClient {
         tracing = lifetime == Lifetime.LIBRARY ? null : origin.tracing;
     }
 
-    void start() {
-        connection.start();
+    /** Lets the client read the member list at members that do not name it. Before {@link #start}. */
+    void followMembers() {
+        connection.followMembers(MemberFollower.watching(ofLibrary()));
     }
 
-    /** Replaces the member list. On the loop. */
-    void membersLearned(List<MemberAddress> members) {
-        connection.membersLearned(members);
+    void start() {
+        connection.start();
     }
 
     @Override

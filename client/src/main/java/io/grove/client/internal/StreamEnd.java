@@ -14,9 +14,19 @@ import org.jspecify.annotations.Nullable;
  * Why a stream or call ended.
  *
  * @param error the reason and its facts
+ * @param cluster the name of the ensemble that {@linkplain #deniesSession denies the session}; empty if not known
  */
-record StreamEnd(GroveException error) {
+record StreamEnd(GroveException error, String cluster) {
     private static final String DOMAIN = "grove";
+
+    StreamEnd(GroveException error) {
+        this(error, "");
+    }
+
+    /** The address leads to the ensemble with this name, which is not the client's. */
+    static StreamEnd ofForeign(String cluster) {
+        return ofNetwork("belongs to another ensemble, '" + cluster + "'");
+    }
 
     /** A normal end, or one that the network or gRPC caused. */
     static StreamEnd ofNetwork(String message) {
@@ -74,6 +84,11 @@ record StreamEnd(GroveException error) {
                 error.reason(),
                 "member " + member + " " + error.getMessage(),
                 GroveException.Facts.of(error.metadata())));
+    }
+
+    /** Whether the member says that the session, with the client's secret, does not exist. */
+    boolean deniesSession() {
+        return error.reason() == Reason.SESSION_EXPIRED || error.reason() == Reason.WRONG_SECRET;
     }
 
     /** How long the member asks to wait before the next attempt; 0 when it does not. */

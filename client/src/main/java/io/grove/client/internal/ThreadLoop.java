@@ -40,9 +40,14 @@ final class ThreadLoop implements Loop {
         return channel;
     }
 
+    /** The monotonic clock, for work outside a loop. */
+    static long clockNanos() {
+        return System.nanoTime();
+    }
+
     @Override
     public long nowNanos() {
-        return System.nanoTime();
+        return clockNanos();
     }
 
     @Override

@@ -7,12 +7,9 @@ import io.grove.client.MemberAddress;
 import io.grove.client.Tracing;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
-import io.grpc.ManagedChannel;
 import io.grpc.stub.MetadataUtils;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -33,9 +30,6 @@ final class UnaryCaller {
     /** A call ends by itself at its time limit, with a reason; after this additional time it is ended in any case. */
     private static final long LATE_MS = 200;
 
-    /** The least time between two attempts to connect to a member. */
-    private static final long CONNECT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-
     private static final int PAUSE_DOUBLINGS_MAX = 3;
 
     private final ClientConfig config;
@@ -45,10 +39,8 @@ final class UnaryCaller {
     private final Admission admission;
     private final Runnable release;
     private final BasicAuthorization authorization;
-    private final Channels channels;
-    private final Map<MemberAddress, ManagedChannel> connections = new HashMap<>();
+    private final SharedChannels channels;
     private final Set<Lasting> underWay = new LinkedHashSet<>();
-    private long connectedNanos;
     private volatile boolean closed;
 
     /** A running operation, until it ends by itself or is ended. Used on the loop. */
@@ -70,14 +62,13 @@ final class UnaryCaller {
 
     UnaryCaller(ClientConfig config, ClientRuntime runtime, Channels channels) {
         this.config = config;
-        this.channels = channels;
         this.loop = runtime.loop();
         this.callbackQueue = new CallbackQueue(runtime.callbacks());
         this.rotation = new MemberRotation(config.members(), runtime.random());
         this.admission = new Admission(config.limits());
         this.release = runtime.release();
         this.authorization = new BasicAuthorization(config.identity().credentials());
-        this.connectedNanos = loop.nowNanos();
+        this.channels = new SharedChannels(channels, loop, rotation);
         loop.onDefect(defect -> endAll(ErrorMapping.defect(defect)));
     }
 
@@ -95,7 +86,7 @@ final class UnaryCaller {
 
     /** Replaces the member list. On the loop. */
     void membersLearned(List<MemberAddress> members) {
-        rotation.learned(members);
+        channels.learned(members);
     }
 
     long timeoutNanos() {
@@ -158,7 +149,7 @@ final class UnaryCaller {
         closed = true;
         loop.execute(() -> {
             endAll(closedError());
-            connections.values().forEach(ManagedChannel::shutdownNow);
+            channels.close();
             callbackQueue.post(release);
         });
     }
@@ -175,25 +166,12 @@ final class UnaryCaller {
         return new GroveException(Reason.CLOSED, "the reader is closed");
     }
 
-    private Channel channel(MemberAddress member) {
-        ManagedChannel channel = connections.computeIfAbsent(member, channels::to);
+    private Channel authorized(Channel channel) {
         return authorization
                 .headers()
                 .<Channel>map(headers ->
                         ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers)))
                 .orElse(channel);
-    }
-
-    /**
-     * Connects to members that were away. By itself gRPC does so less and less often, in the end every two minutes, and
-     * all calls to a member that is back fail until then.
-     */
-    private void connectAgain() {
-        long now = loop.nowNanos();
-        if (now - connectedNanos >= CONNECT_NANOS) {
-            connectedNanos = now;
-            connections.values().forEach(ManagedChannel::resetConnectBackoff);
-        }
     }
 
     /** A call that tries the members one after the other. On the loop. */
@@ -235,7 +213,15 @@ final class UnaryCaller {
             // A host that does not answer may use only its share of the time, so that all can be tried.
             long share = Math.max(ATTEMPT_MIN_NANOS, timeoutNanos() / rotation.size());
             MemberAddress member = rotation.current();
-            call.begin(channel(member), Math.min(left, share), this::succeed, end -> tryNext(member, end));
+            SharedChannels.Connection connection = channels.to(member);
+            Consumer<StreamEnd> ended = end -> tryNext(member, connection.failed(end));
+            connection.use(
+                    channel -> {
+                        if (underWay.contains(this)) {
+                            call.begin(authorized(channel), Math.min(left, share), this::succeed, ended);
+                        }
+                    },
+                    ended);
         }
 
         private void succeed(A answer) {
@@ -249,10 +235,9 @@ final class UnaryCaller {
             if (!underWay.contains(this)) {
                 return;
             }
-            connectAgain();
             lastProblem = end.at(member).error();
             tlsFailures = lastProblem.reason() == Reason.TLS_FAILED ? tlsFailures + 1 : 0;
-            if (tlsFailures >= rotation.size()) {
+            if (tlsFailures >= rotation.round()) {
                 end(lastProblem); // No member offers a secure connection, so waiting would not help.
                 return;
             }

@@ -168,6 +168,11 @@ final class WatchRegistry {
         completeZxid = Math.max(completeZxid, zxid);
     }
 
+    /** The zxid up to which all events have been received. */
+    long completeZxid() {
+        return completeZxid;
+    }
+
     /** Processes an event for some watches; returns the callbacks. */
     List<Runnable> take(WatchEvent event, List<Long> watchIds) {
         boolean isResync = event.type() == WatchEvent.Type.RESYNC;
@@ -242,14 +247,12 @@ final class WatchRegistry {
     record CarryOver(Entry entry, long fromZxid) {}
 
     /**
-     * The stream has broken. A watch that starts from a zxid of the program's choice, and whose request is not answered
+     * The stream has broken. A watch that starts from a zxid, and whose request is not answered
      * yet, will be registered from there again, so the events that it has delivered must be skipped. Watches for turns
      * end with the stream, unless the znode is not known to be created yet; returns their callbacks.
      */
     List<Runnable> broken() {
-        entries.values().stream()
-                .filter(e -> !e.left && e.options.fromZxid().isPresent())
-                .forEach(e -> e.eventsToSkip = e.eventsAtZxid);
+        entries.values().stream().filter(e -> !e.left).forEach(e -> e.eventsToSkip = e.eventsAtZxid);
         List<Runnable> calls = new ArrayList<>();
         for (Entry entry : entries.values()) {
             if (entry.isOfTurn && entry.left) {

@@ -44,6 +44,7 @@ public final class FakeEnsemble {
     private boolean isHolding;
     private Function<Request, ErrorReason> refusals = request -> null;
     private boolean refusesCredentials;
+    private String cluster = "fake";
     private long zxid;
     private long historyFrom;
     private int writesInFlightMax = 100;
@@ -62,6 +63,11 @@ public final class FakeEnsemble {
             this.secret = ByteString.copyFromUtf8("secret of session " + id + "-".repeat(10));
             this.timeout = timeout;
         }
+    }
+
+    /** Gives the ensemble another name. */
+    public synchronized void rename(String name) {
+        cluster = name;
     }
 
     /** What members allow. */
@@ -221,7 +227,7 @@ public final class FakeEnsemble {
 
     private ResponseHeader header(String member) {
         return ResponseHeader.newBuilder()
-                .setCluster("fake")
+                .setCluster(cluster)
                 .setMember(member)
                 .setTerm(1)
                 .setZxid(zxid)

@@ -12,19 +12,24 @@ import io.grove.api.v1.GetRequest;
 import io.grove.api.v1.GetResponse;
 import io.grove.api.v1.GetStatusRequest;
 import io.grove.api.v1.GetStatusResponse;
+import io.grove.api.v1.KeepAliveRequest;
+import io.grove.api.v1.KeepAliveResponse;
 import io.grove.api.v1.ListChildrenRequest;
 import io.grove.api.v1.ListChildrenResponse;
 import io.grove.api.v1.Member;
 import io.grove.api.v1.Request;
 import io.grove.api.v1.Response;
 import io.grove.api.v1.ResponseHeader;
+import io.grove.api.v1.SessionCredential;
 import io.grove.api.v1.SessionServiceGrpc;
 import io.grove.api.v1.SyncRequest;
 import io.grove.api.v1.SyncResponse;
 import io.grove.api.v1.TreeServiceGrpc;
+import io.grpc.Attributes;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.Server;
 import io.grpc.ServerCredentials;
+import io.grpc.ServerTransportFilter;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.StatusProto;
 import io.grpc.stub.StreamObserver;
@@ -35,6 +40,8 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /** A {@link FakeEnsemble} behind real gRPC servers on loopback, one for each member. */
@@ -43,6 +50,11 @@ public final class FakeGrpcMembers implements AutoCloseable {
     private final ServerCredentials credentials;
     private final List<Server> servers = new ArrayList<>();
     private final List<Member> members = new ArrayList<>();
+
+    /** The sessions that {@code KeepAlive} has named. Thread-safe. */
+    private final List<SessionCredential> keptAlive = new CopyOnWriteArrayList<>();
+
+    private final AtomicInteger connections = new AtomicInteger();
 
     /** Starts this number of members on free ports, with plain text. */
     public FakeGrpcMembers(FakeEnsemble ensemble, int count) {
@@ -69,6 +81,13 @@ public final class FakeGrpcMembers implements AutoCloseable {
         try {
             return NettyServerBuilder.forAddress(
                             new InetSocketAddress(InetAddress.getLoopbackAddress(), port), credentials)
+                    .addTransportFilter(new ServerTransportFilter() {
+                        @Override
+                        public Attributes transportReady(Attributes attributes) {
+                            connections.incrementAndGet();
+                            return attributes;
+                        }
+                    })
                     .addService(new Sessions())
                     .addService(new Trees())
                     .addService(new Cluster(id))
@@ -82,6 +101,16 @@ public final class FakeGrpcMembers implements AutoCloseable {
     /** Addresses of all members, comma separated. */
     public String addresses() {
         return String.join(",", members.stream().map(Member::getClientAddress).toList());
+    }
+
+    /** The sessions that calls of {@code KeepAlive} have named so far. */
+    public List<SessionCredential> keptAlive() {
+        return List.copyOf(keptAlive);
+    }
+
+    /** The number of connections that the members have accepted so far. */
+    public int connections() {
+        return connections.get();
     }
 
     /** Ends a member, from 0; its connections break. */
@@ -105,6 +134,27 @@ public final class FakeGrpcMembers implements AutoCloseable {
     }
 
     private final class Sessions extends SessionServiceGrpc.SessionServiceImplBase {
+        @Override
+        public StreamObserver<KeepAliveRequest> keepAlive(StreamObserver<KeepAliveResponse> out) {
+            return new StreamObserver<>() {
+                @Override
+                public void onNext(KeepAliveRequest request) {
+                    keptAlive.add(request.getSession());
+                    out.onNext(KeepAliveResponse.getDefaultInstance());
+                }
+
+                @Override
+                public void onError(Throwable failure) {
+                    // The client has left.
+                }
+
+                @Override
+                public void onCompleted() {
+                    out.onCompleted();
+                }
+            };
+        }
+
         @Override
         public StreamObserver<ConnectRequest> connect(StreamObserver<ConnectResponse> out) {
             FakeStream stream = ensemble.connect(new FakeStream.Sink() {

@@ -9,8 +9,10 @@ import io.grove.client.fake.FakeEnsemble;
 import io.grove.client.fake.FakeStream;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -38,6 +40,12 @@ final class FakeDialer implements Dialer {
 
     /** What members name as their limit; zero for members of an earlier version. */
     Duration confirmationLimit = Duration.ZERO;
+
+    /** The addresses that members name, when a session is opened or attached. */
+    List<String> named = List.of();
+
+    /** Addresses that lead to another ensemble, with its name. */
+    final Map<MemberAddress, String> foreign = new HashMap<>();
 
     /** All streams ever begun, to look at. */
     final List<Stream> begun = new ArrayList<>();
@@ -67,6 +75,9 @@ final class FakeDialer implements Dialer {
         begun.add(stream);
         if (down.contains(member)) {
             loop.after(1, () -> stream.end(StreamEnd.ofNetwork("refuses connections")));
+        } else if (foreign.containsKey(member)) {
+            GroveException unknown = new GroveException(GroveException.Reason.SESSION_EXPIRED, "knows no such session");
+            loop.after(1, () -> stream.end(new StreamEnd(unknown, foreign.get(member))));
         } else if (!refusals.isEmpty()) {
             StreamEnd end = refusals.remove(0);
             loop.after(1, () -> stream.end(end));
@@ -83,6 +94,7 @@ final class FakeDialer implements Dialer {
 
     final class Stream implements MemberStream, FakeStream.Sink {
         final MemberAddress member;
+        final long begunMs = loop.wallMillis();
 
         /** Frames that arrived at the member. */
         final List<ConnectRequest> arrived = new ArrayList<>();
@@ -214,6 +226,9 @@ final class FakeDialer implements Dialer {
             ConnectResponse.Builder frame = plain.toBuilder();
             if (frame.hasOpened() && !confirmationLimit.isZero()) {
                 frame.getOpenedBuilder().setConfirmationLimit(RequestMapping.duration(confirmationLimit));
+            }
+            if (frame.hasOpened()) {
+                frame.getOpenedBuilder().addAllMembers(named);
             }
             return frame.build();
         }

@@ -45,6 +45,27 @@ class LeaseTest {
         assertThat(test.dialer.last()).isSameAs(stream);
     }
 
+    @Test
+    void newStreamsAddNothingToWhatWaitsBehindACallback() {
+        TestClient test = new TestClient(1).connected();
+        test.holdCallbacks = true;
+        List<CompletableFuture<?>> reads = new ArrayList<>();
+        for (int i = 0; i < 50; i++) {
+            reads.add(test.client.exists("/", ReadOptions.session()));
+        }
+        for (int i = 0; i < 10; i++) {
+            test.loop.advance(300);
+            test.dialer.last().cut();
+        }
+        test.dialer.down.addAll(TestClient.config().members());
+        test.loop.advance(300);
+
+        test.releaseCallbacks();
+        test.loop.runReady();
+
+        assertThat(reads).filteredOn(CompletableFuture::isDone).hasSize(DeliveryWindow.FRAMES_MAX);
+    }
+
     /** The fault of a member while a callback runs and the client reads no frames. */
     private enum Fault {
         CONNECTION_LOST,

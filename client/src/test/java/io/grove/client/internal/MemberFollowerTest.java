@@ -11,13 +11,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** How a client uses the member list. */
+/** How a client reads the member list where its stream does not name the members. */
 class MemberFollowerTest {
-    private static final MemberAddress GIVEN = new MemberAddress("given", 1);
     private static final Stat NO_STAT = new Stat(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NodeKind.PERSISTENT, 0);
 
     @Test
@@ -67,27 +65,5 @@ class MemberFollowerTest {
 
     private static Znode config(String text) {
         return new Znode(text.getBytes(StandardCharsets.UTF_8), NO_STAT, 1);
-    }
-
-    /**
-     * The current member stays current; the configured members stay in the list, in case the others cannot be reached
-     * from here.
-     */
-    @Test
-    void rotationTakesOverWhatWasLearned() {
-        MemberRotation rotation = new MemberRotation(List.of(GIVEN), new Random(1));
-        MemberAddress other = new MemberAddress("other", 1);
-
-        rotation.learned(List.of(other));
-
-        assertThat(rotation.current()).isEqualTo(GIVEN);
-        long unused = rotation.failed();
-        assertThat(rotation.current()).isEqualTo(other);
-        rotation.learned(List.of(new MemberAddress("third", 1)));
-        assertThat(rotation.current()).isEqualTo(other);
-        assertThat(rotation.size()).isEqualTo(3);
-        long unused2 = rotation.failed();
-        rotation.learned(List.of(new MemberAddress("third", 1)));
-        assertThat(rotation.size()).isEqualTo(2);
     }
 }

@@ -55,6 +55,8 @@ class SessionLifeTest {
         SCENARIOS.put("leaves members that hold its attaching", SessionLifeTest::leavesMembersThatHoldItsAttaching);
         SCENARIOS.put("attached elsewhere by a late attach of its own", SessionLifeTest::attachesAgainWhenMoved);
         SCENARIOS.put("closed while suspended", SessionLifeTest::closedWhileSuspended);
+        SCENARIOS.put("closed while no member can be reached", SessionLifeTest::closedWithoutAnyMember);
+        SCENARIOS.put("loses the answer to its close", SessionLifeTest::losesTheAnswerToClose);
         SCENARIOS.put("closed while attaching", SessionLifeTest::closedWhileAttaching);
         SCENARIOS.put("connection breaks while closing", SessionLifeTest::breaksWhileClosing);
         SCENARIOS.put("closed before it is open, with work to do", SessionLifeTest::closedWithWorkToDo);
@@ -349,6 +351,30 @@ class SessionLifeTest {
         test.await(test.client.closeAsync());
 
         assertThat(test.client.state()).isEqualTo(SessionState.CLOSED);
+        assertThat(test.ensemble.sessionIds()).isEmpty();
+    }
+
+    private static void closedWithoutAnyMember(TestClient test) {
+        test.connected();
+        test.dialer.down.addAll(TestClient.config().members());
+        test.dialer.last().cut();
+
+        var closed = test.client.closeAsync();
+        test.loop.advance(TestClient.TIMEOUT_MS / 10);
+
+        assertThat(closed).isCompleted();
+    }
+
+    private static void losesTheAnswerToClose(TestClient test) {
+        test.connected();
+        var closed = test.client.closeAsync();
+        test.loop.until(
+                "the end of the session", () -> test.ensemble.sessionIds().isEmpty());
+
+        test.dialer.last().cut();
+
+        test.await(closed);
+        assertThat(test.sessionEvents).endsWith(SessionEvent.CLOSED).doesNotContain(SessionEvent.EXPIRED);
     }
 
     private static void closedWhileAttaching(TestClient test) {
@@ -358,9 +384,10 @@ class SessionLifeTest {
         test.loop.advance(200);
         assertThat(test.steps).contains("SUSPENDED DIAL_DUE").doesNotContain("ATTACHING OPENED");
 
-        test.await(test.client.closeAsync());
+        var closed = test.client.closeAsync();
+        test.loop.advance(TestClient.TIMEOUT_MS);
 
-        assertThat(test.steps).contains("ATTACHING CLOSE_ASKED");
+        assertThat(closed).isCompleted();
     }
 
     private static void breaksWhileClosing(TestClient test) {

@@ -30,7 +30,9 @@ class UnaryPausesTest {
         StreamEnd noRoom = new StreamEnd(new GroveException(
                 Reason.OVERLOADED, "no room", GroveException.Facts.of(Map.of("retry_after_ms", "500"))));
         UnaryCaller caller = new UnaryCaller(
-                ClientConfig.of("a:1").withRequestTimeout(Duration.ofSeconds(30)), runtime, new Channels(null));
+                ClientConfig.of("a:1").withRequestTimeout(Duration.ofSeconds(30)),
+                runtime,
+                new Channels(null).servedBy(builder -> builder.executor(loop).build()));
 
         CompletableFuture<String> answer = caller.<String, String>ask(
                 CallTrace.NONE,

@@ -51,6 +51,22 @@ class WatchTest {
     }
 
     @Test
+    void aWatchWhoseAnswerIsLostSeesTheWriteThatFollowedIt() {
+        test.await(test.client.create("/a", null, CreateOptions.persistent()));
+        var watch = test.client.addWatch("/a", WatchMode.PERSISTENT, listener);
+        var write = test.client.set("/a", new byte[1], SetOptions.any());
+        test.loop.until("the write", () -> test.ensemble.appliedWrites().size() == 2);
+
+        test.dialer.last().cut();
+        test.loop.until("the event", () -> !told.isEmpty());
+        test.dialer.last().cut();
+        test.await(watch);
+        test.await(write);
+
+        assertThat(told).containsExactly("DATA_CHANGED /a");
+    }
+
+    @Test
     void aReadThatFailsLeavesNoWatch() {
         assertThat(test.client.get("/a", ReadOptions.session().withWatch(listener)))
                 .satisfies(f -> test.loop.until("failure", f::isCompletedExceptionally));
