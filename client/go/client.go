@@ -6,6 +6,8 @@ import (
 	"sync"
 	"time"
 
+	"google.golang.org/protobuf/proto"
+
 	"grove/client/go/grovev1"
 )
 
@@ -86,9 +88,10 @@ func (c *Client) IsConnected() bool {
 }
 
 // LeaseRemaining returns the time for which the session, its ephemerals and locks certainly live on; 0 when nothing is
-// certain. It counts the time for which the process or the machine was suspended.
+// certain. Only a heartbeat that a leader has confirmed extends it, to 98 % of the session's timeout from when it was
+// sent. It counts the time for which the process or the machine was suspended.
 func (c *Client) LeaseRemaining() time.Duration {
-	return c.session.remaining()
+	return c.session.lease.Load().remaining()
 }
 
 // Call is an operation that was started by [Client.Start].
@@ -100,16 +103,15 @@ type Call struct {
 }
 
 // Start starts an operation without waiting for its result: a goroutine that starts several has them applied in this
-// order. Start blocks while the client has no room for more requests; the context ends only this.
+// order. Start blocks while the client has no room for more requests; the context ends only this. With a context that
+// has already ended, nothing is started.
 func (c *Client) Start(ctx context.Context, op Op) *Call {
-	call := &Call{client: c, op: op, err: op.err}
-	if call.err == nil && op.request == nil {
-		call.err = failure(ErrBadArguments, "only a commit can have this operation")
-	}
+	call := &Call{client: c, op: op, err: op.errAlone()}
 	if call.err == nil {
 		ctx, cancel := c.limited(ctx)
 		defer cancel()
-		call.pending, call.err = c.start(ctx, op.request)
+		call.pending = newPending(op.request)
+		call.err = c.start(ctx, call.pending)
 	}
 	return call
 }
@@ -129,7 +131,10 @@ func (call *Call) Wait(ctx context.Context) (Result, error) {
 }
 
 // start sends a request of the program as soon as there is room.
-func (c *Client) start(ctx context.Context, request *grovev1.Request) (*pending, error) {
+func (c *Client) start(ctx context.Context, p *pending) error {
+	if err := ctx.Err(); err != nil {
+		return notSent(err)
+	}
 	select {
 	case c.room <- struct{}{}:
 	default:
@@ -138,13 +143,12 @@ func (c *Client) start(ctx context.Context, request *grovev1.Request) (*pending,
 		case <-ctx.Done():
 			overloaded := failure(ErrOverloaded, "%d requests wait for their answers", waitingMax)
 			overloaded.cause = ctx.Err()
-			return nil, overloaded
+			return overloaded
 		}
 	}
-	p := newPending(request)
 	p.room = c.room
 	c.session.send(p)
-	return p, nil
+	return nil
 }
 
 // await returns the answer, or an error when it is one or the context ends.
@@ -176,10 +180,11 @@ func (c *Client) limited(ctx context.Context) (context.Context, context.CancelFu
 }
 
 func (c *Client) request(ctx context.Context, request *grovev1.Request) (*grovev1.Response, error) {
+	p := newPending(request)
+	p.caller = ctx
 	ctx, cancel := c.limited(ctx)
 	defer cancel()
-	p, err := c.start(ctx, request)
-	if err != nil {
+	if err := c.start(ctx, p); err != nil {
 		return nil, err
 	}
 	return c.await(ctx, p)
@@ -187,9 +192,14 @@ func (c *Client) request(ctx context.Context, request *grovev1.Request) (*grovev
 
 // Do performs one operation, and returns its result.
 func (c *Client) Do(ctx context.Context, op Op) (Result, error) {
-	ctx, cancel := c.limited(ctx)
-	defer cancel()
-	return c.Start(ctx, op).Wait(ctx)
+	if err := op.errAlone(); err != nil {
+		return Result{}, err
+	}
+	response, err := c.request(ctx, op.request)
+	if err != nil {
+		return Result{}, err
+	}
+	return resultOf(op, response), nil
 }
 
 // Create creates a znode, by default a persistent one. The result has its path, with the number where the mode is
@@ -267,9 +277,10 @@ func (c *Client) Children(ctx context.Context, path string, options ...ReadOptio
 // Scan reads a znode and all its descendants with their data, in their state at one zxid: a parent before its children,
 // children sorted by name. Znodes that may not be read are left out. An error ends the sequence.
 func (c *Client) Scan(ctx context.Context, path string, options ...ReadOption) iter.Seq2[Node, error] {
+	read := readOptions(options)
 	return func(yield func(Node, error) bool) {
 		for token := ""; ; {
-			scan := &grovev1.ScanRequest{Path: path, WithData: true, Read: readOptions(options), PageToken: token}
+			scan := &grovev1.ScanRequest{Path: path, WithData: true, Read: read, PageToken: token}
 			response, err := c.request(ctx, &grovev1.Request{Operation: &grovev1.Request_Scan{Scan: scan}})
 			if err != nil {
 				yield(Node{}, err)
@@ -334,10 +345,10 @@ func (c *Client) Quota(ctx context.Context, path string, options ...ReadOption) 
 
 // SetQuota limits the part of the tree at a path, which need not exist. A quota without any limit is removed.
 func (c *Client) SetQuota(ctx context.Context, path string, quota Quota) error {
-	limits := &grovev1.Quota{
+	limits := proto.CloneOf(&grovev1.Quota{ // The write may be sent again after the caller has changed the numbers.
 		SoftCount: quota.SoftCount, SoftBytes: quota.SoftBytes,
 		HardCount: quota.HardCount, HardBytes: quota.HardBytes,
-	}
+	})
 	set := &grovev1.SetQuotaRequest{Path: path, Quota: limits}
 	_, err := c.request(ctx, &grovev1.Request{Operation: &grovev1.Request_SetQuota{SetQuota: set}})
 	return err

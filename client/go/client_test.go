@@ -133,7 +133,7 @@ func TestEphemeralsEndWithTheSession(t *testing.T) {
 func TestWatchResumesWithoutAGap(t *testing.T) {
 	ctx := begin(t)
 	line := lineTo(t, ensemble.leader(ctx).address)
-	client, other := open(ctx, t, line.address), open(ctx, t, ensemble.Servers)
+	client, other := openBehind(ctx, t, line), open(ctx, t, ensemble.Servers)
 	must(client.Create(ctx, "/watched", nil))(t)
 	watch := must(client.Watch(ctx, "/watched", grove.Recursive(), grove.WithData()))(t)
 	must(other.Create(ctx, "/watched/a", []byte("1")))(t)

@@ -9,21 +9,26 @@ import (
 	"net"
 	"os"
 	"slices"
-	"strconv"
 	"strings"
+	"sync/atomic"
 	"time"
+	"unicode/utf8"
 
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials"
 	"google.golang.org/grpc/credentials/insecure"
 	"google.golang.org/grpc/metadata"
+	"google.golang.org/protobuf/types/known/durationpb"
+
+	"grove/client/go/grovev1"
 )
 
 const answerBytesMax = 64 << 20
 
 // Config has the settings of a [Client]. Only Servers is needed.
 type Config struct {
-	// Servers are the members, host:port, separated by commas.
+	// Servers are members or load balancers, host:port, separated by commas. The client learns the addresses of all
+	// members, and tries them in alternation with these.
 	Servers string
 	// SessionTimeout is the time after which the session ends when the client has disappeared. 0 means 10 s; the
 	// ensemble adjusts it to its limits.
@@ -39,6 +44,8 @@ type Config struct {
 	TLS func() (*tls.Config, error)
 	// Logger receives what the client does by itself, such as moving to another member. nil means nothing is logged.
 	Logger *slog.Logger
+	// IgnoreMemberList lets the client connect only to Servers, for members that must be reached through a proxy.
+	IgnoreMemberList bool
 }
 
 // TLSFiles returns a function for [Config] that reads files in PEM format: the certificates of the authorities that
@@ -78,6 +85,9 @@ func (c *Config) complete() ([]string, error) {
 	if c.Name == "" {
 		c.Name = "go"
 	}
+	if !utf8.ValidString(c.Name) {
+		return nil, failure(ErrBadArguments, "the name %q is not UTF-8", c.Name)
+	}
 	if c.Logger == nil {
 		c.Logger = slog.New(slog.DiscardHandler)
 	}
@@ -89,9 +99,7 @@ func (c *Config) complete() ([]string, error) {
 	var addresses []string
 	for address := range strings.SplitSeq(c.Servers, ",") {
 		address = strings.TrimSpace(address)
-		host, port, err := net.SplitHostPort(address)
-		number, notNumber := strconv.ParseUint(port, 10, 16)
-		if err != nil || notNumber != nil || number == 0 || host == "" || strings.ContainsAny(host, "/ \t\r\n") {
+		if !isAddress(address) {
 			return nil, failure(ErrBadArguments, "%q is no address of a member, host:port", address)
 		}
 		if !slices.Contains(addresses, address) {
@@ -101,8 +109,12 @@ func (c *Config) complete() ([]string, error) {
 	return addresses, nil
 }
 
-// dial prepares a connection of its own for one stream.
-func (c *Config) dial(member string) (*grpc.ClientConn, error) {
+func (c *Config) open() *grovev1.Open {
+	return &grovev1.Open{ClientName: c.Name, Timeout: durationpb.New(c.SessionTimeout)}
+}
+
+// connection prepares a socket for one stream. gRPC gets no second one, because the session decides where to connect.
+func (c *Config) connection(member string, socket net.Conn) (*grpc.ClientConn, error) {
 	security := insecure.NewCredentials()
 	if c.TLS != nil {
 		config, err := c.TLS()
@@ -111,9 +123,15 @@ func (c *Config) dial(member string) (*grpc.ClientConn, error) {
 		}
 		security = credentials.NewTLS(config)
 	}
+	var isUsed atomic.Bool
 	return grpc.NewClient("passthrough:///"+member,
+		grpc.WithContextDialer(func(context.Context, string) (net.Conn, error) {
+			if isUsed.Swap(true) {
+				return nil, net.ErrClosed
+			}
+			return socket, nil
+		}),
 		grpc.WithTransportCredentials(security),
-		grpc.WithNoProxy(), // Members are near; a proxy for web pages is not meant for them.
 		grpc.WithDisableServiceConfig(),
 		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(answerBytesMax)))
 }

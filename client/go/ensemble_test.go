@@ -140,6 +140,12 @@ func open(ctx context.Context, t *testing.T, servers string) *grove.Client {
 	return openWith(ctx, t, grove.Config{Servers: servers, SessionTimeout: sessionTimeout})
 }
 
+// openBehind connects a client that has no way around the line.
+func openBehind(ctx context.Context, t *testing.T, line *line) *grove.Client {
+	t.Helper()
+	return openWith(ctx, t, grove.Config{Servers: line.address, SessionTimeout: sessionTimeout, IgnoreMemberList: true})
+}
+
 func openWith(ctx context.Context, t *testing.T, config grove.Config) *grove.Client {
 	t.Helper()
 	client := must(grove.Open(ctx, config))(t)
@@ -225,13 +231,21 @@ type line struct {
 	isCut   bool
 	ends    map[net.Conn]bool
 
-	dropsAnswers atomic.Bool
+	dropsRequests, dropsAnswers atomic.Bool
 }
 
 // nearEnd is the end of a line at the client.
 type nearEnd struct {
 	net.Conn
 	line *line
+}
+
+func (e nearEnd) Read(requests []byte) (int, error) {
+	length, err := e.Conn.Read(requests)
+	if e.line.dropsRequests.Load() {
+		return 0, err
+	}
+	return length, err
 }
 
 func (e nearEnd) Write(answers []byte) (int, error) {

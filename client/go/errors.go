@@ -90,6 +90,18 @@ const (
 	ErrReleased = sentinel("RELEASED")
 )
 
+const errCompacted = sentinel("COMPACTED")
+
+// endsSession says whether a member has refused a stream because it has no such session.
+func (e *Error) endsSession() bool {
+	return e.Is(ErrSessionExpired) || e.Reason == "WRONG_SECRET"
+}
+
+// notSent is the error of a request whose context has ended before it was sent.
+func notSent(why error) *Error {
+	return &Error{Reason: string(ErrTimeout), Message: "the request was not sent: " + why.Error(), cause: why}
+}
+
 func failure(reason sentinel, format string, arguments ...any) *Error {
 	return &Error{Reason: string(reason), Message: fmt.Sprintf(format, arguments...)}
 }

@@ -22,9 +22,9 @@ func loadUnder(t *testing.T, fault string) {
 	ctx, root := begin(t), "/load-"+fault
 	leader := ensemble.leader(ctx)
 	used := lineTo(t, leader.address)
-	config := grove.Config{Servers: used.address, SessionTimeout: sessionTimeout}
+	config := grove.Config{Servers: used.address, SessionTimeout: sessionTimeout, IgnoreMemberList: true}
 	if fault == "paused" {
-		config.SessionTimeout = 10 * time.Second // A silent member is left after two thirds of it.
+		config.SessionTimeout = 10 * time.Second // A silent member is left after a third and a fifth of it.
 	}
 	var others []*line
 	for server := range strings.SplitSeq(ensemble.Servers, ",") {

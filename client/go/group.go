@@ -62,7 +62,7 @@ func (g *Group) Changes(ctx context.Context) iter.Seq2[[]string, error] {
 				return
 			}
 			if err != nil {
-				pause(ctx)
+				pause(ctx, retryDelay)
 				continue
 			}
 			if isFirst || !slices.Equal(names, known) {

@@ -3,168 +3,121 @@ package grove
 import (
 	"context"
 	"errors"
-	"strconv"
+	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	"grove/client/go/grovev1"
 )
 
+const retryDelay = time.Second
+
+// Naming says how the znode of a contender is named. This client waits for the contenders of Curator and kazoo with any
+// naming; they wait for it only with theirs. Grove's clients of earlier versions see only the names of [GroveNaming].
+type Naming int
+
+// The namings.
 const (
-	numberDigits = 10
-	retryDelay   = time.Second
+	// GroveNaming is lock-N for a lock, and candidate-N for an election.
+	GroveNaming Naming = iota
+	// CuratorNaming is lock-N for a lock, which InterProcessMutex and LeaderSelector respect, and latch-N for an
+	// election, which LeaderLatch respects.
+	CuratorNaming
+	// KazooNaming is grove__lock__N, which kazoo's Lock and Election respect.
+	KazooNaming
 )
 
-// Held is a lock that is held, or a leadership; made by [Client.Lock] and [Client.Campaign]. Safe for several
-// goroutines.
-type Held struct {
-	// Path of the holder's znode: with [OpCheck] of it, a commit fails once the lock is lost.
-	Path string
-	// FencingToken grows with every holder. The protected resource refuses a token lower than the highest it has seen.
-	FencingToken int64
-
-	client  *Client
-	turn    *turn
-	ctx     context.Context
-	cancel  context.CancelCauseFunc
-	release sync.Once
-}
-
-// Context returns a context that ends with the lock: when it is released, when its znode was deleted, or when the
-// session can no longer be certain, which is before another client can hold the lock. A reconnect within the session's
-// timeout does not end it. [context.Cause] says why: [ErrReleased] or [ErrLockLost].
-//
-// It has the values of the context that was given to [Client.Lock], but neither its deadline nor its cancellation,
-// which limit only the waiting. After the process or the machine was suspended, its methods Done and Err know at once
-// whether the lock is still certain; contexts derived from it follow a moment later.
-func (h *Held) Context() context.Context {
-	return lockContext{h.ctx, h}
-}
-
-// Release releases the lock without waiting for the ensemble. Later requests of this client take effect after the
-// release. May be called repeatedly.
-func (h *Held) Release() {
-	h.release.Do(func() {
-		h.cancel(ErrReleased)
-		h.client.remove(h.Path, h.FencingToken)
-	})
-}
-
-// check ends the context if the session is not certain now.
-func (h *Held) check() time.Duration {
-	remaining := h.client.LeaseRemaining()
-	if remaining <= 0 {
-		h.cancel(ErrLockLost)
-	}
-	return remaining
-}
-
-type lockContext struct {
-	context.Context
-	held *Held
-}
-
-func (c lockContext) Done() <-chan struct{} {
-	c.held.check()
-	return c.Context.Done()
-}
-
-func (c lockContext) Err() error {
-	c.held.check()
-	return c.Context.Err()
-}
-
-// guard ends the context in time.
-func (h *Held) guard() {
-	for {
-		// Timers may stop while the machine is suspended, so none is long.
-		timer := time.NewTimer(min(h.check(), time.Second))
-		select {
-		case <-h.ctx.Done():
-			timer.Stop()
-			return
-		case <-timer.C:
-		}
-	}
-}
-
-// follow ends the context when the znode is deleted.
-func (h *Held) follow() {
-	select {
-	case <-h.turn.gone:
-	case <-h.turn.lost:
-		_ = h.client.whileThere(h.ctx, h.Path, h.FencingToken)
-	case <-h.ctx.Done():
-	}
-	h.cancel(ErrLockLost)
+var prefixes = map[kind]map[Naming]string{
+	lockKind:     {GroveNaming: lockPrefix, CuratorNaming: lockPrefix, KazooNaming: kazooPrefix},
+	electionKind: {GroveNaming: candidatePrefix, CuratorNaming: latchPrefix, KazooNaming: kazooPrefix},
 }
 
 // Lock waits for the lock at this path, which one client holds at a time, in the order of the requests. The context
 // limits only the waiting; what gives up leaves no znode behind. Waiting survives reconnects and changes of the leader.
 // The lock is not reentrant. Errors: that of the context, [ErrSessionExpired], [ErrNoNode] when another client has
-// deleted the znode of the waiting one.
+// deleted the znode of the waiting one, [ErrBadArguments] when an election or a semaphore uses the path.
 func (c *Client) Lock(ctx context.Context, path string) (*Held, error) {
-	return c.contend(ctx, path, "lock-", nil)
+	return c.LockAs(ctx, path, GroveNaming)
+}
+
+// LockAs is [Client.Lock] for a path that programs with Curator or kazoo use, too.
+func (c *Client) LockAs(ctx context.Context, path string, naming Naming) (*Held, error) {
+	return c.contend(ctx, path, lockKind, naming, nil)
 }
 
 // Campaign waits until this client leads the election at this path; otherwise like [Client.Lock]. The name is what
 // [Client.Leader] returns. Release the result to resign.
 func (c *Client) Campaign(ctx context.Context, path string, name []byte) (*Held, error) {
-	return c.contend(ctx, path, "candidate-", name)
+	return c.CampaignAs(ctx, path, name, GroveNaming)
 }
 
-// Leader returns the name of the present leader of an election. Errors: [ErrNoNode] when there is no candidate.
+// CampaignAs is [Client.Campaign] for a path that programs with Curator or kazoo use, too.
+func (c *Client) CampaignAs(ctx context.Context, path string, name []byte, naming Naming) (*Held, error) {
+	return c.contend(ctx, path, electionKind, naming, name)
+}
+
+// Leader returns the name of the present leader of an election: the data of its first contender, whichever library has
+// made it. Errors: [ErrNoNode] when there is no candidate.
 func (c *Client) Leader(ctx context.Context, path string) ([]byte, error) {
+	ctx, cancel := c.limited(ctx)
+	defer cancel()
+	path = strings.TrimRight(path, "/")
 	for {
-		names, err := c.Children(ctx, path)
+		all, err := contenders(ctx, c.request, path, listing{})
 		if err != nil {
 			return nil, err
 		}
-		first, found := "", false
-		for _, name := range names {
-			if strings.HasPrefix(name, "candidate-") && (!found || number(name) < number(first)) {
-				first, found = name, true
-			}
-		}
-		if !found {
+		if len(all) == 0 {
 			return nil, failure(ErrNoNode, "the election at %s has no candidate", path)
 		}
-		node, err := c.Get(ctx, path+"/"+first)
+		node, err := c.Get(ctx, path+"/"+slices.MinFunc(all, byNumber).name)
 		if !errors.Is(err, ErrNoNode) {
 			return node.Data, err
 		}
 	}
 }
 
-func (c *Client) contend(ctx context.Context, path, prefix string, data []byte) (*Held, error) {
+func (c *Client) contend(ctx context.Context, path string, kind kind, naming Naming, data []byte) (*Held, error) {
+	prefix, isKnown := prefixes[kind][naming]
+	if !isKnown {
+		return nil, failure(ErrBadArguments, "%d is no naming", naming)
+	}
 	path = strings.TrimRight(path, "/")
 	own, turn, err := c.queue(ctx, path+"/"+prefix, data)
 	if err != nil {
 		return nil, err
 	}
-	if err := c.waitForTurn(ctx, path, prefix, own, turn); err != nil {
-		c.remove(own.Path, own.Stat.Czxid)
-		if ctx.Err() != nil {
-			late := failure(ErrTimeout, "%s was not free in time: %v", path, ctx.Err())
-			late.cause = ctx.Err()
-			return nil, late
-		}
-		return nil, err
+	select {
+	case <-turn.come:
+	case <-turn.gone:
+		err = deleted(own)
+	case <-turn.untold:
+		err = c.awaitEarlier(ctx, path, kind, own)
+	case <-ctx.Done():
+		err = ctx.Err()
 	}
-	held := &Held{Path: own.Path, FencingToken: own.Stat.Czxid, client: c, turn: turn}
-	held.ctx, held.cancel = context.WithCancelCause(context.WithoutCancel(ctx))
-	if !c.spawn(held.guard) || !c.spawn(held.follow) {
-		held.cancel(ErrLockLost)
+	if err == nil {
+		err = c.session.awaitLease(ctx)
 	}
-	return held, nil
+	if err == nil {
+		return c.newHeld(ctx, own, turn), nil
+	}
+	c.remove(own)
+	if ctx.Err() != nil {
+		late := failure(ErrTimeout, "%s was not free in time: %v", path, ctx.Err())
+		late.cause = ctx.Err()
+		return nil, late
+	}
+	return nil, err
 }
 
 // queue creates the own znode. When the caller gives up meanwhile, it is deleted as soon as it exists.
 func (c *Client) queue(ctx context.Context, path string, data []byte) (Node, *turn, error) {
+	if err := ctx.Err(); err != nil {
+		return Node{}, nil, notSent(err)
+	}
 	op := OpCreate(path, data, EphemeralSequential, ContainerParents)
-	p := newPending(op.request)
-	turn := c.session.newTurn(p)
+	p, turn := c.session.newTurn(op.request)
 	c.session.send(p)
 	response, err := c.await(ctx, p)
 	if err == nil {
@@ -173,75 +126,53 @@ func (c *Client) queue(ctx context.Context, path string, data []byte) (Node, *tu
 	if ctx.Err() != nil {
 		c.spawn(func() {
 			if response, err := c.await(c.work, p); err == nil {
-				late := resultOf(op, response)
-				c.remove(late.Path, late.Stat.Czxid)
+				c.remove(resultOf(op, response).Node)
 			}
 		})
 	}
 	return Node{}, nil, err
 }
 
-// waitForTurn waits until the member says that it is the turn of the own znode. If the member does not, as after a
-// reconnect, it watches the contender before that znode.
-func (c *Client) waitForTurn(ctx context.Context, path, prefix string, own Node, turn *turn) error {
-	select {
-	case <-turn.come:
-		return nil
-	case <-turn.gone:
-		return failure(ErrNoNode, "the znode %s was deleted by another client", own.Path)
-	case <-ctx.Done():
-		return ctx.Err()
-	case <-turn.lost:
-	}
-	name := strings.TrimPrefix(own.Path, path+"/")
+// awaitEarlier reads the queue and watches the contender before the own one, until there is none.
+func (c *Client) awaitEarlier(ctx context.Context, path string, kind kind, own Node) error {
+	self, _ := contenderOf(strings.TrimPrefix(own.Path, path+"/"))
 	for {
-		before, err := c.contenderBefore(ctx, path, prefix, name)
+		earlier, err := c.earlier(ctx, path, self)
 		if err != nil {
 			return err
 		}
-		if before == "" {
-			break
+		// The names count only if the own znode has outlasted their reading: a new parent begins with new numbers.
+		if isThere, err := c.isThere(ctx, own.Path, own.Stat.Czxid); err != nil {
+			return err
+		} else if !isThere {
+			return deleted(own)
 		}
-		if err := c.whileThere(ctx, path+"/"+before, 0); err != nil {
+		if len(earlier) == 0 {
+			return nil
+		}
+		if err := c.requireKind(ctx, path, kind, earlier); err != nil {
+			return err
+		}
+		if err := c.whileThere(ctx, path+"/"+earlier[len(earlier)-1].name, 0); err != nil {
 			return err
 		}
 	}
-	if isThere, err := c.isThere(ctx, own.Path, own.Stat.Czxid); err != nil || isThere {
-		return err
-	}
-	return failure(ErrNoNode, "the znode %s was deleted by another client", own.Path)
 }
 
-// contenderBefore returns the one just before this one: one name is read, as long as numbers are sorted like text.
-func (c *Client) contenderBefore(ctx context.Context, path, prefix, name string) (string, error) {
-	list := &grovev1.ListChildrenRequest{Path: path}
-	if len(name) == len(prefix)+numberDigits {
-		list.After, list.Before, list.PageSize = prefix, name, 1
-		list.Order = grovev1.ChildOrder_CHILD_ORDER_DESCENDING
-	}
-	nearest := ""
-	for {
-		request := &grovev1.Request{Operation: &grovev1.Request_ListChildren{ListChildren: list}}
-		response, err := c.patient(ctx, request)
-		if err != nil {
-			return "", err
-		}
-		for _, other := range response.GetListChildren().GetNames() {
-			isBefore := strings.HasPrefix(other, prefix) && number(other) < number(name)
-			if isBefore && (nearest == "" || number(other) > number(nearest)) {
-				nearest = other
-			}
-		}
-		token := response.GetListChildren().GetNextPageToken()
-		if token == "" || list.PageSize == 1 {
-			return nearest, nil
-		}
-		list = &grovev1.ListChildrenRequest{Path: path, PageToken: token}
-	}
+func deleted(own Node) error {
+	return failure(ErrNoNode, "the znode %s was deleted by another client", own.Path)
 }
 
 // whileThere returns nil when the znode is gone; with a czxid, also when it is another one of the same name.
 func (c *Client) whileThere(ctx context.Context, path string, czxid int64) error {
+	for {
+		if err := c.watchUntilGone(ctx, path, czxid); !isPassing(err) || !pause(ctx, retryDelay) {
+			return err
+		}
+	}
+}
+
+func (c *Client) watchUntilGone(ctx context.Context, path string, czxid int64) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	w := c.watch(ctx, path, Only(NodeDeleted))
@@ -254,8 +185,10 @@ func (c *Client) whileThere(ctx context.Context, path string, czxid int64) error
 		if isThere, err := c.isThere(ctx, path, czxid); err != nil || !isThere {
 			return err
 		}
-		if _, isOpen := <-w.Changes(); !isOpen {
+		if change, isOpen := <-w.Changes(); !isOpen {
 			return w.Err()
+		} else if change.Type == NodeDeleted {
+			return nil
 		}
 	}
 }
@@ -273,10 +206,10 @@ func (c *Client) isThere(ctx context.Context, path string, czxid int64) (bool, e
 // leave, and is repeated after a refusal that says nothing about the request.
 func (c *Client) patient(ctx context.Context, request *grovev1.Request) (*grovev1.Response, error) {
 	for {
-		p := newPending(&grovev1.Request{Operation: request.Operation})
+		p := newPending(request)
 		c.session.send(p)
 		response, err := c.await(ctx, p)
-		if err == nil || !isPassing(err) || !pause(ctx) {
+		if !isPassing(err) || !pause(ctx, retryDelay) {
 			return response, err
 		}
 	}
@@ -284,12 +217,13 @@ func (c *Client) patient(ctx context.Context, request *grovev1.Request) (*grovev
 
 // remove deletes an own znode, even if another client has set its data. Only the end of the session can be earlier. The
 // first request is made before remove returns.
-func (c *Client) remove(path string, czxid int64) {
+func (c *Client) remove(own Node) {
+	path, czxid := own.Path, own.Stat.Czxid
 	first := newPending(OpDelete(path, IfMzxid(czxid)).request)
 	c.session.send(first)
 	c.spawn(func() {
 		_, err := c.await(c.work, first)
-		for err != nil && !errors.Is(err, ErrNoNode) && c.work.Err() == nil {
+		for err != nil && !errors.Is(err, ErrNoNode) && !errors.Is(err, ErrClosed) && c.work.Err() == nil {
 			mzxid := czxid
 			if errors.Is(err, ErrBadVersion) {
 				var response *grovev1.Response
@@ -301,24 +235,15 @@ func (c *Client) remove(path string, czxid int64) {
 					return
 				}
 				mzxid = stat.GetMzxid()
-			} else if c.session.log.Warn("grove: znode not deleted yet", "path", path, "reason", err); !pause(c.work) {
-				return
+			} else {
+				c.session.config.Logger.Warn("grove: znode not deleted yet", "path", path, "reason", err)
+				if !pause(c.work, retryDelay) {
+					return
+				}
 			}
 			_, err = c.patient(c.work, OpDelete(path, IfMzxid(mzxid)).request)
 		}
 	})
-}
-
-// pause waits before something is tried again; it returns false when the context has ended.
-func pause(ctx context.Context) bool {
-	timer := time.NewTimer(retryDelay)
-	defer timer.Stop()
-	select {
-	case <-timer.C:
-		return true
-	case <-ctx.Done():
-		return false
-	}
 }
 
 // isPassing says whether a refusal is about the state of the member, not about the request.
@@ -326,9 +251,4 @@ func isPassing(err error) bool {
 	var known *Error
 	return errors.As(err, &known) && known.cause == nil &&
 		(known.Is(ErrOverloaded) || known.Reason == "NO_LEADER" || known.Reason == "STALE_READ_REFUSED")
-}
-
-func number(name string) int64 {
-	result, _ := strconv.ParseInt(name[strings.LastIndexByte(name, '-')+1:], 10, 64)
-	return result
 }

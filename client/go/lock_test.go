@@ -73,7 +73,7 @@ func TestGivingUpLeavesNoContender(t *testing.T) {
 func TestLocksSurviveAReconnect(t *testing.T) {
 	ctx := begin(t)
 	line := lineTo(t, ensemble.leader(ctx).address) // An earlier test has killed one of the others.
-	one, two := open(ctx, t, ensemble.Servers), open(ctx, t, line.address)
+	one, two := open(ctx, t, ensemble.Servers), openBehind(ctx, t, line)
 	first := must(one.Lock(ctx, "/locks/d"))(t)
 	holding := make(chan *grove.Held)
 	go func() {
@@ -91,12 +91,7 @@ func TestLocksSurviveAReconnect(t *testing.T) {
 	})
 	reconnect := func() {
 		line.cut()
-		eventually(t, func() string {
-			if two.IsConnected() {
-				return "still connected"
-			}
-			return ""
-		})
+		until(t, "the client is disconnected", func() bool { return !two.IsConnected() })
 		line.mend()
 	}
 	reconnect()

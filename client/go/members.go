@@ -2,82 +2,127 @@ package grove
 
 import (
 	"math/rand/v2"
+	"slices"
 	"time"
 )
 
 const (
 	firstDelay = 50 * time.Millisecond
 	delayMax   = time.Second
+	// The requested session timeout may be far below the one that the ensemble grants.
+	openingTimeoutMin = 6 * time.Second
 )
 
-// members decides which member to try next, and for how long. Their order is random but fixed, so that the clients of a
-// failed one do not all move to the same.
+// ring has addresses in a random but fixed order, so that the clients of a failed member do not all move to the same.
+type ring struct {
+	addresses []*address
+	place     int
+}
+
+func newRing(names []string, isLearned bool) ring {
+	addresses := make([]*address, len(names))
+	for i, from := range rand.Perm(len(names)) {
+		addresses[i] = newAddress(names[from], isLearned)
+	}
+	return ring{addresses: addresses}
+}
+
+func (r *ring) next() *address {
+	r.place = (r.place + 1) % len(r.addresses)
+	return r.addresses[r.place]
+}
+
+func (r *ring) hosts() (sum int) {
+	for _, a := range r.addresses {
+		sum += a.hosts
+	}
+	return sum
+}
+
+// members decides which address to try next, and for how long. Learned addresses may be out of the client's reach, so
+// they alternate with the configured ones.
 type members struct {
-	order    []string
-	place    int
-	failures int
+	configured, learned ring
+	isLearning          bool
+	current             *address
+	isCurrentLocal      bool // The present connection leads to a loopback address.
+	isServing           bool
+	failures            int // Failed attempts since the last stream.
 }
 
-func newMembers(addresses []string) members {
-	order := make([]string, len(addresses))
-	for i, from := range rand.Perm(len(addresses)) {
-		order[i] = addresses[from]
+func newMembers(names []string, isLearning bool) members {
+	m := members{configured: newRing(names, false), isLearning: isLearning}
+	m.current = m.configured.next()
+	return m
+}
+
+// attached notes that the present address serves the session.
+func (m *members) attached(isLocal bool) {
+	m.isCurrentLocal, m.isServing, m.failures = isLocal, true, 0
+}
+
+// learn replaces the learned addresses by those that the present member has named.
+func (m *members) learn(names []string) {
+	if !m.isLearning {
+		return
 	}
-	return members{order: order}
+	names = slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(names))), func(name string) bool {
+		return !isAddress(name) || (isLocal(name) && !m.isCurrentLocal) ||
+			slices.ContainsFunc(m.configured.addresses, func(a *address) bool { return a.name == name })
+	})
+	m.learned = newRing(names, true)
 }
 
-func (m *members) current() string {
-	return m.order[m.place]
-}
-
-// limits returns the times to connect, and then to open or attach the session. All members have a turn before a session
-// expires, and more time in each round; opening may always take long, because nothing can expire yet.
+// limits returns the times to connect, and then to open or attach the session. Several addresses have a turn before a
+// session expires, and more time in each round; opening may always take long, because nothing can expire yet.
 func (m *members) limits(timeout time.Duration, hasSession bool) (connect, open time.Duration) {
-	share := max(200*time.Millisecond, timeout/time.Duration(len(m.order)))
-	longest := timeout * 2 / 3
 	if !hasSession {
-		return share, longest
+		timeout = max(timeout, openingTimeoutMin)
 	}
-	return share, min(longest, share<<m.rounds())
+	longest := timeout * 2 / 3
+	connect = min(longest, timeout/6<<min(m.rounds(), 3))
+	if !hasSession {
+		return connect, longest
+	}
+	return connect, connect
 }
 
-// failed moves to the next member, and returns the time to wait before.
+// failed moves to the next address, and returns the time to wait before.
 func (m *members) failed() time.Duration {
 	most := min(delayMax, firstDelay<<m.rounds())
-	m.place = (m.place + 1) % len(m.order)
-	m.failures++
+	if m.current.isLearned || len(m.learned.addresses) == 0 {
+		m.current = m.configured.next()
+	} else {
+		m.current = m.learned.next()
+	}
+	if !m.isServing {
+		m.failures++
+	}
+	m.isServing = false
 	return rand.N(most)
 }
 
+// round returns the number of attempts in which every address has had a turn.
+func (m *members) round() int {
+	if len(m.learned.addresses) == 0 {
+		return m.configured.hosts()
+	}
+	return 2 * max(m.configured.hosts(), m.learned.hosts())
+}
+
 func (m *members) rounds() int {
-	return min(m.failures/len(m.order), 10)
+	return min(m.failures/m.round(), 10)
 }
 
-// lease says how long the session lives in any case: its timeout, from the last frame on that a member has answered.
-type lease struct {
-	timeout   time.Duration
-	inContact bool
-	since     time.Time
-}
-
-// confirmed notes that a member has answered what was sent then. Without contact to a leader, the member cannot keep
-// the session alive.
-func (l *lease) confirmed(sent time.Time) {
-	if l.inContact && sent.After(l.since) {
-		l.since = sent
+// denied notes that the present, learned address does not know the session, and says whether that is the last word. It
+// may belong to another ensemble by now, so all addresses get a turn, and half of the learned ones must agree.
+func (m *members) denied() bool {
+	m.current.hasDenied = true
+	denials := 0
+	for _, a := range m.learned.addresses {
+		if a.hasDenied {
+			denials++
+		}
 	}
-}
-
-func (l *lease) remaining() time.Duration {
-	if l.since.IsZero() {
-		return 0
-	}
-	return max(0, l.timeout-elapsed(l.since))
-}
-
-// elapsed returns the time since then by the clock that has advanced further: the monotonic one stops while the machine
-// is suspended, and members do not.
-func elapsed(then time.Time) time.Duration {
-	now := time.Now()
-	return max(now.Sub(then), now.Round(0).Sub(then.Round(0)))
+	return m.rounds() > 0 && 2*denials >= len(m.learned.addresses)
 }

@@ -8,12 +8,21 @@ import (
 	"grove/client/go/grovev1"
 )
 
-// Op is one operation, for [Client.Commit] or [Client.Start]. Its data is copied.
+// Op is one operation, for [Client.Commit] or [Client.Start]. Its data is copied. It never changes, so it may be
+// used any number of times, by several goroutines and clients.
 type Op struct {
 	request   *grovev1.Request
 	isRaw     bool                     // The result is the response itself.
 	condition *grovev1.CommitOperation // Instead of a request: only a commit can have it.
 	err       error
+}
+
+// errAlone returns why the operation cannot be a request of its own.
+func (op Op) errAlone() error {
+	if op.err == nil && op.request == nil {
+		return failure(ErrBadArguments, "only a commit can have this operation")
+	}
+	return op.err
 }
 
 // Result is that of an [Op].
@@ -109,9 +118,7 @@ func OpRequest(request *grovev1.Request) Op {
 	case nil, *grovev1.Request_AddWatch, *grovev1.Request_RemoveWatch, *grovev1.Request_Authenticate:
 		return Op{err: failure(ErrBadArguments, "this is no request for an operation on znodes")}
 	}
-	own := proto.CloneOf(request) // It may be sent again after the caller has changed it.
-	own.Xid, own.WriteNumber = 0, 0
-	return Op{request: own, isRaw: true}
+	return Op{request: proto.CloneOf(request), isRaw: true} // It may be sent after the caller has changed it.
 }
 
 func commitOf(ops []Op) (*grovev1.Request, error) {

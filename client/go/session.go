@@ -2,13 +2,10 @@ package grove
 
 import (
 	"context"
-	"log/slog"
+	"net"
 	"strconv"
 	"sync"
 	"time"
-
-	"google.golang.org/grpc"
-	"google.golang.org/protobuf/types/known/durationpb"
 
 	"grove/client/go/grovev1"
 )
@@ -18,21 +15,21 @@ import (
 // Each stream has its own connection. When it breaks, the next one attaches to the session, registers the watches
 // again, and repeats what has no answer yet under its old numbers.
 type session struct {
-	dial   func(member string) (*grpc.ClientConn, error)
-	open   *grovev1.Open
-	log    *slog.Logger
-	cancel context.CancelFunc
-	wake   chan struct{} // There may be something to send.
-	opened chan struct{}
-	done   chan struct{} // Closed when the session has ended and no goroutine of it is left.
+	config  *Config
+	resolve lookup
+	lease   *lease
+	cancel  context.CancelFunc
+	wake    chan struct{} // There may be something to send.
+	opened  chan struct{}
+	done    chan struct{} // Closed when the session has ended and no goroutine of it is left.
 
 	mu          sync.Mutex // Never held while waiting; protects the rest.
 	members     members
 	credential  *grovev1.SessionCredential
 	window      window
 	watches     watches
-	lease       lease
-	heartbeats  []time.Time
+	pulse       pulse // That of the present stream, or of the last one.
+	cluster     string
 	lastZxid    int64
 	isConnected bool
 	isClosing   bool
@@ -44,17 +41,17 @@ type session struct {
 func newSession(config *Config, addresses []string) *session {
 	ctx, cancel := context.WithCancel(config.identify(context.Background()))
 	s := &session{
-		dial:    config.dial,
-		open:    &grovev1.Open{ClientName: config.Name, Timeout: durationpb.New(config.SessionTimeout)},
-		log:     config.Logger,
+		config:  config,
+		resolve: net.DefaultResolver.LookupNetIP,
+		lease:   newLease(),
 		cancel:  cancel,
 		wake:    make(chan struct{}, 1),
 		opened:  make(chan struct{}),
 		done:    make(chan struct{}),
-		members: newMembers(addresses),
+		members: newMembers(addresses, !config.IgnoreMemberList),
 		window:  newWindow(),
 		watches: watches{all: map[int64]*Watch{}, turns: map[int64]*turn{}},
-		lease:   lease{timeout: config.SessionTimeout, inContact: true},
+		pulse:   pulse{timeout: config.SessionTimeout},
 		problem: failure(ErrTimeout,
 			"no member has answered yet: are the addresses right, and does the client use TLS if the members do?"),
 	}
@@ -66,6 +63,8 @@ func newSession(config *Config, addresses []string) *session {
 func (s *session) send(p *pending) {
 	s.mu.Lock()
 	switch {
+	case p.malformed != nil:
+		p.complete(nil, p.malformed)
 	case s.end != nil:
 		p.complete(nil, s.end)
 	case s.isClosing:
@@ -88,10 +87,8 @@ func (s *session) notify() {
 func (s *session) giveUp(p *pending, why error) *Error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	select {
-	case <-p.done:
+	if isSignaled(p.done) {
 		return p.err
-	default:
 	}
 	text := why.Error()
 	if !s.isConnected {
@@ -105,17 +102,28 @@ func (s *session) giveUp(p *pending, why error) *Error {
 	return result
 }
 
-func (s *session) remaining() time.Duration {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.lease.remaining()
+// awaitLease returns nil as soon as the session is certain.
+func (s *session) awaitLease(ctx context.Context) error {
+	for lease := s.lease.Load(); lease.remaining() == 0; lease = s.lease.Load() {
+		select {
+		case <-lease.replaced:
+		case <-s.done:
+			return s.end
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+	}
+	return nil
 }
 
 func (s *session) addWatch(w *Watch) {
 	s.mu.Lock()
 	if s.end != nil {
 		w.end(s.end)
-	} else if registration := s.watches.add(w); s.isConnected {
+	} else if registration := s.watches.add(w); registration.malformed != nil {
+		delete(s.watches.all, w.request.WatchId)
+		w.end(registration.malformed)
+	} else if s.isConnected {
 		s.window.add(registration)
 	}
 	s.mu.Unlock()
@@ -146,8 +154,7 @@ func (s *session) nextChange(w *Watch) (change Change, isThere bool) {
 	if len(w.unread) == 0 {
 		return change, false
 	}
-	change, w.unread = w.unread[0], w.unread[1:]
-	return change, true
+	return w.next(), true
 }
 
 // close answers what was sent, closes the session, and ends the goroutines whatever happens, at the latest after the
@@ -159,7 +166,7 @@ func (s *session) close(limit time.Duration) error {
 		s.members.failures = 0 // Each member has one more turn.
 	}
 	isUseless := s.credential == nil && !s.window.isWaitedFor()
-	limit = min(limit, s.lease.timeout)
+	limit = min(limit, s.pulse.timeout)
 	s.mu.Unlock()
 	s.notify()
 	if isUseless {
@@ -179,7 +186,7 @@ func (s *session) run(ctx context.Context) {
 	defer close(s.done)
 	defer s.cancel()
 	for {
-		problem := s.serve(ctx, s.members.current())
+		problem := s.serve(ctx, s.members.current)
 		s.mu.Lock()
 		if end := s.endAfter(ctx, problem); end != nil {
 			s.finish(end)
@@ -194,16 +201,11 @@ func (s *session) run(ctx context.Context) {
 		s.watches.loseTurns()
 		delay := s.members.failed()
 		s.mu.Unlock()
-		s.log.Info("grove: stream ended", "reason", problem)
+		s.config.Logger.Info("grove: stream ended", "reason", problem)
 		if ms, err := strconv.Atoi(problem.Metadata["retry_after_ms"]); err == nil {
 			delay = max(delay, time.Duration(ms)*time.Millisecond)
 		}
-		timer := time.NewTimer(delay)
-		select {
-		case <-timer.C:
-		case <-ctx.Done():
-			timer.Stop()
-		}
+		pause(ctx, delay)
 	}
 }
 
@@ -212,20 +214,20 @@ func (s *session) endAfter(ctx context.Context, problem *Error) *Error {
 	switch {
 	case problem == nil:
 		return failure(ErrClosed, "the client is closed")
-	case ctx.Err() != nil, s.isClosing && s.members.failures >= len(s.members.order):
+	case ctx.Err() != nil, s.isClosing && s.members.rounds() > 0:
 		if s.credential == nil {
 			return failure(ErrClosed, "the client is closed")
 		}
 		return failure(ErrTimeout, "the session was not closed and expires by itself: %s", s.problem.Message)
 	case s.credential != nil:
-		if problem.Reason == string(ErrSessionExpired) || problem.Reason == "WRONG_SECRET" {
+		if problem.endsSession() {
 			return failure(ErrSessionExpired, "%s", problem.Message)
 		}
 		return nil
 	}
 	if problem.Reason != string(ErrTLS) {
 		s.tlsFailures = 0
-	} else if s.tlsFailures++; s.tlsFailures >= len(s.members.order) {
+	} else if s.tlsFailures++; s.tlsFailures >= s.members.round() {
 		return problem
 	}
 	if problem.Reason == string(ErrBadArguments) || problem.Reason == string(ErrAuthFailed) {
@@ -236,7 +238,7 @@ func (s *session) endAfter(ctx context.Context, problem *Error) *Error {
 
 func (s *session) finish(end *Error) {
 	s.end = end
-	s.lease.since = time.Time{}
+	s.lease.end()
 	why := end
 	if end.Reason == string(ErrTimeout) {
 		why = failure(ErrClosed, "the client is closed")
@@ -249,6 +251,7 @@ func (s *session) finish(end *Error) {
 func (s *session) take(frame *grovev1.ConnectResponse) *Error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	s.pulse.heard = time.Now()
 	switch content := frame.Frame.(type) {
 	case *grovev1.ConnectResponse_Items:
 		for _, item := range content.Items.Items {
@@ -262,12 +265,14 @@ func (s *session) take(frame *grovev1.ConnectResponse) *Error {
 	case *grovev1.ConnectResponse_HeartbeatAck:
 		s.saw(content.HeartbeatAck.Zxid)
 		s.watches.completeUpTo(content.HeartbeatAck.Zxid)
-		if len(s.heartbeats) > 0 {
-			s.lease.confirmed(s.heartbeats[0])
-			s.heartbeats = s.heartbeats[1:]
+		if sent, counts := s.pulse.answered(); counts {
+			s.lease.extend(sent, s.pulse.timeout)
+		}
+		if len(content.HeartbeatAck.Members) > 0 {
+			s.members.learn(content.HeartbeatAck.Members)
 		}
 	case *grovev1.ConnectResponse_ContactChanged:
-		s.lease.inContact = content.ContactChanged.InContact
+		s.pulse.isOutOfContact = !content.ContactChanged.InContact && !s.pulse.isConfirming()
 	}
 	return nil
 }
@@ -290,7 +295,6 @@ func (s *session) answered(response *grovev1.Response) *Error {
 		}
 	}
 	s.window.answeredTo(p)
-	s.lease.confirmed(p.sent)
 	s.saw(response.Zxid)
 	s.watches.completeUpTo(response.Zxid)
 	p.complete(response, nil)
@@ -302,22 +306,21 @@ func (s *session) saw(zxid int64) {
 }
 
 // attached notes that a member serves the session from now on.
-func (s *session) attached(answer *grovev1.Opened, asked time.Time) {
+func (s *session) attached(answer *grovev1.Opened, asked time.Time, isLocal bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	isNew := s.credential == nil
 	if isNew {
-		s.credential = answer.Session
+		s.credential, s.cluster = answer.Session, answer.Header.GetCluster()
 	}
-	s.lease.timeout = answer.Timeout.AsDuration()
-	s.lease.inContact = true
-	s.lease.confirmed(asked)
+	s.pulse = newPulse(answer, asked, time.Now())
+	s.lease.extend(asked, s.pulse.timeout)
 	s.window.writesMax = max(1, int(answer.WritesInFlightMax))
 	s.window.requestBytesMax = int(answer.RequestBytesMax)
-	s.members.failures = 0
+	s.members.attached(isLocal)
+	s.members.learn(answer.Members)
 	s.window.outgoing = append(s.watches.carryOver(), s.window.outgoing...)
 	s.saw(answer.Header.GetZxid())
-	s.heartbeats = nil
 	s.isConnected = true
 	if isNew {
 		close(s.opened)

@@ -2,6 +2,7 @@ package grove
 
 import (
 	"context"
+	"sync"
 	"time"
 
 	"google.golang.org/grpc"
@@ -13,71 +14,108 @@ const contactGrace = time.Second
 
 type stream = grpc.BidiStreamingClient[grovev1.ConnectRequest, grovev1.ConnectResponse]
 
-// serve opens a stream to this member and uses it. It returns nil when the session is closed, and otherwise why the
-// stream has ended.
-func (s *session) serve(ctx context.Context, member string) *Error {
+// serve opens a new connection and a stream to this address, and uses them. It returns nil when the session is closed,
+// and otherwise why the stream has ended.
+func (s *session) serve(ctx context.Context, member *address) *Error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
-	connection, err := s.dial(member)
-	if err != nil {
-		return ofCall(ctx, err, member)
-	}
-	defer connection.Close() //nolint:errcheck // It fails only when it is closed already.
+	leave := func(why string) { cancel(failure(ErrTimeout, "member %s %s", member.name, why)) }
 
 	s.mu.Lock()
-	connectLimit, openLimit := s.members.limits(s.lease.timeout, s.credential != nil)
-	first := &grovev1.ConnectRequest{Frame: &grovev1.ConnectRequest_Open{Open: s.open}}
-	if s.credential != nil {
-		attach := &grovev1.Attach{Session: s.credential, LastZxidSeen: s.lastZxid}
-		first.Frame = &grovev1.ConnectRequest_Attach{Attach: attach}
-	}
+	connectLimit, openLimit := s.members.limits(s.pulse.timeout, s.credential != nil)
 	s.mu.Unlock()
-
-	watchdog := time.AfterFunc(connectLimit, func() { cancel(failure(ErrTimeout, "member %s does not answer", member)) })
-	defer watchdog.Stop()
+	limit := time.AfterFunc(connectLimit, func() { leave("does not answer") })
+	defer limit.Stop()
+	socket, err := member.dial(ctx, s.resolve)
+	if err != nil {
+		return ofCall(ctx, failure(ErrTimeout, "member %s: %v", member.name, err), member.name)
+	}
+	defer socket.Close() //nolint:errcheck // It fails only when it is closed already.
+	connection, err := s.config.connection(member.name, socket)
+	if err != nil {
+		return ofCall(ctx, err, member.name)
+	}
+	defer connection.Close() //nolint:errcheck // The same.
 	stream, err := grovev1.NewSessionServiceClient(connection).Connect(ctx)
 	if err != nil {
-		return ofCall(ctx, err, member)
+		return ofCall(ctx, err, member.name)
 	}
-	watchdog.Reset(openLimit)
+
+	limit.Reset(openLimit)
 	asked := time.Now()
-	if err := stream.Send(first); err != nil {
-		_, err = stream.Recv() // It knows the reason.
-		return ofCall(ctx, err, member)
-	}
+	_ = stream.Send(s.firstFrame()) // If the stream has ended, Recv knows why.
 	frame, err := stream.Recv()
 	if err != nil {
-		return ofCall(ctx, err, member)
+		problem := ofCall(ctx, err, member.name)
+		if member.isLearned && problem.endsSession() && !s.believes(ctx, problem, connection) {
+			return failure(ErrTimeout, "member %s does not know the session, and may belong to another ensemble", member.name)
+		}
+		return problem
 	}
-	if frame.GetOpened() == nil {
-		return failure("INTERNAL", "member %s has sent a frame out of place", member)
+	limit.Stop()
+	opened := frame.GetOpened()
+	if opened.GetTimeout().AsDuration() <= 0 {
+		return failure("INTERNAL", "member %s has sent a frame out of place", member.name)
 	}
-	s.attached(frame.GetOpened(), asked)
+	if member.isLearned && opened.Header.GetCluster() != s.cluster {
+		return failure(ErrTimeout, "member %s belongs to the ensemble %q", member.name, opened.Header.GetCluster())
+	}
+	s.attached(opened, asked, isLocal(socket.RemoteAddr().String()))
 
-	written := make(chan struct{})
-	go func() {
-		defer close(written)
-		s.write(ctx, stream)
-	}()
+	var running sync.WaitGroup
+	running.Go(func() { s.write(ctx, stream) })
+	running.Go(func() {
+		if s.awaitSilence(ctx) {
+			leave("is silent")
+		}
+	})
 	defer func() {
 		cancel(nil)
-		<-written
+		running.Wait()
 		s.mu.Lock()
 		s.isConnected = false
 		s.mu.Unlock()
 	}()
-	return s.read(ctx, stream, member, watchdog)
+	return s.read(ctx, stream, member.name, leave)
 }
 
-// read processes the frames of the member until it closes the session or ends the stream, or the watchdog does because
-// the member is silent.
-func (s *session) read(ctx context.Context, stream stream, member string, watchdog *time.Timer) *Error {
-	silence := s.lease.timeout * 2 / 3
-	hasContact, isOnly := true, len(s.members.order) == 1
-	for {
-		if hasContact || isOnly {
-			watchdog.Reset(silence)
+func (s *session) firstFrame() *grovev1.ConnectRequest {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.credential == nil {
+		return &grovev1.ConnectRequest{Frame: &grovev1.ConnectRequest_Open{Open: s.config.open()}}
+	}
+	attach := &grovev1.Attach{Session: s.credential, LastZxidSeen: s.lastZxid}
+	return &grovev1.ConnectRequest{Frame: &grovev1.ConnectRequest_Attach{Attach: attach}}
+}
+
+// believes says whether the session has ended, after a learned address has refused it. The own ensemble never finds the
+// secret wrong, has the same name, and is not behind what the client has seen. Another ensemble may pass for it all the
+// same, so its word never cuts a lease short.
+func (s *session) believes(ctx context.Context, refusal *Error, connection *grpc.ClientConn) bool {
+	if !refusal.Is(ErrSessionExpired) {
+		return false
+	}
+	status, err := grovev1.NewClusterServiceClient(connection).GetStatus(ctx, &grovev1.GetStatusRequest{})
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if err != nil || status.Header.GetCluster() != s.cluster || status.Header.GetZxid() < s.lastZxid {
+		return false
+	}
+	return s.members.denied() && s.lease.Load().remaining() == 0
+}
+
+// read processes the frames of the member until it closes the session, or the stream ends.
+func (s *session) read(ctx context.Context, stream stream, member string, leave func(why string)) *Error {
+	var grace *time.Timer // It runs while a member of an earlier version has no leader.
+	stopGrace := func() {
+		if grace != nil {
+			grace.Stop()
+			grace = nil
 		}
+	}
+	defer stopGrace()
+	for {
 		frame, err := stream.Recv()
 		if err != nil {
 			return ofCall(ctx, err, member)
@@ -93,56 +131,84 @@ func (s *session) read(ctx context.Context, stream stream, member string, watchd
 		if problem := s.take(frame); problem != nil {
 			return problem
 		}
-		if change := frame.GetContactChanged(); change != nil {
-			hasContact = change.InContact
-			if !hasContact && !isOnly {
-				watchdog.Reset(min(contactGrace, silence/2))
-			}
+		if !s.pulse.isOutOfContact { // Only this goroutine changes it.
+			stopGrace()
+		} else if grace == nil {
+			grace = time.AfterFunc(min(contactGrace, s.pulse.timeout/3), func() { leave("has no leader") })
 		}
 		s.notify()
 	}
 }
 
-// write sends requests as they come, a heartbeat after each third of the timeout without any, and Close at the end.
+// awaitSilence returns true when the member has been silent for too long, and false when the stream ends first. It
+// waits in steps to notice a pause of this process, during which the member's frames could not be read.
+func (s *session) awaitSilence(ctx context.Context) bool {
+	for isAfterPause := false; ; {
+		s.mu.Lock()
+		now := time.Now()
+		if isAfterPause {
+			s.pulse.heard = now
+		}
+		since, limit := s.pulse.silence()
+		s.mu.Unlock()
+		left, step := since.Add(limit).Sub(now), limit/4
+		if left <= 0 {
+			return true
+		}
+		wait := max(since.Sub(now), min(left, step))
+		if !pause(ctx, wait) {
+			return false
+		}
+		isAfterPause = time.Since(now) > wait+step
+	}
+}
+
+// write sends heartbeats when they are due, requests as they come, and Close at the end.
 func (s *session) write(ctx context.Context, stream stream) {
-	interval := s.lease.timeout / 3
-	heartbeat := time.NewTimer(interval)
-	defer heartbeat.Stop()
+	due := time.NewTimer(0)
+	defer due.Stop()
 	for {
-		frame := s.nextFrame()
-		if frame == nil {
-			select {
-			case <-s.wake: // Perhaps there is nothing to send, so the time of the heartbeat remains.
-				continue
-			case <-ctx.Done():
-				return
-			case <-heartbeat.C:
-				frame = s.heartbeat()
+		if frame := s.nextFrame(); frame != nil {
+			if stream.Send(frame) != nil || frame.GetClose() != nil {
+				return // If the stream has ended, the reader knows why.
 			}
+			continue
 		}
-		if stream.Send(frame) != nil || frame.GetClose() != nil {
-			return // If the stream has ended, the reader knows why.
+		due.Reset(time.Until(s.pulse.due)) // Only this goroutine changes it.
+		select {
+		case <-s.wake:
+		case <-due.C:
+		case <-ctx.Done():
+			return
 		}
-		heartbeat.Reset(interval)
 	}
 }
 
 func (s *session) nextFrame() *grovev1.ConnectRequest {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	if s.pulse.beat(time.Now()) {
+		beat := &grovev1.Heartbeat{AcknowledgedWriteNumber: s.window.acknowledged}
+		return &grovev1.ConnectRequest{Frame: &grovev1.ConnectRequest_Heartbeat{Heartbeat: beat}}
+	}
 	if requests := s.window.nextFrame(); requests != nil {
 		return &grovev1.ConnectRequest{Frame: &grovev1.ConnectRequest_Requests{Requests: requests}}
 	}
 	if s.isClosing && len(s.window.outgoing) == 0 && len(s.window.inFlight) == 0 {
+		s.lease.end() // Another client may get a lock before the answer arrives.
 		return &grovev1.ConnectRequest{Frame: &grovev1.ConnectRequest_Close{Close: &grovev1.Close{}}}
 	}
 	return nil
 }
 
-func (s *session) heartbeat() *grovev1.ConnectRequest {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.heartbeats = append(s.heartbeats, time.Now())
-	beat := &grovev1.Heartbeat{AcknowledgedWriteNumber: s.window.acknowledged}
-	return &grovev1.ConnectRequest{Frame: &grovev1.ConnectRequest_Heartbeat{Heartbeat: beat}}
+// pause waits for this time; it returns false when the context ends first.
+func pause(ctx context.Context, length time.Duration) bool {
+	timer := time.NewTimer(length)
+	defer timer.Stop()
+	select {
+	case <-timer.C:
+		return true
+	case <-ctx.Done():
+		return false
+	}
 }

@@ -1,40 +1,48 @@
 package grove
 
-import (
-	"google.golang.org/protobuf/proto"
-
-	"grove/client/go/grovev1"
-)
+import "grove/client/go/grovev1"
 
 // turn is what a member says about the place of a new contender, so that nothing has to be read. It lasts as long as
 // one stream.
 type turn struct {
-	come chan struct{} // Closed when it is the contender's turn.
-	gone chan struct{} // Closed when its znode is deleted.
-	lost chan struct{} // Closed when the member does not say more: read the children.
+	come   chan struct{} // Closed when it is the contender's turn.
+	untold chan struct{} // Closed when the member does not say when that is: read the children.
+	gone   chan struct{} // Closed when its znode is deleted.
+	lost   chan struct{} // Closed when the member does not say that either.
 }
 
-// newTurn returns the turn of the contender that this request creates.
-func (s *session) newTurn(p *pending) *turn {
+// newTurn lets a request that creates a contender ask for its turn.
+func (s *session) newTurn(request *grovev1.Request) (*pending, *turn) {
+	t := &turn{
+		come: make(chan struct{}), untold: make(chan struct{}), gone: make(chan struct{}), lost: make(chan struct{}),
+	}
 	s.mu.Lock()
-	defer s.mu.Unlock()
 	s.watches.lastID++
 	id := s.watches.lastID
-	t := &turn{come: make(chan struct{}), gone: make(chan struct{}), lost: make(chan struct{})}
 	s.watches.turns[id] = t
-	p.request.GetCreate().Turn = &grovev1.TurnWatch{WatchId: id}
-	p.size = proto.Size(p.request)
+	s.mu.Unlock()
+	request.GetCreate().Turn = &grovev1.TurnWatch{WatchId: id}
+	p := newPending(request)
 	p.then = func(answer *grovev1.Response) {
-		switch answer.GetCreate().GetTurn() {
-		case grovev1.Turn_TURN_COME:
-			signal(t.come)
-		case grovev1.Turn_TURN_OF_OTHERS:
-		default: // There is no watch, or no znode.
+		switch told := answer.GetCreate().GetTurn(); {
+		case s.watches.turns[id] == nil: // This is a later stream, and the name may be that of another znode by now.
+		case told != grovev1.Turn_TURN_COME && told != grovev1.Turn_TURN_OF_OTHERS: // There is no watch, or no znode.
 			delete(s.watches.turns, id)
-			signal(t.lost)
+			t.lose()
+		case !s.pulse.isConfirming(): // A member of an earlier version sees only the contenders with the same prefix.
+			signal(t.untold)
+		case told == grovev1.Turn_TURN_COME:
+			signal(t.come)
 		}
 	}
-	return t
+	return p, t
+}
+
+func (t *turn) lose() {
+	if !isSignaled(t.come) {
+		signal(t.untold)
+	}
+	signal(t.lost)
 }
 
 // takeTurn passes an event to the turn with this id.
@@ -45,29 +53,38 @@ func (ws *watches) takeTurn(id int64, kind grovev1.EventType) {
 	}
 	switch kind {
 	case grovev1.EventType_EVENT_TYPE_NODE_TURN:
-		signal(t.come)
+		if !isSignaled(t.untold) {
+			signal(t.come)
+		}
 	case grovev1.EventType_EVENT_TYPE_NODE_DELETED:
 		delete(ws.turns, id)
 		signal(t.gone)
 	default:
 		delete(ws.turns, id)
-		signal(t.lost)
+		t.lose()
 	}
 }
 
 // loseTurns notes that the stream has ended.
 func (ws *watches) loseTurns() {
 	for _, t := range ws.turns {
-		signal(t.lost)
+		t.lose()
 	}
 	clear(ws.turns)
 }
 
 // signal closes a channel, under the lock of the session, unless that was done before.
 func signal(event chan struct{}) {
+	if !isSignaled(event) {
+		close(event)
+	}
+}
+
+func isSignaled(event <-chan struct{}) bool {
 	select {
 	case <-event:
+		return true
 	default:
-		close(event)
+		return false
 	}
 }

@@ -1,15 +1,20 @@
 package grove
 
 import (
+	"bytes"
 	"context"
 	"fmt"
+	"slices"
 
 	"google.golang.org/protobuf/proto"
 
 	"grove/client/go/grovev1"
 )
 
-const unreadMax = 10_000
+const (
+	unreadMax      = 10_000
+	unreadBytesMax = 16 << 20
+)
 
 // ChangeType says what happened to a znode.
 type ChangeType int32
@@ -54,7 +59,15 @@ type Change struct {
 	// Zxid of the write that caused it; of a Resync the one from which on no change is missing.
 	Zxid int64
 	// Node as the write has left it, if the watch has the option [WithData] and the znode still exists; otherwise nil.
+	// Also nil for a change that is delivered so late that the member no longer keeps that state: read the znode then.
 	Node *Node
+}
+
+func (c Change) size() int {
+	if c.Node == nil {
+		return len(c.Path)
+	}
+	return len(c.Path) + len(c.Node.Data)
 }
 
 // A WatchOption of [Client.Watch].
@@ -74,6 +87,7 @@ func WithData() WatchOption {
 
 // Only selects types of changes. [Resync] is always delivered.
 func Only(types ...ChangeType) WatchOption {
+	types = slices.Clone(types)
 	return func(request *grovev1.AddWatchRequest) {
 		for _, kind := range types {
 			request.Filter.Types = append(request.Filter.Types, grovev1.EventType(kind))
@@ -83,8 +97,8 @@ func Only(types ...ChangeType) WatchOption {
 
 // Watch delivers the changes of a znode, or of a whole subtree; made by [Client.Watch].
 //
-// It survives reconnects, and then delivers what was missed. A program that leaves 10,000 changes unread receives one
-// [Resync] instead of them. Safe for several goroutines; each change goes to one of them.
+// It survives reconnects, and then delivers what was missed. A program that leaves 10,000 changes or 16 MiB unread
+// receives one [Resync] instead of them. Safe for several goroutines; each change goes to one of them.
 type Watch struct {
 	request    *grovev1.AddWatchRequest
 	changes    chan Change
@@ -94,6 +108,7 @@ type Watch struct {
 
 	// The lock of the session protects the rest.
 	unread       []Change
+	unreadBytes  int
 	isRegistered bool
 	err          error
 	// Where to resume: changes up to zxid were received, and atZxid of them had this very zxid.
@@ -124,7 +139,7 @@ func newWatch(path string, options []WatchOption) *Watch {
 		option(request)
 	}
 	return &Watch{
-		request:    request,
+		request:    proto.CloneOf(request), // An option of the program may have put its own values into it.
 		changes:    make(chan Change),
 		registered: make(chan struct{}),
 		ended:      make(chan struct{}),
@@ -159,15 +174,24 @@ func (w *Watch) deliver(ctx context.Context, s *session) {
 }
 
 func (w *Watch) put(change Change) {
-	if len(w.unread) >= unreadMax {
-		w.unread = nil
+	if len(w.unread) >= unreadMax || w.unreadBytes >= unreadBytesMax {
+		w.unread, w.unreadBytes = nil, 0
 		change = Change{Type: Resync, Path: w.request.Path, Zxid: change.Zxid}
 	}
 	w.unread = append(w.unread, change)
+	w.unreadBytes += change.size()
 	select {
 	case w.news <- struct{}{}:
 	default:
 	}
+}
+
+func (w *Watch) next() Change {
+	change := w.unread[0]
+	w.unread[0] = Change{} // The array would keep its data.
+	w.unread = w.unread[1:]
+	w.unreadBytes -= change.size()
+	return change
 }
 
 func (w *Watch) end(why error) {
@@ -240,10 +264,6 @@ func (ws *watches) take(event *grovev1.WatchEvent) {
 	if kind != Resync {
 		ws.completeUpTo(event.Zxid - 1)
 	}
-	change := Change{Type: kind, Path: event.Path, Zxid: event.Zxid}
-	if event.Node != nil {
-		change.Node = &Node{Path: event.Path, Data: event.Node.Data, Stat: statOf(event.Node.Stat)}
-	}
 	for _, id := range event.WatchIds {
 		w := ws.all[id]
 		if w == nil {
@@ -254,6 +274,11 @@ func (ws *watches) take(event *grovev1.WatchEvent) {
 			w.zxid, w.atZxid, w.toSkip = event.Zxid+1, 0, 0
 		} else if w.wasDelivered(event.Zxid) {
 			continue
+		}
+		change := Change{Type: kind, Path: event.Path, Zxid: event.Zxid}
+		if filter := w.request.Filter; event.Node != nil && (filter.GetWithData() || filter.GetWithStat()) {
+			// Each watch gets its own data, which the program may change.
+			change.Node = &Node{Path: event.Path, Data: bytes.Clone(event.Node.Data), Stat: statOf(event.Node.Stat)}
 		}
 		w.put(change)
 	}

@@ -2,8 +2,8 @@ package grove
 
 import (
 	"cmp"
+	"context"
 	"slices"
-	"time"
 
 	"google.golang.org/protobuf/proto"
 
@@ -22,9 +22,10 @@ type pending struct {
 	request    *grovev1.Request
 	size       int
 	isWrite    bool
-	isOfStream bool      // It concerns the present stream only, and is not sent again on the next one.
-	isGivenUp  bool      // The caller does not wait any more.
-	sent       time.Time // When it was last sent.
+	isOfStream bool            // It concerns the present stream only, and is not sent again on the next one.
+	isGivenUp  bool            // The caller does not wait any more.
+	malformed  *Error          // Why it cannot be sent at all.
+	caller     context.Context // If there is one: it is not sent for the first time after this has ended.
 	room       <-chan struct{}
 	then       func(*grovev1.Response) // Called with the answer, under the lock.
 	done       chan struct{}
@@ -32,8 +33,14 @@ type pending struct {
 	err        *Error
 }
 
+// newPending leaves the request as it is: the numbers go into an envelope of its own, since an [Op] may be used again.
 func newPending(request *grovev1.Request) *pending {
-	p := &pending{request: request, size: proto.Size(request), done: make(chan struct{})}
+	own := &grovev1.Request{Operation: request.Operation, Traceparent: request.Traceparent, Tracestate: request.Tracestate}
+	encoded, err := proto.Marshal(own)
+	p := &pending{request: own, size: len(encoded), done: make(chan struct{})}
+	if err != nil { // Such as a path that is not UTF-8. It would end every stream on which it is sent.
+		p.malformed = failure(ErrBadArguments, "%v", err)
+	}
 	switch request.Operation.(type) {
 	case *grovev1.Request_Create, *grovev1.Request_Delete, *grovev1.Request_DeleteTree, *grovev1.Request_Set,
 		*grovev1.Request_SetAcl, *grovev1.Request_SetQuota, *grovev1.Request_Commit:
@@ -116,18 +123,16 @@ func (w *window) giveUp(p *pending, why *Error) {
 func (w *window) nextFrame() *grovev1.Requests {
 	var requests []*grovev1.Request
 	size := 0
-	now := time.Now()
 	for len(w.outgoing) > 0 {
 		p := w.outgoing[0]
 		if !p.isUseless() {
 			if (size > 0 && size+p.size > frameBytesMax) || !w.hasPlace(p) {
 				break
 			}
-			if p.size > w.requestBytesMax && w.requestBytesMax > 0 && p.request.Xid == 0 {
-				p.complete(nil, failure(ErrTooLarge, "the request has %d bytes, the limit is %d", p.size, w.requestBytesMax))
+			if why := w.refusal(p); why != nil {
+				p.complete(nil, why)
 			} else {
 				w.number(p)
-				p.sent = now
 				w.inFlight[p.request.Xid] = p
 				if p.isWrite {
 					w.writesInFlight++
@@ -143,6 +148,19 @@ func (w *window) nextFrame() *grovev1.Requests {
 		return nil
 	}
 	return &grovev1.Requests{Requests: requests, AcknowledgedWriteNumber: w.acknowledged}
+}
+
+// refusal returns why a request is not sent; nil for one that was sent before.
+func (w *window) refusal(p *pending) *Error {
+	switch {
+	case p.request.Xid != 0:
+		return nil
+	case p.caller != nil && p.caller.Err() != nil:
+		return notSent(p.caller.Err())
+	case p.size > w.requestBytesMax && w.requestBytesMax > 0:
+		return failure(ErrTooLarge, "the request has %d bytes, the limit is %d", p.size, w.requestBytesMax)
+	}
+	return nil
 }
 
 func (w *window) hasPlace(p *pending) bool {

@@ -1,0 +1,66 @@
+package grove
+
+import (
+	"context"
+	"errors"
+	"math/rand/v2"
+	"net"
+	"net/netip"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// address is the host:port of a member, or of a load balancer. Only the goroutine that runs the session uses it.
+type address struct {
+	name      string
+	isLearned bool // A member has named it, and the configuration does not.
+	hasDenied bool // It is learned, and has said that the session does not exist.
+	hosts     int  // The number of IP addresses that the name had at the last attempt.
+	turn      int  // Selects the next of them.
+}
+
+// lookup resolves a name, as [net.Resolver.LookupNetIP] does, which keeps no cache.
+type lookup func(ctx context.Context, network, host string) ([]netip.Addr, error)
+
+func newAddress(name string, isLearned bool) *address {
+	return &address{name: name, isLearned: isLearned, hosts: 1, turn: rand.N(1 << 16)}
+}
+
+func isAddress(name string) bool {
+	host, port, err := net.SplitHostPort(name)
+	number, notNumber := strconv.ParseUint(port, 10, 16)
+	return err == nil && notNumber == nil && number != 0 && host != "" && !strings.ContainsAny(host, "/ \t\r\n")
+}
+
+// isLocal says whether a host:port means the machine of the program that uses it.
+func isLocal(name string) bool {
+	host, _, _ := net.SplitHostPort(name)
+	ip := net.ParseIP(host)
+	return strings.EqualFold(host, "localhost") || ip.IsLoopback() || ip.IsUnspecified()
+}
+
+// dial resolves the name again and connects to the next of its IP addresses that does not refuse. The standard dialer
+// would always begin with the same one, and spend each attempt on it if it is silent.
+func (a *address) dial(ctx context.Context, resolve lookup) (net.Conn, error) {
+	host, port, _ := net.SplitHostPort(a.name)
+	var dialer net.Dialer
+	if _, err := netip.ParseAddr(host); err == nil {
+		return dialer.DialContext(ctx, "tcp", a.name)
+	}
+	ips, err := resolve(ctx, "ip", host)
+	if err != nil {
+		return nil, err
+	}
+	slices.SortFunc(ips, netip.Addr.Compare)
+	a.hosts = max(1, len(ips))
+	err = errors.New("the name has no address")
+	for tried := 0; tried < len(ips) && ctx.Err() == nil; tried++ {
+		a.turn++
+		var socket net.Conn
+		if socket, err = dialer.DialContext(ctx, "tcp", net.JoinHostPort(ips[a.turn%len(ips)].String(), port)); err == nil {
+			return socket, nil
+		}
+	}
+	return nil, err
+}

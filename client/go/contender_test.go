@@ -1,0 +1,126 @@
+package grove_test
+
+import (
+	"context"
+	"fmt"
+	"path"
+	"strings"
+	"testing"
+
+	grove "grove/client/go"
+)
+
+func contender(ctx context.Context, t *testing.T, client *grove.Client, prefix, data string) string {
+	t.Helper()
+	return must(client.Create(ctx, prefix, []byte(data), grove.EphemeralSequential, grove.PersistentParents))(t).Path
+}
+
+func TestALockWaitsForContendersOfOtherLibraries(t *testing.T) {
+	ctx := begin(t)
+	one, two := open(ctx, t, ensemble.Servers), open(ctx, t, ensemble.Servers)
+	for i, prefix := range []string{
+		"_c_1f-lock-", "_c_1f-latch-", "9e__lock__", "9e__rlock__", "x__READ__", "x__WRIT__", "lock-0-lock-", "lock-7-lock-",
+	} {
+		root := fmt.Sprint("/foreign/", i)
+		first := contender(ctx, t, one, root+"/"+prefix, "other")
+		contender(ctx, t, one, root+"/note-", "")
+		must(one.Create(ctx, root+"/lock-", nil, grove.PersistentSequential))(t)
+		equal(t, string(must(one.Leader(ctx, root))(t)), "other")
+
+		holding := make(chan *grove.Held, 1)
+		go func() {
+			held, err := two.Lock(ctx, root)
+			if err != nil {
+				t.Error(err)
+			}
+			holding <- held
+		}()
+		until(t, "the lock watches the other contender", func() bool { return two.Watches() == 1 })
+		equal(t, len(holding), 0)
+		contender(ctx, t, one, root+"/"+prefix, "later")
+		check(one.Delete(ctx, first))
+		(<-holding).Release()
+		until(t, "the watch is removed", func() bool { return two.Watches() == 0 })
+	}
+}
+
+func TestRecipesOfDifferentKindsRefuseOnePath(t *testing.T) {
+	ctx := begin(t)
+	client := open(ctx, t, ensemble.Servers)
+	for i, trial := range []struct{ earlier, own, other string }{
+		{"candidate-", "a lock", "an election"},
+		{"lock-", "an election", "a lock"},
+		{"lock-:slots=2", "an election", "a semaphore"},
+		{"lock-:slots=2 lock- lock-", "a lock", "a semaphore"},
+		{"lock- lock- lock-:slots=2", "a lock", "a semaphore"},
+	} {
+		root, earlier := fmt.Sprint("/kinds/", i), strings.Fields(trial.earlier)
+		for _, one := range earlier {
+			prefix, data, _ := strings.Cut(one, ":")
+			contender(ctx, t, client, root+"/"+prefix, data)
+		}
+		for _, naming := range []grove.Naming{grove.GroveNaming, grove.KazooNaming} {
+			var err error
+			if trial.own == "a lock" {
+				_, err = client.LockAs(ctx, root, naming)
+			} else {
+				_, err = client.CampaignAs(ctx, root, nil, naming)
+			}
+			want := fmt.Sprintf("%s is in use as %s, and cannot be used as %s too", root, trial.other, trial.own)
+			equal(t, fails(t, err, grove.ErrBadArguments).Message, want)
+			equal(t, len(must(client.Children(ctx, root))(t)), len(earlier))
+		}
+	}
+}
+
+func TestNamings(t *testing.T) {
+	ctx := begin(t)
+	client := open(ctx, t, ensemble.Servers)
+	var prefixes []string
+	note := func(held *grove.Held, err error) {
+		prefixes = append(prefixes, strings.TrimRight(path.Base(must(held, err)(t).Path), "0123456789"))
+		held.Release()
+	}
+	for _, naming := range []grove.Naming{grove.GroveNaming, grove.CuratorNaming, grove.KazooNaming} {
+		note(client.LockAs(ctx, "/namings", naming))
+		note(client.CampaignAs(ctx, "/namings", nil, naming))
+	}
+	equal(t, strings.Join(prefixes, " "), "lock- candidate- lock- latch- grove__lock__ grove__lock__")
+	_, err := client.LockAs(ctx, "/namings", 3)
+	fails(t, err, grove.ErrBadArguments)
+}
+
+func TestTheCheckFencesWhenTheNameRepeats(t *testing.T) {
+	ctx := begin(t)
+	one, two := open(ctx, t, ensemble.Servers), open(ctx, t, ensemble.Servers)
+	former := must(one.Lock(ctx, "/fence"))(t)
+	must(one.Commit(ctx, former.Check()))(t)
+	must(two.DeleteTree(ctx, "/fence"))(t)
+	next := must(two.Lock(ctx, "/fence"))(t)
+	equal(t, next.Path, former.Path)
+	former.Release()
+	_, err := one.Commit(ctx, former.Check())
+	fails(t, err, grove.ErrBadVersion)
+	must(two.Commit(ctx, next.Check()))(t)
+}
+
+// The member repeats the first result of a create, and judges the turn by the name.
+func TestARepeatedCreateDoesNotTakeTheTurnOfANamesake(t *testing.T) {
+	ctx := begin(t)
+	line := lineTo(t, ensemble.leader(ctx).address)
+	one, two := openBehind(ctx, t, line), open(ctx, t, ensemble.Servers)
+	created := must(two.Watch(ctx, "/namesake"))(t)
+	line.dropsAnswers.Store(true)
+	failed := make(chan error)
+	go func() {
+		_, err := one.Lock(ctx, "/namesake")
+		failed <- err
+	}()
+	<-created.Changes()
+	line.cut()
+	must(two.DeleteTree(ctx, "/namesake"))(t)
+	must(two.Lock(ctx, "/namesake"))(t)
+	line.dropsAnswers.Store(false)
+	line.mend()
+	fails(t, <-failed, grove.ErrNoNode)
+}

@@ -1,0 +1,140 @@
+package grove_test
+
+import (
+	"context"
+	"net"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"google.golang.org/genproto/googleapis/rpc/errdetails"
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/peer"
+	"google.golang.org/grpc/status"
+	"google.golang.org/protobuf/types/known/durationpb"
+
+	"grove/client/go/grovev1"
+)
+
+const fakeZxid = 7
+
+// fakeMember speaks the session protocol without a tree, for what a healthy member does not do. It grants each lock.
+type fakeMember struct {
+	grovev1.UnimplementedSessionServiceServer
+	grovev1.UnimplementedClusterServiceServer
+
+	timeout        time.Duration
+	limit          time.Duration // 0: a member of an earlier version.
+	cluster        string
+	members        []string
+	refusal        string // The reason with which it refuses each stream.
+	isOutOfContact bool
+	onClose        func()
+
+	address    string
+	isSilent   atomic.Bool // It answers no heartbeats.
+	heartbeats atomic.Int32
+	streams    atomic.Int32
+	peers      sync.Map
+	deletions  chan *grovev1.DeleteRequest
+}
+
+func (f *fakeMember) start(t *testing.T) *fakeMember {
+	t.Helper()
+	listener := must(net.Listen("tcp", "127.0.0.1:0"))(t)
+	f.address, f.deletions = listener.Addr().String(), make(chan *grovev1.DeleteRequest, 100)
+	server := grpc.NewServer()
+	grovev1.RegisterSessionServiceServer(server, f)
+	grovev1.RegisterClusterServiceServer(server, f)
+	go func() { _ = server.Serve(listener) }()
+	t.Cleanup(server.Stop)
+	return f
+}
+
+func (f *fakeMember) connections() (count int) {
+	for range f.peers.Range {
+		count++
+	}
+	return count
+}
+
+func (f *fakeMember) header() *grovev1.ResponseHeader {
+	return &grovev1.ResponseHeader{Cluster: f.cluster, Zxid: fakeZxid}
+}
+
+func (f *fakeMember) GetStatus(context.Context, *grovev1.GetStatusRequest) (*grovev1.GetStatusResponse, error) {
+	return &grovev1.GetStatusResponse{Header: f.header()}, nil
+}
+
+func (f *fakeMember) Connect(stream grovev1.SessionService_ConnectServer) error {
+	from, _ := peer.FromContext(stream.Context())
+	f.peers.Store(from.Addr.String(), true)
+	f.streams.Add(1)
+	if f.refusal != "" {
+		refusal, err := status.New(codes.FailedPrecondition, "refused").
+			WithDetails(&errdetails.ErrorInfo{Domain: "grove", Reason: f.refusal})
+		check(err)
+		return refusal.Err()
+	}
+	for {
+		frame, err := stream.Recv()
+		if err != nil {
+			return err
+		}
+		for _, answer := range f.answers(frame) {
+			if err := stream.Send(answer); err != nil {
+				return err
+			}
+		}
+	}
+}
+
+func (f *fakeMember) answers(frame *grovev1.ConnectRequest) []*grovev1.ConnectResponse {
+	switch content := frame.Frame.(type) {
+	case *grovev1.ConnectRequest_Heartbeat:
+		if f.heartbeats.Add(1); f.isSilent.Load() {
+			return nil
+		}
+		ack := &grovev1.HeartbeatAck{Zxid: fakeZxid}
+		return []*grovev1.ConnectResponse{{Frame: &grovev1.ConnectResponse_HeartbeatAck{HeartbeatAck: ack}}}
+	case *grovev1.ConnectRequest_Requests:
+		items := &grovev1.Items{}
+		for _, request := range content.Requests.Requests {
+			items.Items = append(items.Items, &grovev1.Item{Item: &grovev1.Item_Response{Response: f.response(request)}})
+		}
+		return []*grovev1.ConnectResponse{{Frame: &grovev1.ConnectResponse_Items{Items: items}}}
+	case *grovev1.ConnectRequest_Close:
+		if f.onClose != nil {
+			f.onClose()
+		}
+		return []*grovev1.ConnectResponse{{Frame: &grovev1.ConnectResponse_Closed{Closed: &grovev1.Closed{}}}}
+	}
+	opened := &grovev1.Opened{
+		Session: &grovev1.SessionCredential{SessionId: 1}, Timeout: durationpb.New(f.timeout), Header: f.header(),
+		WritesInFlightMax: 100, Members: f.members,
+	}
+	if f.limit > 0 {
+		opened.ConfirmationLimit = durationpb.New(f.limit)
+	}
+	answers := []*grovev1.ConnectResponse{{Frame: &grovev1.ConnectResponse_Opened{Opened: opened}}}
+	if f.isOutOfContact {
+		lost := &grovev1.ConnectResponse_ContactChanged{ContactChanged: &grovev1.ContactChanged{}}
+		answers = append(answers, &grovev1.ConnectResponse{Frame: lost})
+	}
+	return answers
+}
+
+func (f *fakeMember) response(request *grovev1.Request) *grovev1.Response {
+	response := &grovev1.Response{Xid: request.Xid, Zxid: fakeZxid}
+	if create := request.GetCreate(); create != nil {
+		response.Result = &grovev1.Response_Create{Create: &grovev1.CreateResponse{
+			Path: create.Path + "0000000001", Stat: &grovev1.Stat{Czxid: fakeZxid}, Turn: grovev1.Turn_TURN_COME,
+		}}
+	}
+	if deletion := request.GetDelete(); deletion != nil {
+		f.deletions <- deletion
+	}
+	return response
+}

@@ -1,0 +1,107 @@
+package grove
+
+import (
+	"context"
+	"sync"
+	"time"
+)
+
+// Held is a lock that is held, or a leadership; made by [Client.Lock] and [Client.Campaign]. Safe for several
+// goroutines.
+type Held struct {
+	// Path of the holder's znode. A later holder may have the same path, so a commit needs [Held.Check].
+	Path string
+	// FencingToken grows with every holder. The protected resource refuses a token lower than the highest it has seen.
+	FencingToken int64
+
+	client  *Client
+	own     Node
+	ctx     context.Context
+	cancel  context.CancelCauseFunc
+	removal sync.Once
+}
+
+func (c *Client) newHeld(ctx context.Context, own Node, turn *turn) *Held {
+	h := &Held{Path: own.Path, FencingToken: own.Stat.Czxid, client: c, own: own}
+	h.ctx, h.cancel = context.WithCancelCause(context.WithoutCancel(ctx))
+	if !c.spawn(h.guard) || !c.spawn(func() { h.follow(turn) }) {
+		h.cancel(ErrLockLost)
+	}
+	return h
+}
+
+// Context returns a context that ends with the lock: when it is released, when its znode was deleted, or when
+// [Client.LeaseRemaining] reaches 0, which is before the session can expire. A reconnect within the lease does not end
+// it. [context.Cause] says why: [ErrReleased] or [ErrLockLost]. The client deletes the znode of a lost lock by itself.
+//
+// It has the values of the context that was given to [Client.Lock], but neither its deadline nor its cancellation,
+// which limit only the waiting. After the process or the machine was suspended, its methods Done and Err know at once
+// whether the lock is still certain; contexts derived from it follow a moment later.
+func (h *Held) Context() context.Context {
+	return lockContext{h.ctx, h}
+}
+
+// Check returns the condition that lets a [Client.Commit] fail once this holder's znode is gone: with [ErrNoNode], or
+// with [ErrBadVersion] if another znode has its path by then. The commit also fails after the znode's data was set.
+func (h *Held) Check() Op {
+	return OpCheck(h.own.Path, IfMzxid(h.own.Stat.Czxid))
+}
+
+// Release releases the lock without waiting for the ensemble. Later requests of this client take effect after the
+// release. May be called repeatedly, and after the lock was lost.
+func (h *Held) Release() {
+	h.end(ErrReleased)
+}
+
+func (h *Held) end(why error) {
+	h.cancel(why)
+	h.removal.Do(func() { h.client.remove(h.own) })
+}
+
+// verify ends the context if the session is not certain now.
+func (h *Held) verify() *term {
+	lease := h.client.session.lease.Load()
+	if lease.remaining() == 0 {
+		h.cancel(ErrLockLost)
+	}
+	return lease
+}
+
+type lockContext struct {
+	context.Context
+	held *Held
+}
+
+func (c lockContext) Done() <-chan struct{} {
+	c.held.verify()
+	return c.Context.Done()
+}
+
+func (c lockContext) Err() error {
+	c.held.verify()
+	return c.Context.Err()
+}
+
+// guard ends the context in time.
+func (h *Held) guard() {
+	for h.ctx.Err() == nil {
+		lease := h.verify()
+		select {
+		case <-h.ctx.Done():
+		case <-lease.replaced:
+		case <-time.After(min(lease.remaining(), time.Second)): // Timers may stop while the machine is suspended.
+		}
+	}
+}
+
+// follow ends the context when the znode is deleted, and deletes the znode when the context ends: the session may
+// outlive its lease, and all other contenders would wait for a holder that has stopped.
+func (h *Held) follow(turn *turn) {
+	select {
+	case <-turn.gone:
+	case <-turn.lost:
+		_ = h.client.whileThere(h.ctx, h.own.Path, h.own.Stat.Czxid)
+	case <-h.ctx.Done():
+	}
+	h.end(ErrLockLost)
+}

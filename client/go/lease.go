@@ -1,0 +1,58 @@
+package grove
+
+import (
+	"sync/atomic"
+	"time"
+)
+
+// lease says how long the session lives in any case. It is read without a lock, and changed under that of the session.
+type lease struct {
+	atomic.Pointer[term]
+}
+
+// term is the lease between two changes.
+type term struct {
+	since    time.Time
+	length   time.Duration
+	isLast   bool
+	replaced chan struct{}
+}
+
+func newLease() *lease {
+	l := &lease{}
+	l.Store(&term{replaced: make(chan struct{})})
+	return l
+}
+
+// extend notes that a leader has renewed the session after the client sent a frame at this time. A fiftieth of the
+// timeout is the margin for clocks that run at different rates.
+func (l *lease) extend(sent time.Time, timeout time.Duration) {
+	l.replace(&term{since: sent, length: timeout - timeout/50})
+}
+
+// end notes that the session may end at any moment, whatever is confirmed later.
+func (l *lease) end() {
+	l.replace(&term{isLast: true})
+}
+
+func (l *lease) replace(next *term) {
+	if before := l.Load(); !before.isLast {
+		next.replaced = make(chan struct{})
+		l.Store(next)
+		close(before.replaced)
+	}
+}
+
+func (t *term) remaining() time.Duration {
+	if t.length == 0 {
+		return 0
+	}
+	return max(0, t.length-elapsed(t.since))
+}
+
+// elapsed returns the time since then by the clock that has advanced further: the monotonic one stops while the machine
+// is suspended, and members do not.
+func elapsed(then time.Time) time.Duration {
+	now := time.Now()
+	return max(now.Sub(then), now.Round(0).Sub(then.Round(0)))
+}
