@@ -4,9 +4,12 @@ Unary calls need no session. Only ephemerals do: they live as long as the sessio
 as long as someone says so at least once per timeout. This file is all it takes.
 """
 
+import itertools
 import pathlib
+import queue
 import sys
 import threading
+import time
 
 # The generated stubs (see generate.sh) are imported as `grove.v1.*`.
 sys.path.insert(0, str(pathlib.Path(__file__).parent / "build"))
@@ -33,7 +36,8 @@ def connect(servers):
 class Session:
     """An open session that keeps itself alive until `close` or `abandon`. Safe for use by several threads."""
 
-    def __init__(self, channel, timeout_seconds, name):
+    def __init__(self, channel, servers, timeout_seconds, name):
+        self._servers = servers.split(",")
         self._stub = session_pb2_grpc.SessionServiceStub(channel)
         request = session_pb2.OpenSessionRequest(client_name=name)
         request.timeout.FromMilliseconds(int(timeout_seconds * 1000))
@@ -45,7 +49,7 @@ class Session:
         self.timeout_seconds = opened.timeout.ToMilliseconds() / 1000
         # Set when the ensemble says that the session is gone: its ephemerals are, too.
         self.expired = threading.Event()
-        # How many heartbeats were answered.
+        # How many heartbeats a leader has confirmed.
         self.heartbeats = 0
 
         self._stopped = threading.Event()
@@ -69,19 +73,34 @@ class Session:
         self._keeper.join()
 
     def _keep_alive(self):
-        """One stream, one message each third of the timeout. When the stream breaks: a new one, at any member."""
-        while not self._stopped.is_set():
-            try:
-                for _ in self._stub.KeepAlive(self._signs_of_life(), wait_for_ready=True):
-                    self.heartbeats += 1
-            except grpc.RpcError as error:
-                if error.code() == grpc.StatusCode.FAILED_PRECONDITION:
-                    self.expired.set()
-                    return
-                # The member went away. The session did not: it belongs to the ensemble.
-                self._stopped.wait(0.1)
+        """Stays at one member as long as it answers, then takes the next: the session belongs to the ensemble.
 
-    def _signs_of_life(self):
+        A channel to all servers would not do. It stays at a member that is cut off from the others.
+        """
+        for server in itertools.cycle(self._servers):
+            with connect(server) as channel:
+                try:
+                    self._keep_alive_at(session_pb2_grpc.SessionServiceStub(channel))
+                except grpc.RpcError as error:
+                    if error.code() == grpc.StatusCode.FAILED_PRECONDITION:
+                        self.expired.set()
+                        return
+            if self._stopped.wait(0.1):
+                return
+
+    def _keep_alive_at(self, stub):
+        """One heartbeat each third of the timeout. Each is a call of its own, whose deadline finds a silent member."""
+        interval = self.timeout_seconds / 3
         while not self._stopped.is_set():
-            yield session_pb2.KeepAliveRequest(session=self.credential)
-            self._stopped.wait(self.timeout_seconds / 3)
+            sent = time.monotonic()
+            requests = queue.SimpleQueue()
+            requests.put(session_pb2.KeepAliveRequest(session=self.credential))
+            answers = stub.KeepAlive(iter(requests.get, None), timeout=interval)
+            try:
+                if next(answers, None) is None:
+                    return
+            finally:
+                requests.put(None)
+                answers.cancel()
+            self.heartbeats += 1
+            self._stopped.wait(sent + interval - time.monotonic())

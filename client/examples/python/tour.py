@@ -35,7 +35,7 @@ def main():
         write_and_read(tree)
         be_refused(tree)
         events = watch(channel)
-        live_and_die(channel, tree, events, options.session_timeout)
+        live_and_die(channel, options.servers, tree, events, options.session_timeout)
         clean_up(tree)
     print("All as promised.")
 
@@ -117,9 +117,9 @@ def watch(channel):
     return events
 
 
-def live_and_die(channel, tree, events, timeout_seconds):
+def live_and_die(channel, servers, tree, events, timeout_seconds):
     """An ephemeral outlives many timeouts of a session that is kept alive, and none of one that is not."""
-    session = Session(channel, timeout_seconds, "python tour")
+    session = Session(channel, servers, timeout_seconds, "python tour")
     path = f"{ROOT}/i-am-here"
     mode = tree_pb2.CREATE_MODE_EPHEMERAL
     created = call(tree.Create, tree_pb2.CreateRequest(path=path, data=b"", mode=mode, owner=session.credential))
@@ -137,7 +137,7 @@ def live_and_die(channel, tree, events, timeout_seconds):
     await_event(events, watch_pb2.EVENT_TYPE_NODE_DELETED, path)
     print(f"7. silent, it was gone after {time.monotonic() - fell_silent:.1f} s; the watch told us")
 
-    session = Session(channel, timeout_seconds, "python tour")
+    session = Session(channel, servers, timeout_seconds, "python tour")
     call(tree.Create, tree_pb2.CreateRequest(path=path, mode=mode, owner=session.credential))
     session.close()
     check(not call(tree.Exists, tree_pb2.ExistsRequest(path=path)).HasField("stat"), "closed, it goes at once")

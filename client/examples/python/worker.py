@@ -29,7 +29,7 @@ def main():
     if "GROVE_STOP_WITH_PARENT" in os.environ:
         threading.Thread(target=end_with, args=(os.getppid(),), daemon=True).start()
     with connect(options.servers) as channel:
-        session = Session(channel, options.session_timeout, f"python worker {options.name}")
+        session = Session(channel, options.servers, options.session_timeout, f"python worker {options.name}")
         path = f"{options.group}/{options.name}"
         tree_pb2_grpc.TreeServiceStub(channel).Create(
             tree_pb2.CreateRequest(
