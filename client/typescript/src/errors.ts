@@ -5,6 +5,13 @@ import { ErrorInfo, Status } from "./generated/status.js";
 
 const PREFIX = "ERROR_REASON_";
 const RESOURCE_EXHAUSTED = "8";
+/** Failures of a connection that concern TLS, and what they say about the member; the first that fits applies. */
+const TLS_PROBLEMS: readonly (readonly [RegExp, string])[] = [
+  [/INADEQUATE_SECURITY|error code 12$/, " needs TLS, see the option tls"], // Node gives this code of HTTP/2 by number, too.
+  [/WRONG_VERSION_NUMBER/, " does not use TLS"],
+  [/ALERT_(CERTIFICATE|BAD_CERTIFICATE|UNKNOWN_CA)/, " needs a client certificate that it trusts, see the option tls"],
+  [/ssl|tls|cert/i, ""],
+];
 
 /**
  * An operation has failed. Catch this class for all failures, or the class of one reason.
@@ -143,14 +150,8 @@ export function endOf(member: string, end: Error | IncomingHttpHeaders): GroveEr
   if (end instanceof Error) {
     const text = "code" in end ? `${String(end.code)}: ${end.message.trim()}` : end.message;
     const isUnreached = "syscall" in end && (end.syscall === "getaddrinfo" || end.syscall === "connect");
-    if (isUnreached || !/ssl|tls|cert|INADEQUATE_SECURITY/i.test(text)) {
-      return errorOf("REQUEST_TIMEOUT", `member ${member}: ${text}`);
-    }
-    const isRefused = /ALERT_(CERTIFICATE|BAD_CERTIFICATE|UNKNOWN_CA)/.test(text);
-    const hint = isRefused
-      ? " needs a client certificate that it trusts, see the options tls.certificate and tls.key"
-      : "";
-    return errorOf("TLS_FAILED", `member ${member}${hint}: ${text}`);
+    const hint = isUnreached ? undefined : TLS_PROBLEMS.find(([pattern]) => pattern.test(text))?.[1];
+    return errorOf(hint === undefined ? "REQUEST_TIMEOUT" : "TLS_FAILED", `member ${member}${hint ?? ""}: ${text}`);
   }
   const text = (name: string): string => String(end[name] ?? "");
   const status = Status.decode(Buffer.from(text("grpc-status-details-bin"), "base64"));

@@ -59,6 +59,7 @@ export class Session {
     timeoutMs: number,
   ) {
     this.lease = new Lease(timeoutMs);
+    onAbort(this.end.signal, () => this.lease.ended()); // Before all listeners of the program.
     this.opened = new Promise((resolve, reject) => {
       this.#confirmOpened = resolve;
       this.#refuseOpened = reject;
@@ -170,7 +171,6 @@ export class Session {
 
   #finish(end: GroveError): void {
     this.end.abort(end);
-    this.lease.ended();
     this.window.end(end);
     this.watches.end(end);
     this.#refuseOpened(end);

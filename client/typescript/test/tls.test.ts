@@ -15,8 +15,9 @@ void test("connects only to members that it trusts", async () => {
   await using client = await Client.connect(secure.servers, { tls, sessionTimeoutMs: SESSION_TIMEOUT_MS });
   assert.ok(await client.exists("/"));
   await assert.rejects(Client.connect(secure.servers, { tls: { ...tls, ca: tls.certificate } }), TlsError);
-  const refuses = (files: TlsOptions, message: RegExp): Promise<void> =>
+  const refuses = (files: TlsOptions | undefined, message: RegExp): Promise<void> =>
     assert.rejects(Client.connect(secure.servers, { tls: files }), { name: "TlsError", message });
+  await refuses(undefined, /needs TLS/);
   await refuses({ ca: tls.ca }, /needs a client certificate/);
   await refuses({ ...tls, key: file("none.key") }, /none.key.*ENOENT/);
   const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
