@@ -5,18 +5,33 @@ import io.grove.client.CreateOptions;
 import io.grove.client.CreateParents;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
+import io.grove.client.GroveException.Reason;
 import io.grove.client.IfExists;
+import io.grove.client.Operation;
 import io.grove.client.OperationResult.Created;
 import io.grove.client.ReadOptions;
+import io.grove.client.Stat;
 import io.grove.client.WatchEvent;
 import io.grove.client.WatchListener;
+import io.grove.client.WatchMode;
+import io.grove.client.WatchOptions;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Opens when the given number of parties have each created a znode, and stays open. The last party finds all of these
- * znodes, because it reads after its own write, and creates the znode that opens the gate for all.
+ * znodes, because it reads after its own write, and creates the znode that opens the gate for all. It may die between
+ * the two writes, so each client that waits counts the parties, too.
  */
 final class Gate {
+    /** A client that waits counts this long after a new mark: the party has usually opened the gate by then. */
+    private static final long COUNT_DELAY_MS = 250;
+
+    private static final WatchOptions CREATIONS =
+            WatchOptions.all().ofTypes(Set.of(WatchEvent.Type.CREATED)).toDepth(2);
+
     private final GroveClient client;
     private final String path;
     private final int parties;
@@ -39,18 +54,22 @@ final class Gate {
                 .withParents(CreateParents.PERSISTENT)
                 .ifExists(mode == CreateMode.PERSISTENT ? IfExists.KEEP : IfExists.FAIL);
         return client.create(marks() + "/" + name, null, options)
-                .thenCompose(created -> openIfComplete(created).whenComplete((done, failure) -> {
-                    if (failure != null && mode == CreateMode.EPHEMERAL) {
-                        new Removal(client, created, new CompletableFuture<>()).begin();
-                    }
-                }));
+                .thenCompose(created -> openIfComplete()
+                        .whenComplete((isOpen, failure) -> {
+                            if (failure != null && mode == CreateMode.EPHEMERAL) {
+                                new Removal(client, created, new CompletableFuture<>()).begin();
+                            }
+                        })
+                        .thenApply(isOpen -> created));
     }
 
-    private CompletableFuture<Created> openIfComplete(Created mark) {
-        return client.children(marks(), ReadOptions.session())
-                .thenCompose(marks -> marks.names().size() < parties
-                        ? CompletableFuture.completedFuture(mark)
-                        : open().thenApply(opened -> mark));
+    /** Completes with whether all parties were there. */
+    private CompletableFuture<Boolean> openIfComplete() {
+        return client.exists(marks(), ReadOptions.session())
+                .thenCompose(marks -> marks.stat()
+                        .filter(stat -> stat.numChildren() >= parties)
+                        .map(this::open)
+                        .orElseGet(() -> CompletableFuture.completedFuture(false)));
     }
 
     private String marks() {
@@ -61,48 +80,81 @@ final class Gate {
         return path + "/open";
     }
 
-    private CompletableFuture<Created> open() {
-        return client.create(door(), null, CreateOptions.persistent().ifExists(IfExists.KEEP));
+    /** A gate that was deleted since its marks were counted stays closed for its next use. */
+    private CompletableFuture<Boolean> open(Stat counted) {
+        return client.commit(List.of(
+                        Operation.checkMzxid(marks(), counted.mzxid()),
+                        Operation.create(
+                                door(), null, CreateOptions.persistent().ifExists(IfExists.KEEP))))
+                .thenApply(opened -> true)
+                .exceptionally(failure ->
+                        Failures.is(failure, Reason.BAD_VERSION) || Failures.without(Reason.NO_NODE, failure, true));
     }
 
     /** Completes when the gate is open; fails when the session ends before. Cancelling it ends the wait. */
     CompletableFuture<Void> opened() {
         CompletableFuture<Void> opened = new CompletableFuture<>();
-        Awaited awaited = new Awaited(opened);
-        awaited.look();
-        var unused = opened.whenComplete((done, failure) -> {
-            var unusedRemoval = client.removeWatches(door(), awaited); // It may have been given up.
-        });
+        new Awaited(opened).watch();
         return opened;
     }
 
     private final class Awaited implements WatchListener {
         private final CompletableFuture<Void> opened;
         private final Retries retries = new Retries();
+        private final AtomicBoolean isCountDue = new AtomicBoolean();
 
         Awaited(CompletableFuture<Void> opened) {
             this.opened = opened;
         }
 
-        void look() {
+        void watch() {
+            var unused = client.addWatch(path, WatchMode.PERSISTENT_RECURSIVE, CREATIONS, this)
+                    .whenComplete((watch, failure) -> {
+                        if (failure != null) {
+                            failed(failure, this::watch);
+                            return;
+                        }
+                        var unusedEnd = opened.whenComplete((done, end) -> {
+                            var unusedRemoval = watch.remove();
+                        });
+                        look();
+                    });
+        }
+
+        private void look() {
+            isCountDue.set(false);
             if (opened.isDone()) {
                 return;
             }
-            var unused = client.exists(door(), ReadOptions.session().withWatch(this))
-                    .whenComplete((existence, failure) -> {
-                        if (failure == null && existence.exists()) {
+            var unused = client.exists(door(), ReadOptions.session())
+                    .thenCompose(door -> door.exists()
+                            ? CompletableFuture.completedFuture(true)
+                            // A client that may only wait leaves it to the parties.
+                            : openIfComplete().exceptionally(why -> Failures.without(Reason.NO_AUTH, why, false)))
+                    .whenComplete((isOpen, failure) -> {
+                        if (failure != null) {
+                            failed(failure, this::look);
+                        } else if (isOpen) {
                             opened.complete(null);
-                        } else if (failure != null && Failures.isTemporary(failure)) {
-                            retries.later(this::look);
-                        } else if (failure != null) {
-                            opened.completeExceptionally(Failures.cause(failure));
                         }
                     });
         }
 
+        private void failed(Throwable failure, Runnable again) {
+            if (Failures.isTemporary(failure) && !opened.isDone()) {
+                retries.later(again);
+            } else {
+                opened.completeExceptionally(Failures.cause(failure));
+            }
+        }
+
         @Override
         public void changed(WatchEvent event) {
-            look();
+            if (event.type() == WatchEvent.Type.CREATED && event.path().equals(door())) {
+                opened.complete(null);
+            } else if (isCountDue.compareAndSet(false, true)) {
+                Delays.run(COUNT_DELAY_MS, this::look);
+            }
         }
 
         @Override

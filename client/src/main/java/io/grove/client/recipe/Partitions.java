@@ -1,6 +1,8 @@
 package io.grove.client.recipe;
 
 import io.grove.client.GroveClient;
+import io.grove.client.SessionEvent;
+import io.grove.client.SessionListener;
 import io.grove.client.Watch;
 import io.grove.client.recipe.DistributedLock.Held;
 import java.util.HashMap;
@@ -9,12 +11,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Divides a fixed number of partitions among the members that run, as evenly as possible. Each partition has a lock, so
  * that a member gets it only after the former one has let it go. Ends with the session. Thread-safe.
  */
 public final class Partitions implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Partitions.class);
+
     private final GroveClient client;
     private final String path;
     private final String member;
@@ -24,15 +30,16 @@ public final class Partitions implements AutoCloseable {
     private final CompletableFuture<Void> joined;
     private final CompletableFuture<Watch> watch;
     private final Map<Integer, Share> own = new HashMap<>();
+    private final SessionListener sessionListener = this::sessionChanged;
     private boolean isClosed;
 
     /**
-     * Does the work of partitions. Called on the callback thread, so it must not block. Exceptions are logged; the
-     * partition passes on nevertheless.
+     * Does the work of partitions. Called on the callback thread, or on a timer when the lease runs out, so it must not
+     * block. Exceptions are logged; the partition passes on nevertheless.
      */
     public interface Listener {
         /**
-         * This member has the partition, until {@link #revoked}.
+         * This member has the partition, until {@link #revoked}. Guard its commits with {@link Held#check()}.
          *
          * @param partition its number, from 0
          * @param held its lock, with a fencing token for what the partition writes to
@@ -40,10 +47,10 @@ public final class Partitions implements AutoCloseable {
         void assigned(int partition, Held held);
 
         /**
-         * The partition passes to another member, or its lock is lost.
+         * The partition passes to another member, the connection is lost, or its lock is.
          *
          * @return completes when this member has stopped its work on the partition; the next one waits for it, but no
-         *     longer than the session lives
+         *     longer than the lease of the session lasts
          */
         CompletableFuture<Void> revoked(int partition);
     }
@@ -65,6 +72,7 @@ public final class Partitions implements AutoCloseable {
         this.count = count;
         this.listener = listener;
         this.group = new GroupMembership(client, path + "/members");
+        client.addSessionListener(sessionListener);
         this.joined = group.join(member, new byte[0]);
         this.watch = joined.thenCompose(done -> group.watch(this::assign));
     }
@@ -85,9 +93,20 @@ public final class Partitions implements AutoCloseable {
                     .filter(share -> !mine.contains(share.partition))
                     .toList();
             own.keySet().retainAll(mine);
-            mine.forEach(partition -> own.computeIfAbsent(partition, Share::new));
+            mine.forEach(partition -> own.computeIfAbsent(partition, number -> new Share(number, new Retries())));
         }
         others.forEach(Share::end);
+    }
+
+    /** Work is revoked long before the lease runs out, so that it has time to stop. */
+    private void sessionChanged(SessionEvent event) {
+        if (event == SessionEvent.SUSPENDED) {
+            List<Share> shares;
+            synchronized (this) {
+                shares = List.copyOf(own.values());
+            }
+            shares.stream().filter(Share::isAssigned).forEach(Share::renew);
+        }
     }
 
     /** Leaves the members; the partitions pass to the others as soon as the listener has let them go. */
@@ -99,6 +118,7 @@ public final class Partitions implements AutoCloseable {
             last = List.copyOf(own.values());
             own.clear();
         }
+        client.removeSessionListener(sessionListener);
         last.forEach(Share::end);
         var unusedWatch = watch.thenCompose(Watch::remove);
         var unusedLeft = joined.thenCompose(done -> group.leave(member));
@@ -108,13 +128,37 @@ public final class Partitions implements AutoCloseable {
     private final class Share {
         private final int partition;
         private final CompletableFuture<Held> lock;
+        private final Retries retries;
         private boolean isAssigned;
         private boolean isOver;
 
-        Share(int partition) {
+        Share(int partition, Retries retries) {
+            this.retries = retries;
             this.partition = partition;
             this.lock = new DistributedLock(client, path + "/locks/" + partition).acquireAsync();
-            var unused = lock.thenAccept(this::acquired);
+            var unused = lock.whenComplete((held, failure) -> {
+                if (failure == null) {
+                    acquired(held);
+                } else {
+                    failed(failure);
+                }
+            });
+        }
+
+        synchronized boolean isAssigned() {
+            return isAssigned;
+        }
+
+        /** No other member asks for this partition, so the wait is repeated as long as the session lives. */
+        private void failed(Throwable failure) {
+            if (!lock.isCancelled() && !Failures.isSessionOver(failure)) {
+                LOG.warn(
+                        "event=partition_not_acquired path={} partition={} reason=\"{}\"",
+                        path,
+                        partition,
+                        Failures.cause(failure).getMessage());
+                retries.later(this::renew);
+            }
         }
 
         private void acquired(Held held) {
@@ -124,15 +168,16 @@ public final class Partitions implements AutoCloseable {
                 }
                 isAssigned = true;
             }
+            retries.succeeded();
             ProgramCode.run(() -> listener.assigned(partition, held));
-            var unused = held.lost().thenRun(this::lost);
+            var unused = held.lost().thenRun(this::renew);
         }
 
-        /** After a suspension that the session survives, it waits for the lock again. */
-        private void lost() {
+        /** Ends this share, and waits for the lock again if the partition still belongs to this member. */
+        void renew() {
             end();
             synchronized (Partitions.this) {
-                own.computeIfPresent(partition, (number, share) -> share == this ? new Share(number) : share);
+                own.computeIfPresent(partition, (number, share) -> share == this ? new Share(number, retries) : share);
             }
         }
 

@@ -3,6 +3,7 @@ package io.grove.client.recipe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.grove.client.CreateOptions;
 import io.grove.client.GroveClient;
 import io.grove.test.GroveTest;
 import io.grove.test.TestMember;
@@ -29,6 +30,23 @@ class GateTest {
         assertThat(opened).succeedsWithin(SOON);
         assertThat(new DistributedLatch(member.connect(), "/migrated", 2).opened())
                 .succeedsWithin(SOON);
+    }
+
+    @Test
+    void gatesOpenAlthoughTheLastPartyDiesAfterItsFirstWrite(GroveClient one, GroveClient last) throws Exception {
+        DistributedLatch latch = new DistributedLatch(one, "/latch", 2);
+        CompletableFuture<Void> early = latch.opened();
+        CompletableFuture<Void> arrived = new DistributedBarrier(one, "/barrier", 2).arrive("a");
+        latch.report("a").join();
+        new DistributedLatch(one, "/unwatched", 2).report("a").join();
+
+        last.blocking().create("/latch/parties/b", null);
+        last.blocking().create("/unwatched/parties/b", null);
+        last.blocking().create("/barrier/parties/b", null, CreateOptions.ephemeral());
+
+        assertThat(early).succeedsWithin(SOON);
+        assertThat(arrived).succeedsWithin(SOON);
+        assertThat(new DistributedLatch(one, "/unwatched", 2).opened()).succeedsWithin(SOON);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.grove.client.recipe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.grove.client.DeleteTreeOptions;
 import io.grove.client.GroveClient;
 import io.grove.client.recipe.DistributedLock.Held;
 import io.grove.test.GroveTest;
@@ -67,6 +68,37 @@ class PartitionsTest {
                 await().atMost(SOON).until(() -> second.count() == 5);
             }
             await().atMost(SOON).until(workers::isEmpty);
+        }
+    }
+
+    @Test
+    void aWaitThatFailsIsRepeated(GroveClient one, GroveClient two) throws Exception {
+        new DistributedLock(two, "/parts/locks/0").acquire(SOON);
+        Work work = new Work(new ConcurrentHashMap<>());
+        try (Partitions partitions = new Partitions(one, "/parts", "one", 1, work)) {
+            assertThat(partitions.joined()).succeedsWithin(SOON);
+            await().atMost(SOON)
+                    .until(() -> two.blocking().children("/parts/locks/0").size() == 2);
+
+            two.blocking().deleteTree("/parts/locks/0", DeleteTreeOptions.any());
+
+            await().atMost(SOON).until(() -> work.count() == 1);
+        }
+    }
+
+    @Test
+    void workIsRevokedDuringALostConnection(GroveClient one, TestMember member) {
+        Work work = new Work(new ConcurrentHashMap<>());
+        try (Partitions partitions = new Partitions(one, "/parts", "one", 2, work)) {
+            assertThat(partitions.joined()).succeedsWithin(SOON);
+            await().atMost(SOON).until(() -> work.count() == 2);
+
+            member.disconnect(one);
+            await().atMost(SOON).until(() -> work.count() == 0);
+            assertThat(one.leaseRemaining()).isPositive();
+            member.reconnect(one);
+
+            await().atMost(SOON).until(() -> work.count() == 2);
         }
     }
 
