@@ -182,7 +182,7 @@ public final class RedisFailover {
                     .ifExists(IfExists.SET_DATA);
             client.blocking()
                     .commit(List.of(
-                            Operation.check(leadership.znode()),
+                            leadership.check(),
                             Operation.create(path, String.valueOf(primary).getBytes(UTF_8), orSet)));
         }
 

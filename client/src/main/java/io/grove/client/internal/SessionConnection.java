@@ -396,6 +396,7 @@ final class SessionConnection implements StreamAttempt.Owner {
             follower.start();
         }
         Duration timeout = ResponseMapping.duration(answer.getTimeout());
+        watches.opened(answer);
         window.allow(answer.getWritesInFlightMax(), answer.getDataBytesMax(), answer.getRequestBytesMax());
         status.saw(answer.getHeader().getZxid());
         status.servedAs(new SessionInfo(handshake.opened(answer), timeout, search.current()));

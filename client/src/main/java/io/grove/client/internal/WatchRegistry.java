@@ -1,5 +1,6 @@
 package io.grove.client.internal;
 
+import io.grove.api.v1.Opened;
 import io.grove.api.v1.Response;
 import io.grove.api.v1.Turn;
 import io.grove.client.GroveException;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
  * The watches of a client, one-shot and persistent, with the zxid from which each has to resume after a reconnect.
@@ -28,6 +30,9 @@ import java.util.function.Predicate;
  * <p>Used on the loop, except where a method says otherwise.
  */
 final class WatchRegistry {
+    private static final Pattern CONTENDER = Pattern.compile("(lock-|candidate-|latch-|__(r?lock|READ|WRIT)__)$");
+
+    private boolean memberSeesAllContenders;
     private final Map<Long, Entry> entries = new ConcurrentHashMap<>();
     private final AtomicLong ids = new AtomicLong();
     private long completeZxid;
@@ -130,10 +135,17 @@ final class WatchRegistry {
         }
     }
 
+    /** A stream was opened. Members of earlier releases give a contender its turn although others are before it. */
+    void opened(Opened answer) {
+        memberSeesAllContenders = answer.hasConfirmationLimit();
+    }
+
     /** The request that creates a znode was answered; returns the callbacks for the watch of its turn. */
     List<Runnable> created(Entry entry, Response response) {
         Turn turn = response.getCreate().getTurn();
-        if (turn != Turn.TURN_OF_OTHERS && turn != Turn.TURN_COME) {
+        boolean isIncomplete =
+                !memberSeesAllContenders && CONTENDER.matcher(entry.path).find();
+        if (isIncomplete || (turn != Turn.TURN_OF_OTHERS && turn != Turn.TURN_COME)) {
             drop(entry);
             return List.of();
         }

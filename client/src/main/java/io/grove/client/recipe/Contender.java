@@ -7,11 +7,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
- * One that holds or waits for a lock, or leads or waits to lead, as its znode says.
+ * One that holds or waits for a lock, or leads or waits to lead, as its znode says. Each contender is judged by the
+ * rule of the library that has named it, so a queue has several holders where libraries ignore each other.
  *
  * @param queue path of the lock or election
  * @param znode path of the contender's znode
@@ -20,15 +19,26 @@ import java.util.regex.Pattern;
  * @param fencingToken its fencing token
  * @param session id of its session
  * @param since when it asked for the lock, by the ensemble's clock
+ * @param mayHold whether it waits only for names that Grove's clients of earlier releases ignore. Such a client holds
+ *     the lock, too; its znode does not show its release
  */
 public record Contender(
-        String queue, String znode, String name, boolean isHolder, long fencingToken, long session, Instant since) {
+        String queue,
+        String znode,
+        String name,
+        boolean isHolder,
+        long fencingToken,
+        long session,
+        Instant since,
+        boolean mayHold) {
 
-    /** Names of this library, of Curator and of kazoo: a prefix that differs for each client, a word, a number. */
-    private static final Pattern NAME =
-            Pattern.compile("(?:.*-)?(lock-|candidate-|latch-)([0-9]{10,})" + "|.*(__lock__|__rlock__)([0-9]{10,})");
+    private record Place(ScannedZnode znode, QueueEntry entry, LockNote note) {}
 
-    private record Place(ScannedZnode znode, String number) {}
+    /** A contender about which there is no doubt. */
+    public Contender(
+            String queue, String znode, String name, boolean isHolder, long fencingToken, long session, Instant since) {
+        this(queue, znode, name, isHolder, fencingToken, session, since, false);
+    }
 
     /**
      * The contenders among znodes of a scan, ordered by queue, and there as they take turns. Znodes of other kinds are
@@ -39,12 +49,13 @@ public record Contender(
     public static List<Contender> in(Iterable<ScannedZnode> znodes) {
         Map<String, List<Place>> queues = new TreeMap<>();
         for (ScannedZnode znode : znodes) {
-            int slash = znode.path().lastIndexOf('/');
-            Matcher name = NAME.matcher(znode.path().substring(slash + 1));
-            if (znode.stat().ephemeralOwner() != 0 && name.matches()) {
-                String number = name.group(2) != null ? name.group(2) : name.group(4);
-                queues.computeIfAbsent(znode.path().substring(0, slash), queue -> new ArrayList<>())
-                        .add(new Place(znode, number));
+            if (znode.stat().ephemeralOwner() != 0) {
+                int slash = znode.path().lastIndexOf('/');
+                LockNote note = LockNote.of(znode.data());
+                QueueEntry.of(znode.path().substring(slash + 1), note)
+                        .ifPresent(entry -> queues.computeIfAbsent(
+                                        znode.path().substring(0, slash), queue -> new ArrayList<>())
+                                .add(new Place(znode, entry, note)));
             }
         }
         List<Contender> all = new ArrayList<>();
@@ -53,20 +64,20 @@ public record Contender(
     }
 
     private static void add(List<Contender> all, String queue, List<Place> places) {
-        places.sort(Comparator.comparing(Place::number, QueueOrder.INSTANCE));
-        boolean areAllShared = true;
-        for (int i = 0; i < places.size(); i++) {
-            ScannedZnode znode = places.get(i).znode();
-            LockNote note = LockNote.of(znode.data());
-            areAllShared &= note.isShared();
+        places.sort(Comparator.comparing(Place::entry, QueueEntry.ORDER));
+        Standings standings = new Standings();
+        for (Place place : places) {
+            ScannedZnode znode = place.znode();
+            Standings.Standing standing = standings.next(place.entry(), place.note());
             all.add(new Contender(
                     queue.isEmpty() ? "/" : queue,
                     znode.path(),
-                    note.name(),
-                    note.isShared() ? areAllShared : i < note.holders(),
+                    place.note().name(),
+                    standing == Standings.Standing.HOLDS,
                     znode.stat().czxid(),
                     znode.stat().ephemeralOwner(),
-                    Instant.ofEpochMilli(znode.stat().ctimeMs())));
+                    Instant.ofEpochMilli(znode.stat().ctimeMs()),
+                    standing == Standings.Standing.MAY_HOLD));
         }
     }
 }

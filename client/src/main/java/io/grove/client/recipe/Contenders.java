@@ -1,131 +1,134 @@
 package io.grove.client.recipe;
 
-import io.grove.client.Child;
 import io.grove.client.Children;
 import io.grove.client.GroveClient;
+import io.grove.client.GroveException.Reason;
 import io.grove.client.ListOptions;
 import io.grove.client.ListOptions.Detail;
+import io.grove.client.ListOptions.Filter;
 import io.grove.client.ListOptions.Order;
 import io.grove.client.PageOptions;
-import io.grove.client.ReadOptions;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The names of the contenders in a queue. Most methods read one name, however long the queue is.
+ * Reads a queue for one contender, without listing all names of a long one. The methods fail with NO_NODE when there is
+ * no queue. Thread-safe.
  *
- * <p>The ensemble sorts names as text, which is the order of the queue as long as all numbers have ten digits. After
- * 10,000,000,000 contenders numbers become longer; from then on this class reads and compares all names.
+ * <p>The ensemble sorts names as text. So the names with the own prefix lie together, in the order of the queue, and
+ * other prefixes lie at the two ends of the list. The ends are read until no earlier contender is left there. After
+ * 10,000,000,000 contenders numbers become longer and the order is lost; from then on all names are read.
+ *
+ * <p>Reads from several states are safe, because earlier contenders only disappear.
  */
 final class Contenders {
-    private static final int DIGITS = 10;
-    private static final int NOTES_PAGE = 100;
+    private static final int PAGE = 100;
+    private static final ListOptions EPHEMERALS = ListOptions.names().withFilter(Filter.EPHEMERAL);
 
     private final GroveClient client;
     private final String queue;
-    private final String prefix;
+    private final Claim claim;
 
-    Contenders(GroveClient client, String queue, String prefix) {
+    /** Whether all earlier contenders are known to have the own prefix. */
+    private volatile boolean isUniform;
+
+    Contenders(GroveClient client, String queue, Claim claim) {
         this.client = client;
         this.queue = queue;
-        this.prefix = prefix;
+        this.claim = claim;
     }
 
-    /** The contender just before this one. Fails with NO_NODE when there is no queue. */
-    CompletableFuture<Optional<String>> before(String name) {
-        return find(
-                ListOptions.names().withOrder(Order.DESCENDING).between(prefix, name),
-                isWide(name),
-                all -> all.filter(other -> QueueOrder.INSTANCE.compare(other, name) < 0)
-                        .max(QueueOrder.INSTANCE));
-    }
-
-    /**
-     * The last exclusive contender before this one. Reads the contenders between the two, whose data says that they
-     * share the lock. Fails with NO_NODE when there is no queue.
-     */
-    CompletableFuture<Optional<String>> exclusiveBefore(String name) {
-        ListOptions withNotes = ListOptions.names().withOrder(Order.DESCENDING).withDetail(Detail.DATA);
-        if (isWide(name)) {
-            return client.children(queue, withNotes, ReadOptions.session())
-                    .thenApply(all -> exclusive(all)
-                            .filter(other -> QueueOrder.INSTANCE.compare(other, name) < 0)
-                            .max(QueueOrder.INSTANCE));
+    /** Contenders that were read, and whether the list ends with them. */
+    private record Part(List<QueueEntry> entries, boolean isAll) {
+        Part and(Part other) {
+            return new Part(
+                    Stream.concat(entries.stream(), other.entries.stream()).toList(), other.isAll);
         }
-        return exclusiveIn(PageOptions.first(NOTES_PAGE).withList(withNotes.between(prefix, name)));
     }
 
-    private CompletableFuture<Optional<String>> exclusiveIn(PageOptions page) {
-        return client.childrenPage(queue, page).thenCompose(children -> {
-            Optional<String> found = exclusive(children).findFirst();
-            return found.isPresent() || !children.hasNextPage()
-                    ? CompletableFuture.completedFuture(found)
-                    : exclusiveIn(page.after(children.nextPageToken()));
+    /** The first contender. */
+    CompletableFuture<Optional<String>> first() {
+        return ends(true)
+                .thenApply(ends -> ends.entries().stream().min(QueueEntry.ORDER).map(QueueEntry::name));
+    }
+
+    /** The contender whose end this one has to wait for, see {@link Claim#awaitedAmong}. */
+    CompletableFuture<Optional<String>> awaited(String name) {
+        QueueEntry own = QueueEntry.of(name, null).orElseThrow();
+        CompletableFuture<Part> read = isUniform
+                ? nearby(own)
+                : ends(!own.isWide())
+                        .thenCompose(ends -> ends.isAll()
+                                ? CompletableFuture.completedFuture(ends)
+                                : nearby(own).thenApply(ends::and));
+        return read.thenApply(part -> {
+            NavigableSet<QueueEntry> all = new TreeSet<>(QueueEntry.ORDER.thenComparing(QueueEntry::prefix));
+            part.entries().stream().filter(other -> other.isBefore(own)).forEach(all::add);
+            isUniform = !own.isWide() && all.stream().allMatch(this::hasOwnPrefix);
+            return claim.awaitedAmong(List.copyOf(all), queue).map(QueueEntry::name);
         });
     }
 
-    private Stream<String> exclusive(Children children) {
-        return children.children().stream()
-                .filter(child -> child.name().startsWith(prefix)
-                        && !LockNote.of(child.data()).isShared())
-                .map(Child::name);
+    /** All contenders with other prefixes, and the first one with the own. One page is enough for a short queue. */
+    private CompletableFuture<Part> ends(boolean isOrdered) {
+        Predicate<List<QueueEntry>> hasReachedOwn =
+                read -> isOrdered && read.stream().anyMatch(entry -> hasOwnPrefix(entry) && !entry.isWide());
+        return read(EPHEMERALS, PAGE, hasReachedOwn)
+                .thenCompose(head -> head.isAll()
+                        ? CompletableFuture.completedFuture(head)
+                        : read(EPHEMERALS.withOrder(Order.DESCENDING), PAGE, hasReachedOwn)
+                                .thenApply(head::and));
     }
 
-    /**
-     * The last of the first contenders, if there are that many of them before this one. Fails with NO_NODE when there
-     * is no queue.
-     */
-    CompletableFuture<Optional<String>> lastOfFirst(int count, String name) {
-        if (isWide(name)) {
-            return client.children(queue, ReadOptions.session())
-                    .thenApply(all -> last(
-                            count,
-                            all.names().stream()
-                                    .filter(other ->
-                                            other.startsWith(prefix) && QueueOrder.INSTANCE.compare(other, name) < 0)
-                                    .sorted(QueueOrder.INSTANCE)
-                                    .limit(count)
-                                    .toList()));
+    /** The earlier contenders with the own prefix on which the turn depends. For a lock that is one. */
+    private CompletableFuture<Part> nearby(QueueEntry own) {
+        ListOptions before = ListOptions.names().between(claim.prefix(), own.name());
+        Predicate<QueueEntry> isEarlier = other -> hasOwnPrefix(other) && other.isBefore(own);
+        if (claim.note().isPermit()) {
+            int places = claim.places();
+            return read(before, places, read -> read.stream().filter(isEarlier).count() >= places);
         }
-        return client.childrenPage(
-                        queue,
-                        PageOptions.first(count).withList(ListOptions.names().between(prefix, name)))
-                .thenApply(page -> last(
-                        count,
-                        page.names().stream()
-                                .filter(other -> other.startsWith(prefix))
-                                .toList()));
+        boolean isReader = claim.note().isShared();
+        return read(
+                before.withOrder(Order.DESCENDING),
+                isReader ? PAGE : 1,
+                read -> read.stream().filter(isEarlier).anyMatch(other -> !(isReader && other.isReader())));
     }
 
-    private static Optional<String> last(int count, List<String> first) {
-        return first.size() < count ? Optional.empty() : Optional.of(first.get(count - 1));
+    private boolean hasOwnPrefix(QueueEntry entry) {
+        return entry.prefix().equals(claim.prefix());
     }
 
-    /** The first contender. Fails with NO_NODE when there is no queue. */
-    CompletableFuture<Optional<String>> first() {
-        return find(ListOptions.names().between(prefix, ""), false, all -> all.min(QueueOrder.INSTANCE));
+    /** Reads pages until that is enough. A contender that this client may not read is still waited for. */
+    private CompletableFuture<Part> read(ListOptions list, int pageSize, Predicate<List<QueueEntry>> isEnough) {
+        PageOptions page = PageOptions.first(pageSize);
+        Part none = new Part(List.of(), false);
+        return read(page.withList(list.withDetail(Detail.DATA)), none, isEnough)
+                .exceptionallyCompose(failure -> Failures.is(failure, Reason.NO_AUTH)
+                        ? read(page.withList(list.withFilter(Filter.EPHEMERAL)), none, isEnough)
+                        : CompletableFuture.failedFuture(failure));
     }
 
-    private CompletableFuture<Optional<String>> find(
-            ListOptions nearest, boolean mayBeWide, Function<Stream<String>, Optional<String>> choice) {
-        return client.childrenPage(queue, PageOptions.first(1).withList(nearest))
-                .thenCompose(page -> {
-                    List<String> names = page.names();
-                    if (mayBeWide || names.stream().anyMatch(this::isWide)) {
-                        return client.children(queue, ReadOptions.session())
-                                .thenApply(all ->
-                                        choice.apply(all.names().stream().filter(name -> name.startsWith(prefix))));
-                    }
-                    return CompletableFuture.completedFuture(names.stream()
-                            .filter(name -> name.startsWith(prefix))
-                            .findFirst());
-                });
+    private CompletableFuture<Part> read(PageOptions page, Part before, Predicate<List<QueueEntry>> isEnough) {
+        return client.childrenPage(queue, page).thenCompose(children -> {
+            Part read = before.and(new Part(entries(children), !children.hasNextPage()));
+            return read.isAll() || isEnough.test(read.entries())
+                    ? CompletableFuture.completedFuture(read)
+                    : read(page.after(children.nextPageToken()), read, isEnough);
+        });
     }
 
-    private boolean isWide(String name) {
-        return name.length() > prefix.length() + DIGITS;
+    private static List<QueueEntry> entries(Children page) {
+        Stream<Optional<QueueEntry>> entries = page.children().isEmpty()
+                ? page.names().stream().map(name -> QueueEntry.of(name, null))
+                : page.children().stream()
+                        .filter(child -> child.stat().orElseThrow().ephemeralOwner() != 0)
+                        .map(child -> QueueEntry.of(child.name(), LockNote.of(child.data())));
+        return entries.flatMap(Optional::stream).toList();
     }
 }

@@ -3,23 +3,25 @@ package io.grove.client.recipe;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
+import io.grove.client.Operation;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
 
 /**
  * A lock that at most one client holds, granted in the order of the requests. Each contender has an ephemeral
  * sequential znode and watches only the one before its own, so that a release notifies one contender. Not reentrant;
  * each acquisition is a separate contender, even within one process.
  *
- * <p>The lock is lost when the session ends. A holder may notice that late, so the protected resource should refuse a
- * {@link Held#fencingToken()} lower than the highest it has seen. Thread-safe.
+ * <p>A contender also waits for earlier ones of Curator and kazoo; {@link #withNaming} makes those wait for it.
+ *
+ * <p>The lock is lost when the lease of the session runs out, see {@link Held#lost()}. A paused holder notices that
+ * late, so the protected resource should refuse a {@link Held#fencingToken()} lower than the highest it has seen.
+ * Thread-safe.
  *
  * <p>An acquisition survives lost connections, ensembles without a majority and overload, as long as the session lives;
  * the caller decides how long to wait. If it fails or is cancelled, it leaves no znode behind: the deletion is repeated
@@ -27,14 +29,9 @@ import java.util.function.Function;
  * the znodes of the session.
  */
 public final class DistributedLock {
-    static final String PREFIX = "lock-";
-
     private final GroveClient client;
     private final String path;
-    private final Role role;
-    private final Naming naming;
-    private final LockNote note;
-    private final Function<Contenders, Turn> turn;
+    private final Claim claim;
 
     /**
      * A lock at this path. If the path is missing, it is created with its parents, as containers: they are deleted some
@@ -44,22 +41,21 @@ public final class DistributedLock {
      * @param path a znode for this lock only
      */
     public DistributedLock(GroveClient client, String path) {
-        this(client, path, Role.LOCK, Naming.GROVE, LockNote.EXCLUSIVE, Turn::ofFirst);
+        this(client, path, Claim.alone(Role.LOCK));
     }
 
-    DistributedLock(
-            GroveClient client, String path, Role role, Naming naming, LockNote note, Function<Contenders, Turn> turn) {
+    DistributedLock(GroveClient client, String path, Claim claim) {
         this.client = client;
         this.path = path;
-        this.role = role;
-        this.naming = naming;
-        this.note = note;
-        this.turn = turn;
+        this.claim = claim;
     }
 
     /** The same lock, whose contenders others see under this name. */
     public DistributedLock withName(String name) {
-        return new DistributedLock(client, path, role, naming, note.withName(name), turn);
+        return new DistributedLock(
+                client,
+                path,
+                new Claim(claim.role(), claim.naming(), claim.note().withName(name)));
     }
 
     /**
@@ -67,25 +63,23 @@ public final class DistributedLock {
      * several permits has only {@link Naming#GROVE}, and throws {@link IllegalArgumentException} for the others.
      */
     public DistributedLock withNaming(Naming other) {
-        if (Objects.requireNonNull(other, "naming") != Naming.GROVE && note.isPermit()) {
-            throw new IllegalArgumentException(
-                    "a semaphore cannot have the naming " + other + ": that library has semaphores of another design");
-        }
-        return new DistributedLock(client, path, role, other, note, turn);
+        return new DistributedLock(client, path, claim.withNaming(other));
     }
 
     /**
      * Waits for the lock. Cancelling the future removes the contender from the queue, and so does completing it in any
      * other way, for example by {@link CompletableFuture#orTimeout}. Fails with SESSION_EXPIRED or CLOSED when the
      * session ends, with NO_NODE when another client deletes the contender's znode, and when the ensemble refuses to
-     * create or read it: BAD_ARGUMENTS, NO_AUTH, QUOTA_EXCEEDED, NO_CHILDREN_FOR_EPHEMERALS, OVERLOADED.
+     * create or read it: BAD_ARGUMENTS, NO_AUTH, QUOTA_EXCEEDED, NO_CHILDREN_FOR_EPHEMERALS, OVERLOADED. Fails with
+     * BAD_ARGUMENTS, too, when an earlier contender uses the path in another way: as a lock, as an election, or as a
+     * semaphore with another number of permits.
      */
     public CompletableFuture<Held> acquireAsync() {
         return held(place());
     }
 
     private QueuePlace place() {
-        return new QueuePlace(client, path, role.prefix(naming), note.data(), turn);
+        return new QueuePlace(client, path, claim, claim.data());
     }
 
     private static CompletableFuture<Held> held(QueuePlace place) {
@@ -193,6 +187,7 @@ public final class DistributedLock {
         Held(QueuePlace place, long fencingToken) {
             this.place = place;
             this.fencingToken = fencingToken;
+            place.endWithLease();
         }
 
         /** Grows with every holder of this lock: the zxid at which the holder's znode was created. */
@@ -201,8 +196,14 @@ public final class DistributedLock {
         }
 
         /**
-         * Path of the holder's znode; a check of it in a {@code commit} makes the commit fail once the lock is lost.
+         * The condition for a {@code commit} that may take effect only while this holder has the lock. The commit fails
+         * with NO_NODE or BAD_VERSION once the holder's znode is gone, or its data was set.
          */
+        public Operation check() {
+            return place.condition();
+        }
+
+        /** Path of the holder's znode. A later holder may have the same one, so guard commits with {@link #check()}. */
         public String znode() {
             return place.znode();
         }
@@ -217,17 +218,18 @@ public final class DistributedLock {
         }
 
         /**
-         * Completes when the lock is no longer certain: SUSPENDED, expired, closed, released, or its znode deleted by
-         * another client. Completes once.
+         * Completes when the lock is no longer certain: the lease has run out, the session has ended, the lock is
+         * released, or another client has deleted its znode. A lost connection alone does not end the lock. After the
+         * end of the lease the library deletes the znode, so that the lock passes on even if the session survives; a
+         * later release is harmless. Completes once, not always on the callback thread.
          */
         public CompletableFuture<Void> lost() {
             return place.lost();
         }
 
         /**
-         * Completes when the lock is over for good: its znode is gone, or the session has ended. Unlike {@link #lost()}
-         * it does not complete at a suspension that the session survives, so until then a holder has to look at
-         * {@link GroveClient#leaseRemaining}.
+         * Completes when the lock is over for good: its znode is known to be gone, or the session has ended. During an
+         * outage that can be long after {@link #lost()}.
          */
         public CompletableFuture<Void> ended() {
             return place.gone();

@@ -2,10 +2,10 @@ package io.grove.client.recipe;
 
 import io.grove.client.Committed;
 import io.grove.client.GroveClient;
+import io.grove.client.GroveException;
+import io.grove.client.GroveException.Reason;
 import io.grove.client.Operation;
 import io.grove.client.OperationResult.Created;
-import io.grove.client.SessionEvent;
-import io.grove.client.SessionListener;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 public final class DistributedMultiLock {
     private final GroveClient client;
     private final List<String> paths;
+    private final Claim claim;
 
     /**
      * Locks at these paths, which are created as for {@link DistributedLock}.
@@ -27,11 +28,21 @@ public final class DistributedMultiLock {
      * @param paths one or more, all different
      */
     public DistributedMultiLock(GroveClient client, List<String> paths) {
+        this(client, List.copyOf(paths), Claim.alone(Role.LOCK));
+    }
+
+    private DistributedMultiLock(GroveClient client, List<String> paths, Claim claim) {
         if (paths.isEmpty() || new HashSet<>(paths).size() < paths.size()) {
             throw new IllegalArgumentException("the paths " + paths + " are none, or one of them is there twice");
         }
         this.client = client;
-        this.paths = List.copyOf(paths);
+        this.paths = paths;
+        this.claim = claim;
+    }
+
+    /** The same locks, whose znodes are named so that Curator or kazoo wait for them. */
+    public DistributedMultiLock withNaming(Naming other) {
+        return new DistributedMultiLock(client, paths, claim.withNaming(other));
     }
 
     /**
@@ -41,7 +52,7 @@ public final class DistributedMultiLock {
     public CompletableFuture<Held> acquireAsync() {
         CompletableFuture<Committed> commit = client.patient()
                 .commit(paths.stream()
-                        .map(path -> Operation.create(path + "/" + DistributedLock.PREFIX, null, QueuePlace.OPTIONS))
+                        .map(path -> Operation.create(path + "/" + claim.prefix(), claim.data(), QueuePlace.OPTIONS))
                         .toList());
         List<QueuePlace> places = new ArrayList<>();
         for (int i = 0; i < paths.size(); i++) {
@@ -49,8 +60,7 @@ public final class DistributedMultiLock {
             places.add(new QueuePlace(
                     client,
                     paths.get(i),
-                    DistributedLock.PREFIX,
-                    Turn::ofFirst,
+                    claim,
                     (patient, options) -> commit.thenApply(
                             committed -> (Created) committed.results().get(index))));
         }
@@ -69,8 +79,11 @@ public final class DistributedMultiLock {
             all = all.thenCombine(turn, (before, token) -> token);
         }
         var unusedAll = all.thenAccept(token -> {
-            Held held = new Held(client, places, token);
-            if (!result.complete(held)) {
+            Held held = new Held(places, token);
+            if (held.lost.isDone()) {
+                result.completeExceptionally(new GroveException(
+                        Reason.NO_NODE, "one of the locks " + paths + " was deleted during the wait for the others"));
+            } else if (!result.complete(held)) {
                 held.close();
             }
         });
@@ -84,28 +97,22 @@ public final class DistributedMultiLock {
 
     /** The locks while they are held. Closing it releases them; it may be closed repeatedly. Thread-safe. */
     public static final class Held implements AutoCloseable {
-        private final GroveClient client;
         private final List<QueuePlace> places;
         private final long fencingToken;
         private final CompletableFuture<Void> lost = new CompletableFuture<>();
 
-        Held(GroveClient client, List<QueuePlace> places, long fencingToken) {
-            this.client = client;
+        Held(List<QueuePlace> places, long fencingToken) {
             this.places = places;
             this.fencingToken = fencingToken;
-            // The places themselves also count suspensions during the wait for the last lock, which do no harm.
-            SessionListener listener = this::sessionChanged;
-            client.addSessionListener(listener);
             for (QueuePlace place : places) {
-                var unusedEnd = place.gone().thenRun(() -> lost.complete(null));
+                var unused = place.lost().thenRun(() -> lost.complete(null));
+                place.endWithLease();
             }
-            var unused = lost.thenRun(() -> client.removeSessionListener(listener));
         }
 
-        private void sessionChanged(SessionEvent event) {
-            if (event == SessionEvent.SUSPENDED) {
-                lost.complete(null);
-            }
+        /** The conditions for a {@code commit}, one for each lock, like {@link DistributedLock.Held#check()}. */
+        public List<Operation> checks() {
+            return places.stream().map(QueuePlace::condition).toList();
         }
 
         /** Grows with every holder of each of the locks, also of a {@link DistributedLock}. */
@@ -115,7 +122,7 @@ public final class DistributedMultiLock {
 
         /** Whether all locks are held now, like {@link DistributedLock.Held#isCertain()}. */
         public boolean isCertain() {
-            return !lost.isDone() && client.leaseRemaining().toNanos() > 0;
+            return places.stream().allMatch(QueuePlace::isCertain);
         }
 
         /** Completes when one of the locks is no longer certain, like {@link DistributedLock.Held#lost()}. */
@@ -125,7 +132,6 @@ public final class DistributedMultiLock {
 
         /** Releases the locks; completes like {@link DistributedLock.Held#release()}, when all znodes are gone. */
         public CompletableFuture<Void> release() {
-            lost.complete(null);
             return CompletableFuture.allOf(
                     places.stream().map(QueuePlace::leave).toArray(CompletableFuture[]::new));
         }
@@ -133,7 +139,6 @@ public final class DistributedMultiLock {
         /** Releases the locks without waiting. */
         @Override
         public void close() {
-            lost.complete(null);
             places.forEach(QueuePlace::abandon);
         }
     }

@@ -39,16 +39,11 @@ public final class DistributedReadWriteLock {
     /** The lock that readers share. */
     public DistributedLock readLock() {
         return new DistributedLock(
-                client,
-                path,
-                Role.READER,
-                naming,
-                new LockNote(LockNote.SHARED_BY_ALL, ""),
-                contenders -> contenders::exclusiveBefore);
+                client, path, new Claim(Role.READER, naming, new LockNote(LockNote.SHARED_BY_ALL, "")));
     }
 
     /** The lock that one writer holds. */
     public DistributedLock writeLock() {
-        return new DistributedLock(client, path, Role.WRITER, naming, LockNote.EXCLUSIVE, Turn::ofFirst);
+        return new DistributedLock(client, path, Claim.alone(Role.WRITER).withNaming(naming));
     }
 }

@@ -1,12 +1,11 @@
 package io.grove.client.recipe;
 
 import io.grove.client.GroveClient;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * A lock that a limited number of clients hold at the same time, granted in the order of the requests. All clients must
- * use the same number. Thread-safe.
+ * use the same number: an acquisition behind a contender with another number fails with BAD_ARGUMENTS. A semaphore with
+ * one permit is a {@link DistributedLock}. Thread-safe.
  *
  * <p>A release notifies one that waits. After a reconnect, and at members of earlier versions, it notifies all of them,
  * and each then reads as many names as there are permits.
@@ -37,22 +36,6 @@ public final class DistributedSemaphore {
 
     /** One permit, to acquire and release like a lock. */
     public DistributedLock permit() {
-        return new DistributedLock(
-                client, path, Role.LOCK, Naming.GROVE, new LockNote(permits, ""), contenders -> new Turn() {
-                    @Override
-                    public CompletableFuture<Optional<String>> awaited(String name) {
-                        return contenders.lastOfFirst(permits, name);
-                    }
-
-                    @Override
-                    public int places() {
-                        return permits;
-                    }
-
-                    @Override
-                    public boolean dependsOnAll() {
-                        return true;
-                    }
-                });
+        return new DistributedLock(client, path, new Claim(Role.LOCK, Naming.GROVE, new LockNote(permits, "")));
     }
 }

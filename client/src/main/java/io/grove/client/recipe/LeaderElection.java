@@ -2,14 +2,14 @@ package io.grove.client.recipe;
 
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException.Reason;
+import io.grove.client.Operation;
 import io.grove.client.ReadOptions;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
  * One of several candidates leads; when it resigns or its session ends, the one that has waited longest becomes the
- * leader. Thread-safe.
+ * leader. Candidates of Curator and kazoo stand in the same queue, see {@link #withNaming}. Thread-safe.
  *
  * <p>A former leader may notice late that it no longer leads. The resources that it controls should refuse a
  * {@link Leadership#fencingToken()} lower than the highest they have seen.
@@ -18,7 +18,7 @@ public final class LeaderElection {
     private final GroveClient client;
     private final String path;
     private final byte[] name;
-    private final Naming naming;
+    private final Claim claim;
 
     /**
      * A candidate for the election at this path. If the path is missing, it is created with its parents, as containers:
@@ -29,19 +29,19 @@ public final class LeaderElection {
      * @param name the leader's name, for others to read
      */
     public LeaderElection(GroveClient client, String path, byte[] name) {
-        this(client, path, name.clone(), Naming.GROVE);
+        this(client, path, name.clone(), Claim.alone(Role.CANDIDATE));
     }
 
-    private LeaderElection(GroveClient client, String path, byte[] name, Naming naming) {
+    private LeaderElection(GroveClient client, String path, byte[] name, Claim claim) {
         this.client = client;
         this.path = path;
         this.name = name;
-        this.naming = naming;
+        this.claim = claim;
     }
 
     /** The same candidate, whose znode is named so that Curator or kazoo wait for it. */
     public LeaderElection withNaming(Naming other) {
-        return new LeaderElection(client, path, name, Objects.requireNonNull(other, "naming"));
+        return new LeaderElection(client, path, name, claim.withNaming(other));
     }
 
     /**
@@ -49,13 +49,13 @@ public final class LeaderElection {
      * completing it in any other way. It survives and fails like {@link DistributedLock#acquireAsync()}.
      */
     public CompletableFuture<Leadership> campaign() {
-        QueuePlace place = new QueuePlace(client, path, Role.CANDIDATE.prefix(naming), name);
+        QueuePlace place = new QueuePlace(client, path, claim, name);
         return place.whenFirst(token -> new Leadership(place, token));
     }
 
     /** The name of the current leader, as far as this client's member knows; empty when there is no candidate. */
     public CompletableFuture<Optional<byte[]>> leader() {
-        return new Contenders(client, path, Role.CANDIDATE.prefix(naming))
+        return new Contenders(client, path, claim)
                 .first()
                 .exceptionally(failure -> Failures.without(Reason.NO_NODE, failure, Optional.empty()))
                 .thenCompose(first ->
@@ -78,6 +78,7 @@ public final class LeaderElection {
         Leadership(QueuePlace place, long fencingToken) {
             this.place = place;
             this.fencingToken = fencingToken;
+            place.endWithLease();
         }
 
         /** Grows with every leader of this election. */
@@ -85,10 +86,12 @@ public final class LeaderElection {
             return fencingToken;
         }
 
-        /**
-         * Path of the leader's znode; a check of it in a {@code commit} makes the commit fail once the leadership is
-         * lost.
-         */
+        /** The condition for a {@code commit} of the leader, like {@link DistributedLock.Held#check()}. */
+        public Operation check() {
+            return place.condition();
+        }
+
+        /** Path of the leader's znode. A later leader may have the same one, so guard commits with {@link #check()}. */
         public String znode() {
             return place.znode();
         }
@@ -101,10 +104,7 @@ public final class LeaderElection {
             return place.isCertain();
         }
 
-        /**
-         * Completes when the leadership is no longer certain: SUSPENDED, expired, closed, resigned, or its znode
-         * deleted by another client. Completes once.
-         */
+        /** Completes when the leadership is no longer certain, like {@link DistributedLock.Held#lost()}. */
         public CompletableFuture<Void> lost() {
             return place.lost();
         }

@@ -13,24 +13,21 @@ import org.jspecify.annotations.Nullable;
  * end before the ensemble gives the lock to another client.
  */
 final class LeasedWork {
-    private static final long PAUSE_MIN_MS = 10;
-
-    private final GroveClient client;
     private final Held held;
-    private final Duration reserve;
+    private final LeaseAlarm alarm;
     private final Thread worker = Thread.currentThread();
     private boolean isDone;
     private boolean isInterrupted;
 
     LeasedWork(GroveClient client, Held held) {
-        this.client = client;
         this.held = held;
-        this.reserve =
+        Duration reserve =
                 client.session().map(SessionInfo::timeout).orElse(Duration.ZERO).dividedBy(3);
+        this.alarm = new LeaseAlarm(client, reserve, this::interrupt);
     }
 
     void run(Work work) throws Exception {
-        guard();
+        alarm.set();
         var unused = held.ended().thenRun(this::interrupt);
         try {
             work.run(held);
@@ -41,7 +38,7 @@ final class LeasedWork {
             throw e;
         }
         // Work that ends in time has done everything under the lock, even if it was asked to end.
-        if (finish() && (held.ended().isDone() || client.leaseRemaining().toNanos() <= 0)) {
+        if (finish() && !held.isCertain()) {
             throw lost(null);
         }
     }
@@ -51,20 +48,6 @@ final class LeasedWork {
                 new CancellationException("the lock " + held.znode() + " is no longer certain, so its work was ended");
         lost.initCause(cause);
         return lost;
-    }
-
-    /** Looks at the lease whenever it may have come down to the reserve. */
-    private void guard() {
-        Duration left = client.leaseRemaining().minus(reserve);
-        if (left.isNegative() || left.isZero()) {
-            interrupt();
-        } else if (!isDone()) {
-            Delays.run(Math.max(PAUSE_MIN_MS, left.toMillis()), this::guard);
-        }
-    }
-
-    private synchronized boolean isDone() {
-        return isDone;
     }
 
     private synchronized void interrupt() {
@@ -77,6 +60,7 @@ final class LeasedWork {
     /** Ends the guard. Returns whether it has interrupted the work; then the thread's flag is cleared. */
     private synchronized boolean finish() {
         isDone = true;
+        alarm.cancel();
         if (isInterrupted) {
             var unused = Thread.interrupted();
         }

@@ -31,10 +31,12 @@ record LockNote(int holders, String name) {
         return new LockNote(holders, other);
     }
 
-    byte @Nullable [] data() {
-        if (equals(EXCLUSIVE)) {
-            return null;
-        }
+    /** The recipe of a contender with this note, as messages name it. Readers and writers use one lock. */
+    String kind() {
+        return isPermit() ? "a semaphore with " + holders + " slots" : "a lock";
+    }
+
+    byte[] data() {
         String word = holders == 1 ? EXCLUSIVE_WORD : isShared() ? SHARED_WORD : SLOTS_WORD + holders;
         return (name.isEmpty() ? word : word + " " + name).getBytes(UTF_8);
     }

@@ -5,6 +5,7 @@ import io.grove.client.CreateParents;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
+import io.grove.client.Operation;
 import io.grove.client.OperationResult.Created;
 import io.grove.client.ReadOptions;
 import io.grove.client.SessionEvent;
@@ -14,12 +15,12 @@ import io.grove.client.WatchEvent;
 import io.grove.client.WatchListener;
 import io.grove.client.WatchMode;
 import io.grove.client.WatchOptions;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -28,11 +29,9 @@ import org.jspecify.annotations.Nullable;
  * A place in a queue of ephemeral sequential znodes, used by lock and election: both mean to be first in a queue. The
  * ensemble says when it is the turn of a place ({@link TurnWatch}), so that to wait takes no reads.
  *
- * <p>Where it does not, which is so after a reconnect and at members of earlier versions, a contender reads the queue
- * and watches the znode before its own. When that is deleted, it checks the queue again, because the other contender
- * may have left the queue without having been first.
- *
- * <p>Locks that several may hold have other rules: see {@link Turn}.
+ * <p>Where it does not (after a reconnect, in a mixed queue, at members of earlier versions), a contender reads the
+ * queue and watches the znode for which its {@link Claim} waits. When that is deleted, it checks the queue again,
+ * because the other contender may have left the queue without having been first.
  *
  * <p>A place exists as long as its znode does. It ends when the znode is known to be gone or the session has ended,
  * never because a request has failed: such a request is sent again, or the znode is deleted ({@link Removal}). The
@@ -40,13 +39,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class QueuePlace {
     private static final CompletableFuture<Void> NOTHING = CompletableFuture.completedFuture(null);
+    private static final long UNWATCHED_PAUSE_MS = 250;
 
     /** How the znode of a contender is created. */
     static final CreateOptions OPTIONS = CreateOptions.ephemeralSequential().withParents(CreateParents.CONTAINER);
 
     private final GroveClient client;
     private final String queue;
-    private final Turn turn;
+    private final Claim claim;
+    private final Contenders contenders;
+    private final LeaseAlarm leaseEnd;
     private final CompletableFuture<Created> created = new CompletableFuture<>();
     private final CompletableFuture<Long> first = new CompletableFuture<>();
     private final CompletableFuture<Void> lost = new CompletableFuture<>();
@@ -68,24 +70,9 @@ final class QueuePlace {
     /** Whether there is a watch on the own znode that has not fired. */
     private volatile boolean isWatched;
 
-    /** Takes a place at the end of the queue, which is created if missing. Its turn comes when it is the first. */
-    QueuePlace(GroveClient client, String queue, String prefix, byte @Nullable [] data) {
-        this(client, queue, prefix, data, Turn::ofFirst);
-    }
-
-    /** The same with another rule for its turn. */
-    QueuePlace(
-            GroveClient client,
-            String queue,
-            String prefix,
-            byte @Nullable [] data,
-            Function<Contenders, Turn> turnAmong) {
-        this(
-                client,
-                queue,
-                prefix,
-                turnAmong,
-                (patient, options) -> patient.create(queue + "/" + prefix, data, options));
+    /** Takes a place at the end of the queue, which is created if missing. */
+    QueuePlace(GroveClient client, String queue, Claim claim, byte @Nullable [] data) {
+        this(client, queue, claim, (patient, options) -> patient.create(queue + "/" + claim.prefix(), data, options));
     }
 
     /**
@@ -97,14 +84,15 @@ final class QueuePlace {
     QueuePlace(
             GroveClient client,
             String queue,
-            String prefix,
-            Function<Contenders, Turn> turnAmong,
+            Claim claim,
             BiFunction<GroveClient, CreateOptions, CompletableFuture<Created>> creation) {
         this.client = client.patient();
         this.queue = queue;
-        this.turn = turnAmong.apply(new Contenders(this.client, queue, prefix));
+        this.claim = claim;
+        this.contenders = new Contenders(this.client, queue, claim);
+        this.leaseEnd = new LeaseAlarm(client, Duration.ZERO, this::abandon);
         client.addSessionListener(sessionListener);
-        int places = turn.places();
+        int places = claim.places();
         CreateOptions options = places == 0 ? OPTIONS : OPTIONS.withTurn(new TurnWatch(places, this::said));
         var unused = creation.apply(this.client, options).whenComplete((made, failure) -> {
             if (failure == null) {
@@ -130,12 +118,22 @@ final class QueuePlace {
         switch (event.type()) {
             case CREATED -> isSaid = true;
             case TURN -> {
-                var unused = created.thenAccept(made -> first.complete(made.zxid()));
+                var unused = created.thenAccept(made -> take());
             }
             default -> {
                 isSaid = false;
                 ownChanged(event);
             }
+        }
+    }
+
+    /** It is the turn of this place. Without a lease the session may have ended, so the caller has to wait. */
+    private void take() {
+        if (client.leaseRemaining().toNanos() <= 0) {
+            retries.later(this::check);
+        } else if (!left.get()) {
+            first.complete(created.join().zxid());
+            forgetQueue();
         }
     }
 
@@ -179,6 +177,16 @@ final class QueuePlace {
         return created.join().path();
     }
 
+    /** Holds while this znode exists. A later znode may have the same name, but not the same zxid. */
+    Operation condition() {
+        return Operation.checkMzxid(znode(), created.join().zxid());
+    }
+
+    /** From now on the place is abandoned when the lease runs out. A place that only waits outlasts that. */
+    void endWithLease() {
+        leaseEnd.set();
+    }
+
     boolean isCertain() {
         return !lost.isDone() && client.leaseRemaining().toNanos() > 0;
     }
@@ -195,25 +203,38 @@ final class QueuePlace {
     CompletableFuture<Void> leave() {
         if (left.compareAndSet(false, true)) {
             end(() -> new GroveException(Reason.CLOSED, "the place in the queue " + queue + " was given up"));
-            String watched = predecessor;
-            if (watched != null) {
-                var unused = client.removeWatches(watched, predecessorListener);
-            }
-            forgetQueue();
-            var unused = created.whenComplete((made, failure) -> {
-                if (failure == null && !gone.isDone()) {
-                    new Removal(client, made, gone).begin();
-                } else {
-                    gone.complete(null);
-                }
-            });
+            remove();
         }
         return gone.copy();
+    }
+
+    /** Fails the wait once the znode is gone, so that it does not stand in the way of what the caller does next. */
+    private void refuse(Throwable why) {
+        if (left.compareAndSet(false, true)) {
+            remove();
+            var unused = gone.whenComplete((done, failure) -> end(() -> why));
+        }
+    }
+
+    private void remove() {
+        String watched = predecessor;
+        if (watched != null) {
+            var unused = client.removeWatches(watched, predecessorListener);
+        }
+        forgetQueue();
+        var unused = created.whenComplete((made, failure) -> {
+            if (failure == null && !gone.isDone()) {
+                new Removal(client, made, gone).begin();
+            } else {
+                gone.complete(null);
+            }
+        });
     }
 
     /** The reason is made only for those who still wait: its stack trace would slow down each release of a lock. */
     private void end(Supplier<Throwable> why) {
         client.removeSessionListener(sessionListener);
+        leaseEnd.cancel();
         lost.complete(null);
         if (!first.isDone()) {
             first.completeExceptionally(Failures.cause(why.get()));
@@ -238,7 +259,7 @@ final class QueuePlace {
         CompletableFuture<?> watched = isWatched ? NOTHING : watchOwn();
         return first.isDone()
                 ? watched
-                : watched.thenCombine(turn.awaited(name()), (seen, before) -> before)
+                : watched.thenCombine(contenders.awaited(name()), (seen, before) -> before)
                         .thenCompose(this::follow);
     }
 
@@ -251,8 +272,7 @@ final class QueuePlace {
         } else if (Failures.isTemporary(failure) || isFirst()) {
             retries.later(this::check);
         } else {
-            first.completeExceptionally(Failures.cause(failure));
-            abandon();
+            refuse(failure);
         }
     }
 
@@ -281,12 +301,12 @@ final class QueuePlace {
     private CompletableFuture<?> follow(Optional<String> before) {
         if (before.isPresent()) {
             behind.complete(null);
-            return turn.dependsOnAll() ? watchQueue() : watch(queue + "/" + before.get());
+            // The end of any other contender can free a permit.
+            return claim.note().isPermit() ? watchQueue() : watch(queue + "/" + before.get());
         }
         if (isWatched) {
             // A suspension during the wait does no harm: the session continued, and with it the place in the queue.
-            first.complete(created.join().zxid());
-            forgetQueue();
+            take();
         } else {
             check(); // The watch has already fired.
         }
@@ -328,6 +348,12 @@ final class QueuePlace {
                         var unused = client.removeWatches(path, predecessorListener);
                         check();
                     }
+                })
+                .exceptionally(failure -> {
+                    // A contender that this client may not read sends no events.
+                    var unused = Failures.without(Reason.NO_AUTH, failure, true);
+                    Delays.run(UNWATCHED_PAUSE_MS, this::check);
+                    return null;
                 });
     }
 
@@ -355,14 +381,9 @@ final class QueuePlace {
 
     private void sessionChanged(SessionEvent event) {
         switch (event) {
-            case SUSPENDED -> {
-                if (first.isDone()) {
-                    lost.complete(null);
-                }
-            }
             case EXPIRED -> sessionOver(new GroveException(Reason.SESSION_EXPIRED, "the session has expired"));
             case CLOSED -> sessionOver(new GroveException(Reason.CLOSED, "the client is closed"));
-            case CONNECTED, RECONNECTED -> {}
+            case CONNECTED, SUSPENDED, RECONNECTED -> {}
         }
     }
 

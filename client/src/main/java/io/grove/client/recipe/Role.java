@@ -3,13 +3,13 @@ package io.grove.client.recipe;
 /** What a contender wants, which decides the name of its znode. */
 enum Role {
     /** A lock, alone. */
-    LOCK("lock-", "lock-", "grove__lock__"),
+    LOCK(QueueEntry.LOCK, "lock-", "grove__lock__"),
     /** A read-write lock, together with other readers. */
-    READER("lock-", "__READ__", "grove__rlock__"),
+    READER(QueueEntry.LOCK, "__READ__", "grove__rlock__"),
     /** A read-write lock, alone. */
-    WRITER("lock-", "__WRIT__", "grove__lock__"),
+    WRITER(QueueEntry.LOCK, "__WRIT__", "grove__lock__"),
     /** To lead. */
-    CANDIDATE("candidate-", "latch-", "grove__lock__");
+    CANDIDATE(QueueEntry.CANDIDATE, "latch-", "grove__lock__");
 
     private final String ofGrove;
     private final String ofCurator;
@@ -19,6 +19,11 @@ enum Role {
         this.ofGrove = ofGrove;
         this.ofCurator = ofCurator;
         this.ofKazoo = ofKazoo;
+    }
+
+    /** Whether one of its namings has this prefix. */
+    boolean hasPrefix(String prefix) {
+        return prefix.equals(ofGrove) || prefix.equals(ofCurator) || prefix.equals(ofKazoo);
     }
 
     /** The name of the znode without its number. */

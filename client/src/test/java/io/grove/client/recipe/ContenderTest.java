@@ -7,9 +7,12 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.grove.client.NodeKind;
 import io.grove.client.ScannedZnode;
 import io.grove.client.Stat;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Who holds a lock, read from the tree. */
 class ContenderTest {
@@ -65,6 +68,27 @@ class ContenderTest {
                         tuple("/curator", 8L, true, "10.0.0.2"),
                         tuple("/curator", 7L, false, "10.0.0.1"),
                         tuple("/kazoo", 9L, true, ""));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "lock-: candidate-: candidate-: lock-:slots=2,         HOLDS HOLDS WAITS HOLDS",
+        "lock-: _c_a-lock-: 0f__lock__: _c_b-latch-:,          HOLDS WAITS HOLDS HOLDS",
+        "0f__lock__: lock-: lock-: grove__lock__: latch-:,     HOLDS MAY_HOLD WAITS WAITS WAITS",
+        "_c_a-__READ__: lock-:shared __READ__: _c_b-__WRIT__:, HOLDS HOLDS HOLDS WAITS",
+        "grove__lock__: 0f__rlock__: _c_a-__READ__:,           HOLDS WAITS HOLDS",
+        "candidate-:shared candidate-:shared,                  HOLDS WAITS"
+    })
+    void librariesThatIgnoreEachOtherBothHold(String queue, String standings) {
+        List<ScannedZnode> znodes = new ArrayList<>();
+        for (String contender : queue.split(" ", -1)) {
+            String[] parts = contender.split(":", -1);
+            znodes.add(znode("/l/" + parts[0] + "000000000" + znodes.size(), 1, parts[1]));
+        }
+
+        assertThat(Contender.in(znodes))
+                .map(each -> each.isHolder() ? "HOLDS" : each.mayHold() ? "MAY_HOLD" : "WAITS")
+                .containsExactly(standings.split(" "));
     }
 
     @Test

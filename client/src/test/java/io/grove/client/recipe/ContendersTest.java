@@ -9,6 +9,7 @@ import io.grove.client.CreateParents;
 import io.grove.client.GroveClient;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 class ContendersTest {
     private final TestClients clients = new TestClients();
     private final GroveClient client = clients.connect();
-    private final Contenders contenders = new Contenders(client, "/queue", "lock-");
+    private final Contenders contenders = new Contenders(client, "/queue", Claim.alone(Role.LOCK));
 
     @AfterEach
     void end() {
@@ -28,23 +29,45 @@ class ContendersTest {
     private void create(String... names) throws InterruptedException {
         for (String name : names) {
             client.blocking()
-                    .create("/queue/" + name, null, CreateOptions.persistent().withParents(CreateParents.PERSISTENT));
+                    .create("/queue/" + name, null, CreateOptions.ephemeral().withParents(CreateParents.PERSISTENT));
         }
     }
 
     private String before(String name) {
-        return contenders.before(name).join().orElse("none");
+        return new Contenders(client, "/queue", Claim.alone(Role.LOCK))
+                .awaited(name)
+                .join()
+                .orElse("none");
     }
 
     @Test
-    void theOneBeforeIsTheNextLowerNumberOfTheSamePrefix() throws Exception {
-        create("lock-0000000003", "lock-0000000007", "lock-0000000009", "candidate-0000000008", "zone", "lock");
+    void theOneBeforeIsTheNextLowerNumberOfAnyContender() throws Exception {
+        create(
+                "lock-0000000003",
+                "lock-0000000007",
+                "lock-0000000009",
+                "worker-0000000008",
+                "0f__lock__0000000005",
+                "zone",
+                "lock");
 
         assertThat(before("lock-0000000009")).isEqualTo("lock-0000000007");
-        assertThat(before("lock-0000000007")).isEqualTo("lock-0000000003");
+        assertThat(before("lock-0000000007")).isEqualTo("0f__lock__0000000005");
         assertThat(before("lock-0000000003")).isEqualTo("none");
         assertThat(contenders.first().join()).hasValue("lock-0000000003");
-        assertThat(new Contenders(client, "/queue", "leader-").first().join()).isEmpty();
+    }
+
+    @Test
+    void otherNamesAreFoundAtBothEndsOfALongQueue() throws Exception {
+        create(IntStream.range(10, 260)
+                .mapToObj(number -> "lock-%010d".formatted(2 * number))
+                .toArray(String[]::new));
+        create("_c_a-lock-0000000301", "lock-x__WRIT__0000000401", "zz__lock__0000000001");
+
+        assertThat(before("lock-0000000302")).isEqualTo("_c_a-lock-0000000301");
+        assertThat(before("lock-0000000304")).isEqualTo("lock-0000000302");
+        assertThat(before("lock-0000000402")).isEqualTo("lock-x__WRIT__0000000401");
+        assertThat(contenders.first().join()).hasValue("zz__lock__0000000001");
     }
 
     @Test

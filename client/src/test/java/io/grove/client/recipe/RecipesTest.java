@@ -8,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
-import io.grove.client.Operation;
 import io.grove.client.recipe.DistributedLock.Held;
 import io.grove.client.recipe.LeaderElection.Leadership;
 import java.time.Duration;
@@ -183,12 +182,10 @@ class RecipesTest {
     @Test
     void theHoldersZnodeGuardsItsCommits() throws Exception {
         Held held = new DistributedLock(one, "/lock").acquire(SOON);
-        one.blocking().commit(List.of(Operation.check(held.znode())));
-        String znode = held.znode();
+        one.blocking().commit(List.of(held.check()));
         held.release().get(20, TimeUnit.SECONDS);
 
-        assertThatThrownBy(() -> one.blocking().commit(List.of(Operation.check(znode))))
-                .isInstanceOf(GroveException.class);
+        assertThatThrownBy(() -> one.blocking().commit(List.of(held.check()))).isInstanceOf(GroveException.class);
     }
 
     @Test

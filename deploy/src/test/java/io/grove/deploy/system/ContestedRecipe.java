@@ -56,8 +56,8 @@ enum ContestedRecipe {
 
     private Claim claimOne(DistributedLock lock, int places) {
         CompletableFuture<DistributedLock.Held> waiting = lock.acquireAsync();
-        CompletableFuture<Grant> granted = waiting.thenApply(
-                held -> new Grant(held.fencingToken(), List.of(Operation.check(held.znode())), held::release));
+        CompletableFuture<Grant> granted =
+                waiting.thenApply(held -> new Grant(held.fencingToken(), List.of(held.check()), held::release));
         return new Claim(paths(), places, waiting, granted);
     }
 
