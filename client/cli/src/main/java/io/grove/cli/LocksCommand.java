@@ -15,6 +15,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = {
             "Prints who holds the locks and who leads at and below PATH, and who waits, in their order.",
+            "A lock has several holders where libraries ignore each other's znodes.",
             "Reads all znodes there. 'grove sessions kill SESSION' takes a lock away from its holder."
         })
 final class LocksCommand extends ReaderCommand {
@@ -41,7 +42,8 @@ final class LocksCommand extends ReaderCommand {
                             .put("session", contender.session())
                             .put("since", contender.since().toString())
                             .put("name", contender.name())
-                            .put("znode", contender.znode()),
+                            .put("znode", contender.znode())
+                            .put("may_hold", contender.mayHold()),
                     contender.znode(),
                     contender.queue(),
                     state,
@@ -51,6 +53,11 @@ final class LocksCommand extends ReaderCommand {
                     contender.name().isEmpty() ? "-" : shortened(contender.name()));
         }
         listing.end();
+        contenders.stream()
+                .filter(Contender::mayHold)
+                .forEach(contender -> output().remark(contender.znode()
+                        + " waits for a znode of another naming; if its client is of an earlier release of Grove,"
+                        + " it holds the lock, too"));
         return 0;
     }
 

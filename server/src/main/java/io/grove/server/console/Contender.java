@@ -2,6 +2,7 @@ package io.grove.server.console;
 
 import io.grove.api.v1.ScannedNode;
 import io.grove.api.v1.Stat;
+import io.grove.server.watch.ContenderName;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,17 +13,14 @@ import org.jspecify.annotations.Nullable;
  * count as for {@code grove locks}: those of Grove's clients, Curator and kazoo.
  *
  * @param queue path of the lock or election
- * @param number its place in the order, as text
+ * @param label the name of its znode
  * @param places how many clients may hold the lock at the same time as this one; {@link #SHARED} for readers
  * @param name its name, may be empty
  * @param path its znode
  * @param stat metadata of its znode
  */
-record Contender(String queue, String number, int places, String name, String path, Stat stat) {
+record Contender(String queue, ContenderName label, int places, String name, String path, Stat stat) {
     static final int SHARED = Integer.MAX_VALUE;
-
-    private static final Pattern ZNODE = Pattern.compile(
-            "(.*)/(?:(?:[^/]*-)?(?:lock-|candidate-|latch-)|[^/]*(?:__lock__|__rlock__))([0-9]{10,})", Pattern.DOTALL);
 
     /** What a znode's data begins with: how the lock is held, then the name. Other data is a name. */
     private static final Pattern NOTE =
@@ -32,20 +30,29 @@ record Contender(String queue, String number, int places, String name, String pa
         if (znode.getStat().getEphemeralOwner() == 0) {
             return Optional.empty();
         }
-        Matcher path = ZNODE.matcher(znode.getPath());
-        if (!path.matches()) {
+        int slash = znode.getPath().lastIndexOf('/');
+        ContenderName label = ContenderName.of(znode.getPath().substring(slash + 1));
+        if (label == null) {
             return Optional.empty();
         }
         String text = znode.getData().toStringUtf8();
         Matcher note = NOTE.matcher(text);
         boolean isNote = note.matches();
         return Optional.of(new Contender(
-                path.group(1).isEmpty() ? "/" : path.group(1),
-                path.group(2),
-                isNote ? places(note) : 1,
+                slash == 0 ? "/" : znode.getPath().substring(0, slash),
+                label,
+                places(label, isNote ? places(note) : 1),
                 isNote ? orEmpty(note.group(3)) : text,
                 znode.getPath(),
                 znode.getStat()));
+    }
+
+    /** Only Grove's own name for locks says in the data how it is held. */
+    private static int places(ContenderName label, int noted) {
+        if (label.marker().equals("__READ__") || label.marker().equals("__rlock__")) {
+            return SHARED;
+        }
+        return label.prefix().equals("lock-") ? noted : 1;
     }
 
     private static int places(Matcher note) {
@@ -59,13 +66,7 @@ record Contender(String queue, String number, int places, String name, String pa
         return text == null ? "" : text;
     }
 
-    /**
-     * Whether it holds the lock.
-     *
-     * @param before how many are before it
-     * @param areShared whether all of these are readers
-     */
-    boolean isHolder(int before, boolean areShared) {
-        return places == SHARED ? areShared : before < places;
+    String number() {
+        return label.number();
     }
 }

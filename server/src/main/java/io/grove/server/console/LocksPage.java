@@ -96,11 +96,12 @@ final class LocksPage implements Page {
     private static JsonObject lock(String queue, List<Contender> contenders, SessionTable sessions) {
         JsonArray holders = new JsonArray();
         JsonArray waiting = new JsonArray();
-        boolean areShared = true;
-        for (int i = 0; i < contenders.size(); i++) {
-            Contender contender = contenders.get(i);
-            (contender.isHolder(i, areShared) ? holders : waiting).add(json(contender, sessions));
-            areShared &= contender.places() == Contender.SHARED;
+        LockLine line = new LockLine();
+        for (Contender contender : contenders) {
+            LockLine.State state = line.next(contender);
+            JsonObject json = json(contender, sessions);
+            json.addProperty("mayHold", state == LockLine.State.MAY_HOLD);
+            (state == LockLine.State.HOLDS ? holders : waiting).add(json);
         }
         JsonObject lock = new JsonObject();
         lock.addProperty("path", queue);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.grove.api.v1.ScannedNode;
 import io.grove.api.v1.Stat;
-import org.junit.jupiter.api.Test;
+import java.util.Arrays;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -34,7 +34,7 @@ class ContenderTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"/a/worker-0000000001", "/a/lock-1", "/lock-0000000001/x", "/a/xlock-0000000001"})
+    @CsvSource({"/a/worker-0000000001", "/a/lock-1", "/lock-0000000001/x", "/a/lock0000000001"})
     void othersAreNone(String path) {
         assertThat(Contender.of(ephemeral(path, ""))).isEmpty();
         assertThat(Contender.of(
@@ -60,15 +60,24 @@ class ContenderTest {
         assertThat(contender.name()).isEqualTo(name);
     }
 
-    @Test
-    void readersHoldALockTogether() {
-        Contender reader =
-                Contender.of(ephemeral("/a/lock-0000000001", "shared")).orElseThrow();
-        Contender writer = Contender.of(ephemeral("/a/lock-0000000001", "")).orElseThrow();
+    @ParameterizedTest
+    @CsvSource({
+        "lock-:shared lock-:shared lock-: lock-:shared,        HOLDS HOLDS WAITS WAITS",
+        "lock-:slots=2 lock-:slots=2 lock-:slots=2,            HOLDS HOLDS WAITS",
+        "lock-: candidate-: candidate-: lock-:slots=2,         HOLDS HOLDS WAITS HOLDS",
+        "lock-: _c_a-lock-: 0f__lock__: _c_b-latch-:,          HOLDS WAITS HOLDS HOLDS",
+        "0f__lock__: lock-: lock-: grove__lock__: latch-:,     HOLDS MAY_HOLD WAITS WAITS WAITS",
+        "_c_a-__READ__: lock-:shared __READ__: _c_b-__WRIT__:, HOLDS HOLDS HOLDS WAITS",
+        "grove__lock__: 0f__rlock__: _c_a-__READ__:,           HOLDS WAITS HOLDS",
+        "candidate-:shared candidate-:shared,                  HOLDS WAITS"
+    })
+    void eachIsJudgedByTheRuleOfItsLibrary(String queue, String states) {
+        LockLine line = new LockLine();
 
-        assertThat(reader.isHolder(5, true)).isTrue();
-        assertThat(reader.isHolder(5, false)).isFalse();
-        assertThat(writer.isHolder(0, true)).isTrue();
-        assertThat(writer.isHolder(1, true)).isFalse();
+        assertThat(Arrays.stream(queue.split(" "))
+                        .map(each -> each.split(":", -1))
+                        .map(parts -> Contender.of(ephemeral("/a/" + parts[0] + "0000000001", parts[1])))
+                        .map(contender -> line.next(contender.orElseThrow()).name()))
+                .containsExactly(states.split(" "));
     }
 }

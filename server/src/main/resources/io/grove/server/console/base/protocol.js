@@ -39,8 +39,10 @@
  * }} PastValue
  *
  * @typedef {{
- *   znode: string, session: string, name?: string, client?: string, since: string | number, token: string
- * }} Contender `name`: what it has written into its znode; `client`: the name of its session, for administrators
+ *   znode: string, session: string, name?: string, client?: string, since: string | number, token: string,
+ *   mayHold?: boolean
+ * }} Contender `name`: what it has written into its znode; `client`: the name of its session, for administrators;
+ *   `mayHold`: it waits only for names that clients of earlier releases ignore
  *
  * @typedef {{ path: string, holders: Contender[], waiting: Contender[] }} Lock
  *

@@ -106,6 +106,7 @@ function Detail({ lock, reload }) {
           h("a", { href: address("sessions", "/", { session: contender.session }) }, nameOf(contender)),
           h("span", null, "since ", h(Moment, { at: contender.since }), ` (${ageOf(contender)})`),
           h("span", { class: "quiet" }, `token ${contender.token}`),
+          contender.mayHold && h("span", { class: "quiet" }, "holds too, if its client is of an earlier release"),
           isEditing && h("button", { type: "button", onClick: () => setEnding(contender) }, "End this session …"),
         ),
       ),
