@@ -34,6 +34,7 @@ public class GroveAutoConfiguration {
     ClientConfig groveClientConfig(GroveProperties properties) {
         return ClientConfig.of(properties.servers())
                 .withSessionTimeout(properties.sessionTimeout())
+                .withLearnMembers(properties.learnMembers())
                 .withClientName("spring");
     }
 

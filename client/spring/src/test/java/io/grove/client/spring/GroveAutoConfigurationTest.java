@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.grove.client.BlockingGrove;
+import io.grove.client.ClientConfig;
 import io.grove.client.recipe.LastingClient;
 import io.grove.test.GroveTest;
 import io.grove.test.TestMember;
@@ -65,9 +66,10 @@ class GroveAutoConfigurationTest {
         }
     }
 
-    private ConfigurableApplicationContext start(TestMember member) {
+    private ConfigurableApplicationContext start(TestMember member, String... settings) {
         ConfigurableApplicationContext instance = new SpringApplicationBuilder(Application.class)
                 .web(WebApplicationType.NONE)
+                .properties(settings)
                 .run("--grove.servers=" + member.address(), "--spring.main.banner-mode=off");
         instances.add(instance);
         return instance;
@@ -95,6 +97,15 @@ class GroveAutoConfigurationTest {
         instances.remove(0).close();
 
         await().atMost(SOON).until(() -> writes(second));
+    }
+
+    @Test
+    void learningTheMembersCanBeSwitchedOff(TestMember member) {
+        assertThat(start(member).getBean(ClientConfig.class).learnMembers()).isTrue();
+        assertThat(start(member, "grove.learn-members=false")
+                        .getBean(ClientConfig.class)
+                        .learnMembers())
+                .isFalse();
     }
 
     /** As when an administrator cleans up. */
