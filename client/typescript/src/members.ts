@@ -78,11 +78,14 @@ export class Members {
     return this.#configured.every((address) => this.#untrusted.has(address));
   }
 
-  /** Milliseconds to connect, and then to open or attach the session: several have a turn before it expires. */
-  limitsMs(timeoutMs: number, hasSession: boolean): { connect: number; open: number } {
-    const longest = (timeoutMs * 2) / 3;
-    const share = Math.min(longest, Math.max(LIMIT_MS_MIN, timeoutMs / 6) * this.#backoff());
-    return { connect: share, open: hasSession ? share : longest };
+  /**
+   * Milliseconds to connect, and then to open or attach the session. The first does not grow while a lease remains: a
+   * balancer may lead to a silent member repeatedly, and several attempts have to fit into the lease.
+   */
+  limitsMs(timeoutMs: number, hasSession: boolean, hasLease: boolean): { connect: number; open: number } {
+    const [first, longest] = [Math.max(LIMIT_MS_MIN, timeoutMs / 6), (timeoutMs * 2) / 3];
+    const grown = Math.min(longest, first * this.#backoff());
+    return { connect: hasLease ? Math.min(first, grown) : grown, open: hasSession ? grown : longest };
   }
 
   /** Moves to the next address; returns the milliseconds to wait before. */

@@ -178,7 +178,8 @@ export class Session {
 
   /** Opens a stream to this member and uses it until the session is closed; is rejected when the stream ends before. */
   async #serve(address: Address): Promise<void> {
-    const limits = this.members.limitsMs(this.lease.timeoutMs, this.#credential !== undefined);
+    const { lease } = this;
+    const limits = this.members.limitsMs(lease.timeoutMs, this.#credential !== undefined, lease.remainingMs() > 0);
     let asked = now();
     this.#wasServed = false;
     const stream = new Stream(address.text, this.dialer.dial(address), this.headers, {

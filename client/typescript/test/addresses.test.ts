@@ -36,9 +36,10 @@ void test("the time to connect begins at a sixth of the timeout, and doubles wit
   members.served();
   const limits = Array.from({ length: 7 }, () => {
     members.failed();
-    return members.limitsMs(6_000, true).connect;
+    return members.limitsMs(6_000, true, false).connect;
   });
   assert.deepEqual(limits, [1_000, 1_000, 2_000, 2_000, 4_000, 4_000, 4_000]);
+  assert.equal(members.limitsMs(6_000, true, true).connect, 1_000); // Not while a lease remains.
 });
 
 void test("a name is resolved for each attempt, and all its addresses get their turn", (t) => {
