@@ -124,6 +124,22 @@ class LockCommandTest {
     }
 
     @Test
+    void anotherKindOnThePathIsNamedAndNotWaitedFor() throws Exception {
+        try (Held held = new DistributedLock(other, "/lock").acquire(SOON)) {
+            assertThat(run("lock", "/lock", "--slots", "2", "--try", "--", "true"))
+                    .isEqualTo(76);
+            assertThat(run("lock", "/lock", "--slots", "2", "--", "true")).isEqualTo(1);
+            assertThat(run("elect", "/lock", "--", "true")).isEqualTo(1);
+            assertThat(held.isCertain()).isTrue();
+        }
+        assertThat(errors.toString().lines())
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("TAKEN", "/lock", "a lock", "a semaphore"),
+                        line -> assertThat(line).contains("BAD_ARGUMENTS", "/lock", "a lock", "a semaphore"),
+                        line -> assertThat(line).contains("BAD_ARGUMENTS", "/lock", "a lock", "an election"));
+    }
+
+    @Test
     void aShortJobRunsOnceEvenIfItFails() throws Exception {
         String[] line = {
             "/lock", "--once-within", "10m", "--name", "m1", "--", "sh", "-c", script("echo ran >> FILE; exit 9")
