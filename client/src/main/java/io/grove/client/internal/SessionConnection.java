@@ -59,6 +59,7 @@ final class SessionConnection implements StreamAttempt.Owner {
     private final ItemIntake intake;
     private final Arrivals arrivals;
     private final Closing closing = new Closing();
+    private final Refusals refusals;
     private final DeliveryWindow inDelivery;
     private final FirstConnection opened;
     private final Promise<@Nullable Void> closed;
@@ -89,6 +90,7 @@ final class SessionConnection implements StreamAttempt.Owner {
         this.credentials = new CredentialStore(config.identity().credentials());
         this.intake = new ItemIntake(window, watches, status, admission, credentials);
         this.handshake = new SessionHandshake(config);
+        this.refusals = new Refusals(search, handshake, closing);
         config.identity().session().ifPresent(session -> {
             status.saw(session.zxid());
             window.continueAfter(session.lastWriteNumber());
@@ -449,45 +451,13 @@ final class SessionConnection implements StreamAttempt.Owner {
         if (!isServed()) {
             closing.failed(lastProblem);
         }
-        take(streamEnd);
+        boolean isFatal = lastProblem.reason() == Reason.AUTH_FAILED && isFatal(lastProblem);
+        Event event = isFatal ? Event.REFUSED : refusals.meaning(streamEnd, isServed(), loop.now());
+        if (event == Event.REFUSED) {
+            end = lastProblem;
+        }
+        step(event);
         continueClosing();
-    }
-
-    private void take(StreamEnd streamEnd) {
-        switch (streamEnd.error().reason()) {
-            case SESSION_EXPIRED, WRONG_SECRET -> step(denied());
-            case BAD_ARGUMENTS -> refused(streamEnd);
-            case TLS_FAILED -> {
-                if (search.isTlsHopeless()) {
-                    refused(streamEnd);
-                } else {
-                    step(Event.BROKEN);
-                }
-            }
-            case AUTH_FAILED -> step(isFatal(streamEnd.error()) ? Event.REFUSED : Event.BROKEN);
-            default -> step(Event.BROKEN);
-        }
-    }
-
-    /** What it means that the member denies the session. */
-    private Event denied() {
-        if (isServed()) {
-            return Event.GONE;
-        }
-        if (!handshake.hasSession() || !search.isSessionGone(loop.now())) {
-            return Event.BROKEN;
-        }
-        return closing.wasSent() ? Event.CLOSE_ASKED : Event.GONE;
-    }
-
-    /** Without a session this is the end; an existing session may still be continued at another member. */
-    private void refused(StreamEnd streamEnd) {
-        if (handshake.hasSession()) {
-            step(Event.BROKEN);
-        } else {
-            end = streamEnd.error();
-            step(Event.REFUSED);
-        }
     }
 
     /** Handles a refused credential: a new one fails only the caller's request, an earlier one ends the client. */
@@ -498,7 +468,6 @@ final class SessionConnection implements StreamAttempt.Owner {
         }
         admission.leave(refused);
         if (refused.isOfStream() && life.state() == State.CONNECTED) {
-            end = refusal;
             return true;
         }
         callbackQueue.post(refused.failure(refusal));
