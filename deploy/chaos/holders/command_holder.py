@@ -6,7 +6,7 @@ import sys
 import threading
 from pathlib import Path
 
-from protocol import Order, parse, say
+from protocol import Order, say, serve
 
 
 class Contender:
@@ -31,14 +31,4 @@ class Contender:
         say(self._name, "end")
 
 
-def main() -> None:
-    """Follow the orders until the input ends."""
-    contenders: dict[str, Contender] = {}
-    for order in map(parse, sys.stdin):
-        if isinstance(order, Order):
-            contenders[order.contender] = Contender(order)
-        else:
-            threading.Thread(target=contenders.pop(order).stop, daemon=True).start()
-
-
-main()
+serve(lambda order: Contender(order).stop)

@@ -1,13 +1,12 @@
 """Holds locks with kazoo, which has no lease: a lock counts as held until the first SUSPENDED or LOST."""
 
-import sys
 import threading
 
 from kazoo.client import KazooClient, KazooState
 from kazoo.exceptions import KazooException
 from kazoo.handlers.threading import KazooTimeoutError
 
-from protocol import PAUSE, Order, now, parse, say
+from protocol import PAUSE, Order, now, say, serve
 
 
 class Contender:
@@ -52,14 +51,4 @@ class Contender:
         self._client.close()
 
 
-def main() -> None:
-    """Follow the orders until the input ends."""
-    contenders: dict[str, Contender] = {}
-    for order in map(parse, sys.stdin):
-        if isinstance(order, Order):
-            contenders[order.contender] = Contender(order)
-        else:
-            threading.Thread(target=contenders.pop(order).stop, daemon=True).start()
-
-
-main()
+serve(lambda order: Contender(order).stop)

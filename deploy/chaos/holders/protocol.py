@@ -1,7 +1,10 @@
 """The lines that the Python holders exchange with the campaign; README.md describes them."""
 
 import os
+import sys
+import threading
 import time
+from collections.abc import Callable
 from dataclasses import dataclass
 
 PAUSE = 0.01
@@ -27,6 +30,16 @@ def parse(line: str) -> Order | str:
             return contender
         case _:
             raise ValueError(f"{line!r} is no order")
+
+
+def serve(start: Callable[[Order], Callable[[], None]]) -> None:
+    """Follow the orders until the input ends. `start` returns a function, which may block, to stop the contender."""
+    stops: dict[str, Callable[[], None]] = {}
+    for order in map(parse, sys.stdin):
+        if isinstance(order, Order):
+            stops[order.contender] = start(order)
+        else:
+            threading.Thread(target=stops.pop(order), daemon=True).start()
 
 
 def say(contender: str, word: str, detail: object = "") -> None:
