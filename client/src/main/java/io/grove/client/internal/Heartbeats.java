@@ -77,6 +77,13 @@ final class Heartbeats {
         }
     }
 
+    /** The member has answered a heartbeat outside the stream, which was sent at that moment. */
+    void keptAlive(Moment sent) {
+        if (limitNanos > 0) {
+            lease.confirmed(sent);
+        }
+    }
+
     /** This client does not read the stream, so an answer may have been sent long ago. */
     void notListening(long nowNanos) {
         listeningSinceNanos = nowNanos;

@@ -32,9 +32,10 @@ final class Lease {
         confirmed(asked);
     }
 
-    /** A leader has confirmed the frame that was sent at that moment, after all earlier ones. */
+    /** A leader has confirmed the frame that was sent at that moment. */
     void confirmed(Moment sent) {
-        if (!isEnded) {
+        Certainty present = certainty;
+        if (!isEnded && (present == null || sent.nanos() - present.since.nanos() >= 0)) {
             certainty = new Certainty(sent, timeoutNanos - timeoutNanos / MARGIN_PARTS);
         }
     }

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Flow control: the member may send only as many frames as the {@link DeliveryWindow} allows. While the window is
  * full, this client reads nothing, and so does not notice the end of the connection either. Then it does not treat
- * silence as a failure, but probes the member outside the stream, which has to answer within the usual time. Heartbeats
- * continue, but the lease does not grow until their answers are read.
+ * silence as a failure, but probes the member outside the stream, which has to answer within the usual time. The probe
+ * is a heartbeat, and extends the lease while the answers to the others wait in the stream.
  */
 final class StreamAttempt implements Dialer.Listener {
     private static final long LIMIT_MIN_MS = 200;
@@ -249,11 +249,15 @@ final class StreamAttempt implements Dialer.Listener {
             return;
         }
         isAsked = true;
+        Moment sent = runtime.loop().now();
         present.ask(isInContact -> {
             isAsked = false;
             long now = runtime.loop().nowNanos();
             beats.received(now);
             isInContact.ifPresent(contact -> beats.probed(contact, now));
+            if (isInContact.orElse(false)) {
+                beats.keptAlive(sent);
+            }
         });
     }
 

@@ -176,6 +176,27 @@ class LeaseTest {
     }
 
     @Test
+    void aCallbackThatTakesLongDoesNotCostTheLease() {
+        TestClient test = confirming("a:1");
+        test.await(test.client.addWatch("/", WatchMode.PERSISTENT, event -> {}));
+        test.holdCallbacks = true;
+        for (int i = 0; i < 50; i++) {
+            var unused = test.client.create("/n" + i, null, CreateOptions.persistent());
+        }
+
+        for (int ms = 0; ms < 3 * TestClient.TIMEOUT_MS; ms += 10) {
+            test.loop.advance(10);
+            assertThat(test.client.leaseRemaining()).isGreaterThan(Duration.ofMillis(TestClient.TIMEOUT_MS / 5));
+        }
+        assertThat(test.dialer.last().allowed).isZero();
+        Duration before = test.client.leaseRemaining();
+        test.releaseCallbacks();
+        test.loop.runReady();
+
+        assertThat(test.client.leaseRemaining()).isGreaterThanOrEqualTo(before);
+    }
+
+    @Test
     void theLeaseCountsFromTheSendingAndKeepsAMargin() {
         TestClient test = new TestClient(1).connected();
 
