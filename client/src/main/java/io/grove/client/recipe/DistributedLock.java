@@ -218,10 +218,11 @@ public final class DistributedLock {
         }
 
         /**
-         * Completes when the lock is no longer certain: the lease has run out, the session has ended, the lock is
-         * released, or another client has deleted its znode. A lost connection alone does not end the lock. After the
-         * end of the lease the library deletes the znode, so that the lock passes on even if the session survives; a
-         * later release is harmless. Completes once, not always on the callback thread.
+         * Completes when the holder has to stop: only a fifth of the session's timeout is left of the lease, the session
+         * has ended, the lock is released, or another client has deleted its znode. A move to another member does not
+         * take so long. After that fifth the library deletes the znode, so that the lock passes on even if the session
+         * survives; a later release is harmless. A holder that never calls this method keeps the lock until the lease
+         * has run out. Completes once, not always on the callback thread.
          */
         public CompletableFuture<Void> lost() {
             return place.lost();

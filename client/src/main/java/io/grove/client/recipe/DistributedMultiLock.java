@@ -80,9 +80,9 @@ public final class DistributedMultiLock {
         }
         var unusedAll = all.thenAccept(token -> {
             Held held = new Held(places, token);
-            if (held.lost.isDone()) {
+            if (!held.isCertain()) {
                 result.completeExceptionally(new GroveException(
-                        Reason.NO_NODE, "one of the locks " + paths + " was deleted during the wait for the others"));
+                        Reason.NO_NODE, "one of the locks " + paths + " was lost during the wait for the others"));
             } else if (!result.complete(held)) {
                 held.close();
             }
@@ -99,15 +99,11 @@ public final class DistributedMultiLock {
     public static final class Held implements AutoCloseable {
         private final List<QueuePlace> places;
         private final long fencingToken;
-        private final CompletableFuture<Void> lost = new CompletableFuture<>();
 
         Held(List<QueuePlace> places, long fencingToken) {
             this.places = places;
             this.fencingToken = fencingToken;
-            for (QueuePlace place : places) {
-                var unused = place.lost().thenRun(() -> lost.complete(null));
-                place.endWithLease();
-            }
+            places.forEach(QueuePlace::endWithLease);
         }
 
         /** The conditions for a {@code commit}, one for each lock, like {@link DistributedLock.Held#check()}. */
@@ -127,7 +123,8 @@ public final class DistributedMultiLock {
 
         /** Completes when one of the locks is no longer certain, like {@link DistributedLock.Held#lost()}. */
         public CompletableFuture<Void> lost() {
-            return lost.copy();
+            CompletableFuture<?>[] each = places.stream().map(QueuePlace::lost).toArray(CompletableFuture<?>[]::new);
+            return CompletableFuture.anyOf(each).thenRun(() -> {});
         }
 
         /** Releases the locks; completes like {@link DistributedLock.Held#release()}, when all znodes are gone. */

@@ -1,9 +1,11 @@
 package io.grove.client.recipe;
 
 import io.grove.client.GroveClient;
+import io.grove.client.SessionInfo;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Runs an action once, when no more than a reserve is left of a client's lease. The action runs on a thread of the
@@ -11,17 +13,33 @@ import java.util.concurrent.TimeUnit;
  */
 final class LeaseAlarm {
     private final GroveClient client;
-    private final Duration reserve;
+    private final Supplier<Duration> reserve;
     private final Runnable action;
     private volatile boolean isCancelled;
 
     /** Completes when the lease may have come down to the reserve. To complete it earlier frees its timer. */
     private volatile CompletableFuture<Boolean> due = CompletableFuture.completedFuture(false);
 
-    LeaseAlarm(GroveClient client, Duration reserve, Runnable action) {
+    private LeaseAlarm(GroveClient client, Supplier<Duration> reserve, Runnable action) {
         this.client = client;
         this.reserve = reserve;
         this.action = action;
+    }
+
+    /** An alarm for the end of the lease. */
+    static LeaseAlarm atEnd(GroveClient client, Runnable action) {
+        return new LeaseAlarm(client, () -> Duration.ZERO, action);
+    }
+
+    /** An alarm whose reserve is one of this number of parts of the session's timeout. */
+    static LeaseAlarm atPart(GroveClient client, int parts, Runnable action) {
+        return new LeaseAlarm(
+                client,
+                () -> client.session()
+                        .map(SessionInfo::timeout)
+                        .orElse(Duration.ZERO)
+                        .dividedBy(parts),
+                action);
     }
 
     /** Call it once. Has no effect after {@link #cancel}. */
@@ -29,7 +47,7 @@ final class LeaseAlarm {
         if (isCancelled) {
             return;
         }
-        long leftNanos = client.leaseRemaining().minus(reserve).toNanos();
+        long leftNanos = client.leaseRemaining().minus(reserve.get()).toNanos();
         if (leftNanos <= 0) {
             Delays.run(0, action);
             return;

@@ -1,10 +1,8 @@
 package io.grove.client.recipe;
 
 import io.grove.client.GroveClient;
-import io.grove.client.SessionInfo;
 import io.grove.client.recipe.DistributedLock.Held;
 import io.grove.client.recipe.DistributedLock.Work;
-import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
@@ -21,9 +19,7 @@ final class LeasedWork {
 
     LeasedWork(GroveClient client, Held held) {
         this.held = held;
-        Duration reserve =
-                client.session().map(SessionInfo::timeout).orElse(Duration.ZERO).dividedBy(3);
-        this.alarm = new LeaseAlarm(client, reserve, this::interrupt);
+        this.alarm = LeaseAlarm.atPart(client, 3, this::interrupt);
     }
 
     void run(Work work) throws Exception {

@@ -15,7 +15,6 @@ import io.grove.client.WatchEvent;
 import io.grove.client.WatchListener;
 import io.grove.client.WatchMode;
 import io.grove.client.WatchOptions;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -48,7 +47,7 @@ final class QueuePlace {
     private final String queue;
     private final Claim claim;
     private final Contenders contenders;
-    private final LeaseAlarm leaseEnd;
+    private final HoldingTime holding;
     private final CompletableFuture<Created> created = new CompletableFuture<>();
     private final CompletableFuture<Long> first = new CompletableFuture<>();
     private final CompletableFuture<Void> lost = new CompletableFuture<>();
@@ -90,7 +89,7 @@ final class QueuePlace {
         this.queue = queue;
         this.claim = claim;
         this.contenders = new Contenders(this.client, queue, claim);
-        this.leaseEnd = new LeaseAlarm(client, Duration.ZERO, this::abandon);
+        this.holding = new HoldingTime(client, () -> lost.complete(null), this::abandon);
         client.addSessionListener(sessionListener);
         int places = claim.places();
         CreateOptions options = places == 0 ? OPTIONS : OPTIONS.withTurn(new TurnWatch(places, this::said));
@@ -163,8 +162,9 @@ final class QueuePlace {
         return behind;
     }
 
-    /** Completes when it is no longer certain that this place is the first. */
+    /** Completes when it is no longer certain that this place is the first, or soon will not be. */
     CompletableFuture<Void> lost() {
+        holding.warnEarly();
         return lost.copy();
     }
 
@@ -184,7 +184,7 @@ final class QueuePlace {
 
     /** From now on the place is abandoned when the lease runs out. A place that only waits outlasts that. */
     void endWithLease() {
-        leaseEnd.set();
+        holding.begin();
     }
 
     boolean isCertain() {
@@ -234,7 +234,7 @@ final class QueuePlace {
     /** The reason is made only for those who still wait: its stack trace would slow down each release of a lock. */
     private void end(Supplier<Throwable> why) {
         client.removeSessionListener(sessionListener);
-        leaseEnd.cancel();
+        holding.cancel();
         lost.complete(null);
         if (!first.isDone()) {
             first.completeExceptionally(Failures.cause(why.get()));

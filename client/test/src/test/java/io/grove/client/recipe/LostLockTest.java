@@ -81,6 +81,18 @@ class LostLockTest {
     }
 
     @Test
+    void aHolderThatListensIsWarnedEarlyAndLeavesTheQueueAlthoughItsLeaseLasts(GroveClient one, GroveClient two)
+            throws Exception {
+        Held listening = new DistributedLock(leased(one), "/a").acquire(SOON);
+        Held other = new DistributedLock(leased(one), "/b").acquire(SOON);
+
+        assertThat(listening.lost()).succeedsWithin(SOON);
+
+        assertThat(new DistributedLock(two, "/a").acquireAsync()).succeedsWithin(SOON);
+        assertThat(other.isCertain()).isTrue();
+    }
+
+    @Test
     void aLockIsNotHandedOverWithoutALease(GroveClient client) {
         lease.set(Duration.ZERO);
         CountedCalls looks = new CountedCalls("childrenPage");
