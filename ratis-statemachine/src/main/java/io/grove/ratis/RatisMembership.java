@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -38,6 +39,7 @@ final class RatisMembership {
     private final RaftServer.Division division;
     private final ClientId clientId = ClientId.randomId();
     private final AtomicLong callId = new AtomicLong();
+    private final AtomicInteger changes = new AtomicInteger();
     private final List<Member> named;
     private volatile @Nullable Listed listed;
 
@@ -123,8 +125,16 @@ final class RatisMembership {
                 .setServersInNewConf(RaftPeers.voters(to, admission))
                 .setListenersInNewConf(RaftPeers.listeners(to, admission))
                 .build();
-        return outcome(() -> server.setConfigurationAsync(new SetConfigurationRequest(
+        changes.incrementAndGet();
+        CompletableFuture<Void> outcome = outcome(() -> server.setConfigurationAsync(new SetConfigurationRequest(
                 clientId, division.getId(), groupId(), callId.incrementAndGet(), arguments)));
+        CompletableFuture<Void> unused = outcome.whenComplete((done, failure) -> changes.decrementAndGet());
+        return outcome;
+    }
+
+    /** Whether Ratis still works on a change that was requested here. */
+    boolean isChanging() {
+        return changes.get() > 0;
     }
 
     CompletableFuture<Void> transferLeadership(MemberId heir, long timeoutMs) {

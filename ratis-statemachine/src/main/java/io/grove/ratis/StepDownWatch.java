@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Ends a leadership that has lost its majority. Ratis does that after one election timeout, but not while it fills a
- * new member, which can take hours; this class waits for two. One thread calls {@link #tick}, several times a second.
+ * new member, which can take hours. Then this class does it, after two. One thread calls {@link #tick}, several times a second.
  */
 final class StepDownWatch {
     private static final Logger LOG = LoggerFactory.getLogger(StepDownWatch.class);
@@ -34,11 +34,12 @@ final class StepDownWatch {
     void tick() {
         DivisionInfo info = division.getInfo();
         long term = info.getCurrentTerm();
-        if (!info.isLeader()) {
+        if (!info.isLeader() || !membership.isChanging()) {
             return;
         }
         long nowNanos = Timestamp.currentTimeNanos();
-        long limitMs = 2L * timing.electionTimeoutMaxMs();
+        // Not the configured timeout: it is longer after a slow start.
+        long limitMs = 2L * division.properties().maxRpcTimeoutMs();
         long sinceNanos = nowNanos - TimeUnit.MILLISECONDS.toNanos(limitMs);
         if (term != watchedTerm) {
             watchedTerm = term;
