@@ -125,7 +125,7 @@ class ProgramsIT {
         Path file = folder.resolve("pids");
         String job = "p='echo $$ >> \"$0\"; exec sleep 1000'; (sh -c \"$p\" \"$1\" &);"
                 + " (setsid env -i sh -c \"$p\" \"$1\" &); exec sh -c \"$p\" \"$1\"";
-        List<String> words = new ArrayList<>(List.of("/jobs/c", "--"));
+        List<String> words = new ArrayList<>(List.of("/jobs/c", "--", "env", "-u", "GROVE_JOB_MARKS"));
         words.addAll(Distribution.launcher()
                 .command(List.of("lock", "/jobs/inner", "--servers", server, "--"))
                 .command());

@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * A shell that kills the processes of a job when this process ends in any way, also by SIGKILL. It reads its commands
@@ -26,10 +27,13 @@ final class Keeper implements AutoCloseable {
     /** Returns when the shell watches over the processes with this mark. */
     static Keeper start(Mark mark) throws IOException {
         // Nothing in these words says "grove", so that a kill of all processes of that name spares the shell.
-        Process shell = new ProcessBuilder(Wrappers.inOwnSession(List.of("/bin/sh", "-s", "job-keeper", mark.digits())))
+        ProcessBuilder builder = new ProcessBuilder(
+                        Wrappers.inOwnSession(List.of("/bin/sh", "-s", "job-keeper", mark.digits())))
                 .directory(new File("/"))
-                .redirectError(Redirect.DISCARD)
-                .start();
+                .redirectError(Redirect.DISCARD);
+        // Other variables could set options of the shell, or export its own variables, with the mark, to its helpers.
+        builder.environment().keySet().retainAll(Set.of("PATH"));
+        Process shell = builder.start();
         try (InputStream script = Objects.requireNonNull(Keeper.class.getResourceAsStream(SCRIPT), SCRIPT);
                 InputStream answer = shell.getInputStream()) {
             script.transferTo(shell.getOutputStream());

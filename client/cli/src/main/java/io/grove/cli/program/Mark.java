@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Pattern;
 
 /**
  * A random number that all processes of a job inherit, whatever becomes of their parent, process group and session.
@@ -15,6 +16,7 @@ import java.util.concurrent.ThreadLocalRandom;
 record Mark(String digits) {
     private static final String VARIABLE = "GROVE_JOB_MARKS";
     private static final long LEAST = 100_000_000_000_000_000L;
+    private static final Pattern IN_LOCKS = Pattern.compile("Max file locks +[0-9]{18} ");
 
     static Mark random() {
         return new Mark(Long.toString(ThreadLocalRandom.current().nextLong(LEAST, 10 * LEAST)));
@@ -24,7 +26,8 @@ record Mark(String digits) {
     List<String> on(List<String> words) {
         // Linux does not enforce the limit of file locks. A job within a job leaves that one to the outermost, and gets
         // thousands of years of real-time scheduling instead.
-        return Wrappers.withLimit(System.getenv(VARIABLE) == null ? "locks" : "rttime", digits, words);
+        String limits = Processes.file(ProcessHandle.current().pid(), "limits");
+        return Wrappers.withLimit(IN_LOCKS.matcher(limits).find() ? "rttime" : "locks", digits, words);
     }
 
     /** These variables and the mark. */

@@ -102,6 +102,18 @@ class LeaseGuardTest {
         assertThat(outcome.get(20, TimeUnit.SECONDS)).isEmpty();
     }
 
+    /** With an exported variable {@code mark} it would find its own helpers for ever. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void theKeeperDoesNotDependOnTheEnvironment() throws Exception {
+        job = Job.start(List.of("true"), Map.of(), outlived::complete);
+
+        assertThat(ProcessHandle.current().children().map(ProcessHandle::pid))
+                .filteredOn(pid -> Processes.file(pid, "cmdline").contains("job-keeper"))
+                .map(pid -> Processes.file(pid, "environ").replaceAll("=[^\0]*\0", " "))
+                .containsExactly("PATH ");
+    }
+
     @Test
     void aLeaseThatIsRenewedEndsNothing() throws Exception {
         CompletableFuture<OptionalInt> outcome =
