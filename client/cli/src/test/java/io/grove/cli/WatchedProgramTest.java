@@ -82,6 +82,10 @@ class WatchedProgramTest {
         return Files.exists(file) ? Files.readAllLines(file) : List.of();
     }
 
+    private void awaitPosition(Position position) {
+        await().atMost(SOON).untilAsserted(() -> assertThat(resume.read()).contains(position));
+    }
+
     @Test
     void aProgramRunsOnceForEachEventWithItsData() throws Exception {
         ChangeRunner runner = runner(words, Duration.ZERO, null, new Position(4, 0));
@@ -97,7 +101,8 @@ class WatchedProgramTest {
         ChangeRunner first = runner(words, Duration.ZERO, resume, new Position(4, 0));
         first.changed(event(5, "a"));
         first.changed(event(5, "b"));
-        Position last = resume.read().orElseThrow();
+        Position last = new Position(5, 2);
+        awaitPosition(last);
         assertThat(last.watchedFrom()).isEqualTo(4);
 
         ChangeRunner second = runner(words, Duration.ZERO, resume, last);
@@ -108,7 +113,7 @@ class WatchedProgramTest {
 
         assertThat(runs()).map(run -> run.substring(run.length() - 1)).containsExactly("a", "b", "c", "d");
         second.progressed(9);
-        assertThat(resume.read()).contains(new Position(9, 0));
+        awaitPosition(new Position(9, 0));
     }
 
     @Test
@@ -140,6 +145,7 @@ class WatchedProgramTest {
         runner.changed(new WatchEvent(WatchEvent.Type.DATA_CHANGED, "/gone", 7));
         runner.changed(new WatchEvent(WatchEvent.Type.DELETED, "/gone", 8));
         runner.changed(event(9, "kept"));
+        awaitPosition(new Position(9, 1));
 
         assertThat(runs())
                 .containsExactly(
@@ -148,16 +154,51 @@ class WatchedProgramTest {
     }
 
     @Test
-    void aFailedRunIsHandledAndOneThatASignalHasEndedIsNot() throws Exception {
+    void aFailedRunIsHandledAndAnInterruptedOneIsRepeated() throws Exception {
         ChangeRunner runner = runner(script("eval \"$(cat)\""), Duration.ZERO, resume, new Position(4, 0));
 
-        runner.changed(event(5, "exit 7"));
-        runner.changed(event(6, "kill -KILL $$"));
-        runner.changed(event(7, "true"));
-        runner.progressed(9);
+        runner.changed(event(5, "exit 141"));
+        runner.changed(event(6, "[ -e \"$1\" ] || { touch \"$1\"; kill -KILL $$; }; echo six >> \"$1\""));
+        runner.changed(event(7, "echo seven >> \"$1\""));
 
-        assertThat(resume.read()).contains(new Position(5, 1));
-        assertThat(remarks).hasSize(2).first().isEqualTo("sh ended with exit code 7 at DATA_CHANGED of /a");
+        awaitPosition(new Position(7, 1));
+        assertThat(runs()).containsExactly("six", "seven");
+        assertThat(remarks)
+                .containsExactly(
+                        "sh ended with exit code 141 at DATA_CHANGED of /a",
+                        "sh ended with exit code 137 at DATA_CHANGED of /a; the run is repeated");
+    }
+
+    @Test
+    void runsThatAreAlwaysInterruptedEndTheWatchBeforeTheirEvent() throws Exception {
+        ChangeRunner runner = runner(script("eval \"$(cat)\""), Duration.ZERO, resume, new Position(4, 0));
+        runner.changed(event(5, "true"));
+        awaitPosition(new Position(5, 1));
+
+        runner.changed(event(6, "echo six >> \"$1\"; kill -KILL $$"));
+        runner.changed(event(7, "echo seven >> \"$1\""));
+
+        assertThat(runner.done()).failsWithin(SOON).withThrowableThat().withMessageContaining("interrupted 3 times");
+        assertThat(runs()).containsExactly("six", "six", "six");
+        assertPositionStays(Optional.of(new Position(5, 1)));
+    }
+
+    /** As when both get one signal, and the program is quicker to exit with 0. */
+    @Test
+    void aRunThatEndsJustBeforeTheStopIsNotHandled() {
+        ChangeRunner runner = runner(List.of("true"), Duration.ZERO, resume, new Position(4, 0));
+
+        // The runner writes under this lock, so that a slow machine can't come in between.
+        synchronized (runner) {
+            runner.changed(event(5, ""));
+            runner.stop();
+        }
+
+        assertPositionStays(Optional.empty());
+    }
+
+    private void assertPositionStays(Optional<Position> position) {
+        await().atMost(SOON).during(Duration.ofMillis(400)).until(resume::read, position::equals);
     }
 
     @Test
@@ -177,7 +218,7 @@ class WatchedProgramTest {
         assertThat(callback.isAlive()).isFalse();
         assertThat(runner.done().get(20, TimeUnit.SECONDS)).isNull();
         runner.progressed(9);
-        assertThat(resume.read()).isEmpty();
+        assertPositionStays(Optional.empty());
     }
 
     @Test

@@ -7,9 +7,13 @@ import io.grove.client.WatchListener;
 import io.grove.client.Znode;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -22,12 +26,13 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class ChangeRunner implements WatchListener {
-    /** Exit codes of a program that a signal has ended. */
-    private static final int SIGNALLED_MIN = 129;
+    /** Exit codes after HUP, INT, QUIT, KILL and TERM. Others, such as SEGV and PIPE, are failures of the program. */
+    private static final Set<Integer> INTERRUPTED = Set.of(129, 130, 131, 137, 143);
 
-    private static final int SIGNALLED_MAX = 159;
+    /** So many interrupted runs for one event end the watch. */
+    private static final int ATTEMPTS_MAX = 3;
 
-    /** A signal to the whole process group can make the program fail before {@link #stop} is called. */
+    /** A signal to the whole process group can end the program, with any exit code, before {@link #stop} is called. */
     private static final long SIGNAL_DELAY_MS = 250;
 
     /** How long the program may take to end after {@link #stop}; the process waits 5 s for its command. */
@@ -50,8 +55,8 @@ public final class ChangeRunner implements WatchListener {
     private boolean isScheduled;
     private @Nullable Program program;
 
-    /** Whether a run was interrupted, so that the file has to stay before its event. */
-    private boolean isOwing;
+    /** The positions of the last {@link #SIGNAL_DELAY_MS}, oldest first. */
+    private final Queue<Position> unwritten = new ArrayDeque<>();
 
     private record Change(WatchEvent event, RunInput input, Position position) {}
 
@@ -82,8 +87,8 @@ public final class ChangeRunner implements WatchListener {
     }
 
     /**
-     * Completes when no further program will start: exceptionally if it or its input can't be had, or the watch has
-     * ended.
+     * Completes when no further program will start: exceptionally if it or its input can't be had, its runs for one
+     * event are interrupted again and again, or the watch has ended.
      */
     public CompletableFuture<Void> done() {
         return done.copy();
@@ -94,7 +99,6 @@ public final class ChangeRunner implements WatchListener {
         done.complete(null);
         Program running = program;
         if (running != null) {
-            isOwing = true;
             running.terminate();
             CompletableFuture.delayedExecutor(STOP_LIMIT_MS, TimeUnit.MILLISECONDS)
                     .execute(running::kill);
@@ -115,7 +119,7 @@ public final class ChangeRunner implements WatchListener {
     /** Runs the program for the state at the start, and waits for its end. */
     public void runInitial(String path) {
         try {
-            var unused = run("INITIAL", path, handledBefore.zxid(), RunInput.current(path, reader));
+            run("INITIAL", path, handledBefore.zxid(), RunInput.current(path, reader));
         } catch (GroveException e) {
             done.completeExceptionally(e);
         }
@@ -194,17 +198,43 @@ public final class ChangeRunner implements WatchListener {
 
     private void run(Change change) {
         WatchEvent event = change.event();
-        if (run(event.type().name(), event.path(), event.zxid(), change.input())) {
-            handled(change.position());
+        run(event.type().name(), event.path(), event.zxid(), change.input());
+        handled(change.position());
+    }
+
+    /** Returns when the event is handled, or this runner is done. With a file, an interrupted run is repeated. */
+    private void run(String type, String path, long zxid, RunInput input) {
+        for (int attempt = 1; ; attempt++) {
+            int code = runOnce(type, path, zxid, input).orElse(0);
+            boolean isRepeated = file != null && INTERRUPTED.contains(code);
+            if (isRepeated) {
+                done.handle((stopped, failure) -> true)
+                        .completeOnTimeout(false, SIGNAL_DELAY_MS, TimeUnit.MILLISECONDS)
+                        .join();
+            }
+            if (code == 0 || done.isDone()) {
+                return;
+            }
+            String ending = words.get(0) + " ended with exit code " + code + " at " + type + " of " + path;
+            if (!isRepeated) {
+                remarks.accept(ending);
+                return;
+            }
+            if (attempt == ATTEMPTS_MAX) {
+                done.completeExceptionally(new IOException(ending + ", and was interrupted " + attempt
+                        + " times; the next start resumes before this event"));
+                return;
+            }
+            remarks.accept(ending + "; the run is repeated");
         }
     }
 
-    /** Runs the program and waits for its end. Returns whether it was started and not ended by a signal. */
-    private boolean run(String type, String path, long zxid, RunInput input) {
+    /** Runs the program and waits for its exit code; empty when it was not started. */
+    private OptionalInt runOnce(String type, String path, long zxid, RunInput input) {
         Program started;
         synchronized (this) {
             if (done.isDone()) {
-                return false;
+                return OptionalInt.empty();
             }
             try {
                 started = Program.startWithInput(
@@ -221,34 +251,33 @@ public final class ChangeRunner implements WatchListener {
                         input.data());
             } catch (CannotStartException e) {
                 done.completeExceptionally(e);
-                return false;
+                return OptionalInt.empty();
             }
             program = started;
         }
         int code = started.ended().join();
-        boolean isSignalled = code >= SIGNALLED_MIN && code <= SIGNALLED_MAX;
-        if (code != 0 && file != null) {
-            done.handle((stopped, failure) -> true)
-                    .completeOnTimeout(false, SIGNAL_DELAY_MS, TimeUnit.MILLISECONDS)
-                    .join();
-        }
-        if (code != 0 && !done.isDone()) {
-            remarks.accept(words.get(0) + " ended with exit code " + code + " at " + type + " of " + path
-                    + (isSignalled && file != null ? "; the next start resumes before this event" : ""));
-        }
         synchronized (this) {
             program = null;
-            isOwing |= isSignalled;
         }
-        return !isSignalled;
+        return OptionalInt.of(code);
     }
 
+    /** The file gets the position when it is clear that no signal to this process has cut the run short. */
     private synchronized void handled(Position position) {
-        if (file == null || isOwing) {
+        if (file != null) {
+            unwritten.add(position);
+            CompletableFuture.delayedExecutor(SIGNAL_DELAY_MS, TimeUnit.MILLISECONDS)
+                    .execute(() -> writeOldest(file));
+        }
+    }
+
+    private synchronized void writeOldest(ResumeFile to) {
+        Position position = unwritten.remove();
+        if (done.isDone()) {
             return;
         }
         try {
-            file.write(position);
+            to.write(position);
         } catch (IOException e) {
             done.completeExceptionally(e);
         }
