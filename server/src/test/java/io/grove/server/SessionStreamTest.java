@@ -11,6 +11,8 @@ import io.grove.api.v1.AddWatchRequest;
 import io.grove.api.v1.ConnectRequest;
 import io.grove.api.v1.CreateMode;
 import io.grove.api.v1.CreateRequest;
+import io.grove.api.v1.CreateResponse;
+import io.grove.api.v1.DeleteTreeRequest;
 import io.grove.api.v1.ErrorReason;
 import io.grove.api.v1.EventType;
 import io.grove.api.v1.ExistsRequest;
@@ -24,6 +26,8 @@ import io.grove.api.v1.Response;
 import io.grove.api.v1.SetRequest;
 import io.grove.api.v1.SyncRequest;
 import io.grove.api.v1.TreeServiceGrpc;
+import io.grove.api.v1.Turn;
+import io.grove.api.v1.TurnWatch;
 import io.grove.api.v1.WatchEvent;
 import io.grove.api.v1.WatchMode;
 import io.grove.server.testing.StreamClient;
@@ -217,6 +221,33 @@ class SessionStreamTest {
         assertThat(second.response(2).getCreate().getPath())
                 .isNotEqualTo(once.getCreate().getPath());
         assertThat(first.failure().getStatus().getCode()).isEqualTo(Status.Code.FAILED_PRECONDITION);
+    }
+
+    @Test
+    void aCreateThatIsSentAgainDoesNotGetTheTurnOfANamesake() {
+        CreateRequest contender = CreateRequest.newBuilder()
+                .setPath("/namesake/lock-")
+                .setMode(CreateMode.CREATE_MODE_EPHEMERAL_SEQUENTIAL)
+                .setTurn(TurnWatch.newBuilder().setWatchId(1))
+                .build();
+        StreamClient first = StreamClient.open(channel(), 30_000);
+        Opened opened = first.opened();
+        first.send(write(1, 1, create("/namesake", "")), write(2, 2, contender));
+        CreateResponse deleted = first.response(2).getCreate();
+        var unused = tree().deleteTree(
+                        DeleteTreeRequest.newBuilder().setPath("/namesake").build());
+        StreamClient other = StreamClient.open(channel(), 30_000);
+        other.send(write(1, 1, create("/namesake", "")), write(2, 2, contender));
+        Response holder = other.response(2);
+        assertThat(holder.getCreate().getPath()).isEqualTo(deleted.getPath());
+        assertThat(holder.getCreate().getTurn()).isEqualTo(Turn.TURN_COME);
+
+        StreamClient again = StreamClient.attach(channel(), opened.getSession(), holder.getZxid());
+        again.opened();
+        again.send(write(2, 2, contender));
+
+        assertThat(again.response(2).getCreate())
+                .isEqualTo(deleted.toBuilder().clearTurn().build());
     }
 
     @Test
