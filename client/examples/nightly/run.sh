@@ -17,4 +17,4 @@ done
 wait "${machines[@]}"
 
 cat "$REPORT"
-[[ "$(grep -c failed "$REPORT")" == 1 && "$(grep -c done "$REPORT")" == 1 ]] || { echo "not done once" >&2; exit 1; }
+[[ "$(grep -c failed "$REPORT")" == 1 && "$(grep -c 'done' "$REPORT")" == 1 ]] || { echo "not done once" >&2; exit 1; }
