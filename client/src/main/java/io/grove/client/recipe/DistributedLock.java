@@ -218,7 +218,7 @@ public final class DistributedLock {
         }
 
         /**
-         * Completes when the holder has to stop: only a fifth of the session's timeout is left of the lease, the session
+         * Completes when the holder has to stop: only a fifth of the session timeout is left of the lease, the session
          * has ended, the lock is released, or another client has deleted its znode. A move to another member does not
          * take so long. After that fifth the library deletes the znode, so that the lock passes on even if the session
          * survives; a later release is harmless. A holder that never calls this method keeps the lock until the lease

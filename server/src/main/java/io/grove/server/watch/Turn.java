@@ -100,7 +100,7 @@ public record Turn(ZnodePath queue, String prefix, int places) {
                 && slots(child.getValue()).equals(slots);
     }
 
-    /** Searches the children on both sides of the queue, which ends with this name unless its request is a repeated one. */
+    /** Searches the children on both sides of the queue, which ends with this name unless its request was repeated. */
     private boolean mayHaveForeign(PersistentSortedMap<String, Znode> children, String last) {
         Iterator<Map.Entry<String, Znode>> below =
                 children.descendingBefore(lowest()).iterator();
