@@ -31,10 +31,12 @@ type fakeMember struct {
 	members        []string
 	refusal        string // The reason with which it refuses each stream.
 	isOutOfContact bool
+	hasNoRoom      bool // It refuses each watch.
 	onClose        func()
 
 	address    string
 	isSilent   atomic.Bool // It answers no heartbeats.
+	isDeleted  atomic.Bool // No znode exists.
 	heartbeats atomic.Int32
 	streams    atomic.Int32
 	peers      sync.Map
@@ -132,6 +134,17 @@ func (f *fakeMember) response(request *grovev1.Request) *grovev1.Response {
 		response.Result = &grovev1.Response_Create{Create: &grovev1.CreateResponse{
 			Path: create.Path + "0000000001", Stat: &grovev1.Stat{Czxid: fakeZxid}, Turn: grovev1.Turn_TURN_COME,
 		}}
+	}
+	if request.GetAddWatch() != nil && f.hasNoRoom {
+		response.Result = &grovev1.Response_Error{Error: &grovev1.Error{
+			Reason: grovev1.ErrorReason_ERROR_REASON_OVERLOADED, Metadata: map[string]string{"limited_by": "watches"},
+		}}
+	}
+	if create := response.GetCreate(); create != nil && f.hasNoRoom {
+		create.Turn = grovev1.Turn_TURN_UNSPECIFIED
+	}
+	if request.GetExists() != nil && !f.isDeleted.Load() {
+		response.Result = &grovev1.Response_Exists{Exists: &grovev1.ExistsResponse{Stat: &grovev1.Stat{Czxid: fakeZxid}}}
 	}
 	if deletion := request.GetDelete(); deletion != nil {
 		f.deletions <- deletion

@@ -77,6 +77,19 @@ func TestTheLeaseEndsBeforeTheSessionIsClosed(t *testing.T) {
 	equal(t, <-atClose, 0)
 }
 
+func TestAWatchWithoutRoomFailsAlone(t *testing.T) {
+	ctx := begin(t)
+	member := (&fakeMember{timeout: sessionTimeout, limit: testLimit, hasNoRoom: true}).start(t)
+	client := openAtFake(ctx, t, member.address)
+	held := must(client.Lock(ctx, "/lock"))(t)
+	_, err := client.Watch(ctx, "/a")
+	fails(t, err, grove.ErrOverloaded)
+	check(held.Context().Err())
+	member.isDeleted.Store(true)
+	until(t, "the lock is lost", func() bool { return held.Context().Err() != nil })
+	equal(t, member.streams.Load(), 1)
+}
+
 func TestAnOnlyAddressIsDialedAgain(t *testing.T) {
 	for name, member := range map[string]*fakeMember{
 		"silent":                         {timeout: shortTimeout, limit: shortTimeout / 5},

@@ -179,6 +179,11 @@ func (c *Client) watchUntilGone(ctx context.Context, path string, czxid int64) e
 	select {
 	case <-w.registered:
 	case <-w.ended:
+		if errors.Is(w.err, ErrOverloaded) { // The member has no room for a watch, so each attempt reads the znode.
+			if isThere, err := c.isThere(ctx, path, czxid); err != nil || !isThere {
+				return err
+			}
+		}
 		return w.err
 	}
 	for {

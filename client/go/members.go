@@ -9,6 +9,7 @@ import (
 const (
 	firstDelay = 50 * time.Millisecond
 	delayMax   = time.Second
+	limitMin   = 200 * time.Millisecond
 	// The requested session timeout may be far below the one that the ensemble grants.
 	openingTimeoutMin = 6 * time.Second
 )
@@ -59,11 +60,15 @@ func newMembers(names []string, isLearning bool) members {
 // attached notes that the present address serves the session.
 func (m *members) attached(isLocal bool) {
 	m.isCurrentLocal, m.isServing, m.failures = isLocal, true, 0
+	for _, a := range m.learned.addresses {
+		a.hasDenied = false
+	}
 }
 
-// learn replaces the learned addresses by those that the present member has named.
+// learn replaces the learned addresses by those that the present member has named. An empty list, as from a member of an
+// earlier version, says nothing.
 func (m *members) learn(names []string) {
-	if !m.isLearning {
+	if !m.isLearning || len(names) == 0 {
 		return
 	}
 	names = slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(names))), func(name string) bool {
@@ -73,9 +78,13 @@ func (m *members) learn(names []string) {
 	m.learned = newRing(names, true)
 }
 
-// limits returns the times to connect, and then to open or attach the session. Several addresses have a turn before a
-// session expires, and more time in each round; opening may always take long, because nothing can expire yet.
-func (m *members) limits(timeout time.Duration, hasSession bool) (connect, open time.Duration) {
+// limits returns the times to connect, and then to open or attach the session. They shrink with the lease, because a
+// balancer may lead to a silent member repeatedly, and grow with each round only after it. Opening may always take long,
+// because nothing can expire yet.
+func (m *members) limits(timeout time.Duration, hasSession bool, lease time.Duration) (connect, open time.Duration) {
+	if lease > 0 {
+		return max(limitMin, timeout/12, min(timeout/6, lease/3)), max(limitMin, timeout/6, min(timeout/3, lease/2))
+	}
 	if !hasSession {
 		timeout = max(timeout, openingTimeoutMin)
 	}
@@ -87,9 +96,12 @@ func (m *members) limits(timeout time.Duration, hasSession bool) (connect, open 
 	return connect, connect
 }
 
-// failed moves to the next address, and returns the time to wait before.
-func (m *members) failed() time.Duration {
+// failed moves to the next address, and returns the time to wait before, which is short while a lease remains.
+func (m *members) failed(timeout, lease time.Duration) time.Duration {
 	most := min(delayMax, firstDelay<<m.rounds())
+	if lease > 0 {
+		most = min(most, timeout/24)
+	}
 	if m.current.isLearned || len(m.learned.addresses) == 0 {
 		m.current = m.configured.next()
 	} else {
@@ -99,7 +111,7 @@ func (m *members) failed() time.Duration {
 		m.failures++
 	}
 	m.isServing = false
-	return rand.N(most)
+	return rand.N(most + 1)
 }
 
 // round returns the number of attempts in which every address has had a turn.

@@ -24,7 +24,7 @@ func same(t *testing.T, got any, want string) {
 // attempts returns the addresses of the next attempts, which all fail.
 func attempts(m *members, count int) (names []string) {
 	for range count {
-		m.failed()
+		m.failed(time.Minute, 0)
 		names = append(names, m.current.name)
 	}
 	return names
@@ -41,6 +41,7 @@ func TestConfiguredAndLearnedAddressesAlternate(t *testing.T) {
 
 	m.attached(true)
 	m.learn([]string{"127.0.0.1:1"})
+	m.learn(nil) // A member of an earlier version.
 	same(t, attempts(&m, 2), "[127.0.0.1:1 balancer:1]")
 
 	m = newMembers([]string{"balancer:1"}, false)
@@ -53,11 +54,21 @@ func TestAnAttemptCostsASixthOfTheTimeoutInTheFirstRound(t *testing.T) {
 	m.attached(false)
 	var limits []time.Duration
 	for range 8 {
-		m.failed() // The first is the end of the stream, not an attempt.
-		connect, _ := m.limits(6*time.Second, true)
+		m.failed(time.Minute, 0) // The first is the end of the stream, not an attempt.
+		connect, _ := m.limits(6*time.Second, true, 0)
 		limits = append(limits, connect)
 	}
 	same(t, limits, "[1s 1s 2s 2s 4s 4s 4s 4s]")
+}
+
+func TestSeveralAttemptsFitIntoTheLease(t *testing.T) {
+	m := newMembers([]string{"balancer:1"}, true)
+	for range 100 {
+		same(t, m.failed(6*time.Second, time.Second) <= 250*time.Millisecond, "true")
+	}
+	for lease, want := range map[time.Duration]string{5000: "1s 2s", 2400: "800ms 1.2s", 1000: "500ms 1s"} {
+		same(t, fmt.Sprint(m.limits(6*time.Second, true, lease*time.Millisecond)), want)
+	}
 }
 
 func TestEachAddressOfANameHasItsTurn(t *testing.T) {

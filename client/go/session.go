@@ -199,7 +199,7 @@ func (s *session) run(ctx context.Context) {
 		}
 		s.window.broken()
 		s.watches.loseTurns()
-		delay := s.members.failed()
+		delay := s.members.failed(s.pulse.timeout, s.lease.Load().remaining())
 		s.mu.Unlock()
 		s.config.Logger.Info("grove: stream ended", "reason", problem)
 		if ms, err := strconv.Atoi(problem.Metadata["retry_after_ms"]); err == nil {
@@ -268,9 +268,7 @@ func (s *session) take(frame *grovev1.ConnectResponse) *Error {
 		if sent, counts := s.pulse.answered(); counts {
 			s.lease.extend(sent, s.pulse.timeout)
 		}
-		if len(content.HeartbeatAck.Members) > 0 {
-			s.members.learn(content.HeartbeatAck.Members)
-		}
+		s.members.learn(content.HeartbeatAck.Members)
 	case *grovev1.ConnectResponse_ContactChanged:
 		s.pulse.isOutOfContact = !content.ContactChanged.InContact && !s.pulse.isConfirming()
 	}
@@ -289,7 +287,7 @@ func (s *session) answered(response *grovev1.Response) *Error {
 			return ofAnswer(refusal) // It concerns the session or the stream. The request is sent again.
 		case grovev1.ErrorReason_ERROR_REASON_OVERLOADED, grovev1.ErrorReason_ERROR_REASON_NO_LEADER,
 			grovev1.ErrorReason_ERROR_REASON_OUTCOME_UNKNOWN:
-			if p.isWrite || p.isOfStream {
+			if (p.isWrite || p.isOfStream) && !s.watches.isExcess(p, refusal) {
 				return ofAnswer(refusal)
 			}
 		}

@@ -22,7 +22,7 @@ func (s *session) serve(ctx context.Context, member *address) *Error {
 	leave := func(why string) { cancel(failure(ErrTimeout, "member %s %s", member.name, why)) }
 
 	s.mu.Lock()
-	connectLimit, openLimit := s.members.limits(s.pulse.timeout, s.credential != nil)
+	connectLimit, openLimit := s.members.limits(s.pulse.timeout, s.credential != nil, s.lease.Load().remaining())
 	s.mu.Unlock()
 	limit := time.AfterFunc(connectLimit, func() { leave("does not answer") })
 	defer limit.Stop()

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 
 	"google.golang.org/protobuf/proto"
@@ -254,6 +255,12 @@ func (ws *watches) registration(w *Watch, request *grovev1.AddWatchRequest) *pen
 	return p
 }
 
+// isExcess says whether a member has no room for a new watch. Only that watch fails: each new stream would end alike.
+func (ws *watches) isExcess(p *pending, refusal *grovev1.Error) bool {
+	w, limit := ws.all[p.request.GetAddWatch().GetWatchId()], refusal.Metadata["limited_by"]
+	return (w == nil || !w.isRegistered) && (limit == "watches" || limit == "watches_bytes")
+}
+
 func (ws *watches) completeUpTo(zxid int64) {
 	ws.complete = max(ws.complete, zxid)
 }
@@ -284,10 +291,11 @@ func (ws *watches) take(event *grovev1.WatchEvent) {
 	}
 }
 
-// carryOver returns the requests that register the watches at a new stream.
+// carryOver returns the requests that register the watches at a new stream. The oldest get the member's room first.
 func (ws *watches) carryOver() []*pending {
 	requests := make([]*pending, 0, len(ws.all))
-	for _, w := range ws.all {
+	for _, id := range slices.Sorted(maps.Keys(ws.all)) {
+		w := ws.all[id]
 		request := proto.CloneOf(w.request)
 		if w.isRegistered {
 			from := ws.complete

@@ -27,12 +27,16 @@ class FakeMember:
         self.confirmation_limit: float | None = 60
         self.answers_heartbeats = True
         self.answers_requests = True
+        self.answers_close = True
+        self.has_room_for_watches = True
+        self.czxid = CZXID
         self.refusal = ""
         """The reason with which it refuses to open or attach."""
         self.read_refusals: list[common_pb2.ErrorReason] = []
         self.peers: asyncio.Queue[str] = asyncio.Queue()
         """The client's end of the connection of each stream."""
         self.heartbeats: asyncio.Queue[None] = asyncio.Queue()
+        self.closes: asyncio.Queue[None] = asyncio.Queue()
         self.requests: asyncio.Queue[session_pb2.Request] = asyncio.Queue()
         self._frames: asyncio.Queue[ConnectResponse | str] = asyncio.Queue()
         self._timeout = duration(60)
@@ -85,7 +89,9 @@ class FakeMember:
     async def _read(self, frames: AsyncIterator[ConnectRequest]) -> None:
         async for frame in frames:
             if frame.HasField("close"):
-                self.send(closed={})
+                self.closes.put_nowait(None)
+                if self.answers_close:
+                    self.send(closed={})
             if frame.HasField("heartbeat"):
                 self.heartbeats.put_nowait(None)
                 if self.answers_heartbeats:
@@ -97,7 +103,9 @@ class FakeMember:
 
     def _result(self, request: session_pb2.Request) -> dict[str, Any]:
         operation = str(request.WhichOneof("operation"))
-        stat = {"czxid": CZXID, "mzxid": CZXID}
+        stat = {"czxid": self.czxid, "mzxid": self.czxid}
+        if operation == "add_watch" and not self.has_room_for_watches:
+            return {"error": {"reason": common_pb2.ERROR_REASON_OVERLOADED, "metadata": {"limited_by": "watches"}}}
         if operation == "create":
             return {"create": {"path": f"{request.create.path}0000000000", "stat": stat}}
         if operation in ("exists", "list_children"):

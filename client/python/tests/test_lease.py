@@ -55,6 +55,34 @@ async def test_a_lock_is_not_handed_over_without_a_lease() -> None:
         assert (await locking).fencing_token == CZXID
 
 
+async def test_the_lease_ends_before_the_session_is_closed() -> None:
+    async with fake_member() as member, grove.Client(member.address, session_timeout=60) as client:
+        member.answers_close = False
+        held = await client.lock("/x").__aenter__()
+        waiter = asyncio.create_task(held.lost.wait())
+        closing = asyncio.create_task(client.close())
+        await member.closes.get()
+        client._opened().lease.confirmed(Moment.now())  # The answer to an earlier heartbeat.
+        seen = (client.lease_remaining(), held.is_certain, waiter.done())
+        member.send(closed={})
+        await closing
+        assert seen == (0, False, True)
+
+
+async def test_a_watch_without_room_fails_alone() -> None:
+    async with fake_member() as member, grove.Client(member.address, session_timeout=60) as client:
+        member.has_room_for_watches = False
+        with pytest.raises(grove.OverloadedError):
+            await client.watch("/x").__aenter__()
+        async with client.lock("/x") as held:
+            for _ in range(3):
+                await member.request("add_watch")
+            assert held.is_certain
+            member.czxid += 1
+            await held.lost.wait()
+        assert member.peers.qsize() == 1
+
+
 async def test_a_member_of_an_earlier_version_counts_only_with_contact() -> None:
     async with fake_member() as member:
         member.confirmation_limit = None

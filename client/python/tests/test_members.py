@@ -12,7 +12,7 @@ from grove._members import Members
 def attempts(members: Members, count: int) -> list[str]:
     tried = []
     for _ in range(count):
-        members.failed(6)
+        members.failed(6, lease=0)
         tried.append(members.current)
     return tried
 
@@ -37,9 +37,16 @@ def test_the_time_to_connect_doubles_with_each_round() -> None:
     members = Members(["a:1", "b:1"])
     limits = []
     for _ in range(8):
-        limits.append(members.limits(6, has_session=True)[0])
-        members.failed(6)
+        limits.append(members.limits(6, has_session=True, lease=0)[0])
+        members.failed(6, lease=0)
     assert limits == [1, 1, 2, 2, 4, 4, 4, 4]
+
+
+def test_several_attempts_fit_into_the_lease() -> None:
+    members = Members(["balancer:1"])
+    assert max(members.failed(6, lease=1) for _ in range(100)) <= 0.25
+    limits = [members.limits(6, has_session=True, lease=lease) for lease in (5, 2.25, 1)]
+    assert limits == [(1, 2), (0.75, 1.125), (0.5, 1)]
 
 
 async def test_leaves_its_only_address_for_a_new_connection() -> None:

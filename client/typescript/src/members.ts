@@ -79,18 +79,24 @@ export class Members {
   }
 
   /**
-   * Milliseconds to connect, and then to open or attach the session. The first does not grow while a lease remains: a
-   * balancer may lead to a silent member repeatedly, and several attempts have to fit into the lease.
+   * Milliseconds to connect, and then to open or attach the session. They shrink with the lease, and grow only after
+   * it: a balancer may lead to a silent member repeatedly, and several attempts have to fit into the lease.
    */
-  limitsMs(timeoutMs: number, hasSession: boolean, hasLease: boolean): { connect: number; open: number } {
+  limitsMs(timeoutMs: number, hasSession: boolean, leaseMs: number): { connect: number; open: number } {
+    if (leaseMs > 0) {
+      return {
+        connect: Math.max(LIMIT_MS_MIN, timeoutMs / 12, Math.min(timeoutMs / 6, leaseMs / 3)),
+        open: Math.max(LIMIT_MS_MIN, timeoutMs / 6, Math.min(timeoutMs / 3, leaseMs / 2)),
+      };
+    }
     const [first, longest] = [Math.max(LIMIT_MS_MIN, timeoutMs / 6), (timeoutMs * 2) / 3];
     const grown = Math.min(longest, first * this.#backoff());
-    return { connect: hasLease ? Math.min(first, grown) : grown, open: hasSession ? grown : longest };
+    return { connect: grown, open: hasSession ? grown : longest };
   }
 
-  /** Moves to the next address; returns the milliseconds to wait before. */
-  failed(): number {
-    const most = Math.min(DELAY_MS_MAX, FIRST_DELAY_MS * this.#backoff());
+  /** Moves to the next address; returns the milliseconds to wait before, which are few while a lease remains. */
+  failed(timeoutMs: number, leaseMs: number): number {
+    const most = Math.min(DELAY_MS_MAX, leaseMs > 0 ? timeoutMs / 24 : Infinity, FIRST_DELAY_MS * this.#backoff());
     this.#failures += this.#isServing ? 0 : 1;
     this.#isServing = false;
     this.#current = rotate(this.#current.isConfigured && this.#learned.length > 0 ? this.#learned : this.#configured);

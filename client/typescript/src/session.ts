@@ -147,7 +147,8 @@ export class Session {
         this.window.overloaded();
       }
       this.window.broken();
-      const delay = Math.max(this.members.failed(), Number(this.problem.metadata["retry_after_ms"] ?? 0));
+      const backoff = this.members.failed(this.lease.timeoutMs, this.lease.remainingMs());
+      const delay = Math.max(backoff, Number(this.problem.metadata["retry_after_ms"] ?? 0));
       if (this.#closing && performance.now() > this.#closing.until && this.members.rounds > this.#closing.round) {
         break;
       }
@@ -179,7 +180,7 @@ export class Session {
   /** Opens a stream to this member and uses it until the session is closed; is rejected when the stream ends before. */
   async #serve(address: Address): Promise<void> {
     const { lease } = this;
-    const limits = this.members.limitsMs(lease.timeoutMs, this.#credential !== undefined, lease.remainingMs() > 0);
+    const limits = this.members.limitsMs(lease.timeoutMs, this.#credential !== undefined, lease.remainingMs());
     let asked = now();
     this.#wasServed = false;
     const stream = new Stream(address.text, this.dialer.dial(address), this.headers, {
@@ -228,7 +229,6 @@ export class Session {
     this.lease.timeoutMs = millisecondsOf(answer.timeout);
     this.window.writesMax = Math.max(1, answer.writesInFlightMax);
     this.window.requestBytesMax = answer.requestBytesMax;
-    this.watches.max = answer.watchesMax;
     this.members.served();
     this.members.learn(answer.members);
     if (this.#closing) {
@@ -281,7 +281,7 @@ export class Session {
     if (response.result?.$case === "error") {
       const error = refusalOf(response.result.value);
       const isTriedAgain = (pending.isWrite || pending.isOfStream) && IS_TRIED_AGAIN.has(error.reason);
-      if (ENDS_STREAM.has(error.reason) || isTriedAgain) {
+      if (ENDS_STREAM.has(error.reason) || (isTriedAgain && !this.watches.isExcess(pending, error))) {
         throw error;
       }
     }

@@ -187,6 +187,8 @@ export class Watch implements AsyncIterableIterator<Change, undefined>, AsyncDis
 
 /** Where a watch resumes: events up to `zxid` were received, and `atZxid` of them had this very zxid. */
 class Place {
+  /** No member has ever confirmed the watch. */
+  isNewWatch = true;
   /** No member has confirmed the watch since it was made, or since its last stream ended. */
   #isMoving = true;
   #fromZxid: bigint;
@@ -204,6 +206,7 @@ class Place {
   }
 
   registered(): void {
+    this.isNewWatch = false;
     this.#isMoving = false;
   }
 
@@ -250,8 +253,6 @@ class Place {
  */
 export class Watches {
   readonly #all = new Map<bigint, Place>();
-  /** How many a stream may have; 0 means no limit. */
-  max = 0;
   #lastId = 0n;
   #complete = 0n;
   #end: GroveError | undefined;
@@ -269,11 +270,6 @@ export class Watches {
       watch.fail(this.#end);
       return watch;
     }
-    if (this.max > 0 && this.#all.size >= this.max) {
-      // Every member would refuse it, and end each stream that tries again.
-      watch.fail(new OverloadedError(`the client has ${this.max} watches`, "OVERLOADED", { limit: String(this.max) }));
-      return watch;
-    }
     const place = new Place(watch, { ...request, watchId: id }, seen);
     this.send({ $case: "addWatch", value: place.request }, this.#follow(id, place), (why) => watch.fail(why));
     this.#all.set(id, place);
@@ -289,6 +285,12 @@ export class Watches {
         place.registered();
       }
     };
+  }
+
+  /** Whether a member has no room for a new watch. Only that watch fails: each new stream would end alike. */
+  isExcess({ request: { operation } }: Pending, { metadata }: GroveError): boolean {
+    const isNew = operation?.$case === "addWatch" && (this.#all.get(operation.value.watchId)?.isNewWatch ?? true);
+    return isNew && ["watches", "watches_bytes"].includes(metadata["limited_by"] ?? "");
   }
 
   #remove(id: bigint): void {

@@ -13,7 +13,7 @@ const LIMIT = { timeout: 60_000 };
 
 function attempts(members: Members, length: number): string[] {
   return Array.from({ length }, () => {
-    members.failed();
+    members.failed(6_000, 0);
     return members.current.text;
   });
 }
@@ -35,11 +35,23 @@ void test("the time to connect begins at a sixth of the timeout, and doubles wit
   const members = new Members(["a:1", "b:1"], true);
   members.served();
   const limits = Array.from({ length: 7 }, () => {
-    members.failed();
-    return members.limitsMs(6_000, true, false).connect;
+    members.failed(6_000, 0);
+    return members.limitsMs(6_000, true, 0).connect;
   });
   assert.deepEqual(limits, [1_000, 1_000, 2_000, 2_000, 4_000, 4_000, 4_000]);
-  assert.equal(members.limitsMs(6_000, true, true).connect, 1_000); // Not while a lease remains.
+});
+
+void test("several attempts fit into the lease", () => {
+  const members = new Members(["balancer:1"], true);
+  assert.ok(Math.max(...Array.from({ length: 100 }, () => members.failed(6_000, 1_000))) <= 250);
+  assert.deepEqual(
+    [5_000, 2_400, 1_000].map((leaseMs) => members.limitsMs(6_000, true, leaseMs)),
+    [
+      { connect: 1_000, open: 2_000 },
+      { connect: 800, open: 1_200 },
+      { connect: 500, open: 1_000 },
+    ],
+  );
 });
 
 void test("a name is resolved for each attempt, and all its addresses get their turn", (t) => {

@@ -89,7 +89,7 @@ void test("a lock repeats reads that a member refuses for the moment", LIMIT, as
   assert.ok(lock.isCertain);
 });
 
-void test("a change says when its data is no longer kept; watches have a limit", LIMIT, async () => {
+void test("a change says when its data is no longer kept", LIMIT, async () => {
   await using member = await PlayedMember.start();
   await using client = await Client.connect(member.address);
   await using changes = client.watch("/a", { withData: true });
@@ -108,6 +108,15 @@ void test("a change says when its data is no longer kept; watches have a limit",
     received.map(({ value }) => value?.isDataMissing),
     [undefined, true, undefined, true],
   );
-  client.watch("/b");
-  await assert.rejects(client.watch("/c").next(), OverloadedError);
+});
+
+void test("a watch without room fails alone", LIMIT, async () => {
+  await using member = await PlayedMember.start();
+  await using client = await Client.connect(member.address);
+  for (const limit of ["watches", "watches_bytes"]) {
+    const value = { reason: ErrorReason.ERROR_REASON_OVERLOADED, metadata: { limited_by: limit } };
+    member.answersToReads.push({ $case: "error", value });
+    await assert.rejects(client.watch("/a").next(), OverloadedError);
+  }
+  assert.equal(member.connections, 1);
 });

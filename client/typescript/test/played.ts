@@ -93,7 +93,7 @@ export class PlayedMember extends EventEmitter implements AsyncDisposable {
       const [timeout, confirmationLimit] = [this.timeoutMs, this.confirmationLimitMs].map(durationOf);
       const { cluster, members } = this;
       const value = { session: { sessionId: 1n }, header: { cluster }, timeout, confirmationLimit, members };
-      this.send({ $case: "opened", value: { ...value, writesInFlightMax: 100, watchesMax: 2 } });
+      this.send({ $case: "opened", value: { ...value, writesInFlightMax: 100 } });
     } else if (frame?.$case === "heartbeat" && this.answersHeartbeats) {
       this.send({ $case: "heartbeatAck", value: { members: this.members } });
     } else if (frame?.$case === "requests") {

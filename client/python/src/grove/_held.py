@@ -38,6 +38,7 @@ class Loss(asyncio.Event):
         # No `threading.Event`: a waiter that a signal interrupts can keep its inner lock, which would stop the loop.
         self._latch = threading.Lock()
         self._latch.acquire()
+        lease.at_end.add(self.set)
 
     def is_set(self) -> bool:
         """Whether the lock is lost or released. Any thread may ask."""
@@ -48,6 +49,7 @@ class Loss(asyncio.Event):
         if not super().is_set():
             super().set()
             self._latch.release()
+            self._lease.at_end.discard(self.set)
 
     def clear(self) -> None:
         """Do nothing: a lock that is lost does not come back."""
@@ -115,9 +117,17 @@ class OwnZnode:
 
     async def _until_gone(self) -> None:
         with contextlib.suppress(errors.GroveError):  # The end of the session is the end of the znode.
+            await repeated(self._watch)
+
+    async def _watch(self) -> None:
+        """Return when the znode is gone. While the member has no room for a watch, each call reads the znode once."""
+        try:
             async with self._client.watch(self.path, types=[ChangeType.DELETED]) as changes:
                 while await repeated(self.mzxid):
                     await changes.next()
+        except errors.OverloadedError:
+            if await self.mzxid():
+                raise
 
     def abandon(self) -> None:
         """Delete the znode without waiting, however long it takes. Only the end of the session can be earlier."""

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import time
 from collections import deque
+from collections.abc import Callable
 from dataclasses import dataclass
 
 _CLOCK_MARGIN = 1 / 50  # The clocks of client and leader may run at different rates.
@@ -39,18 +40,26 @@ class Lease:
         self.lapses = 0
         """How often the lease was over when a confirmation came."""
         self.changed = asyncio.Event()
+        self.at_end: set[Callable[[], None]] = set()
+        """Called by `ended`."""
         self._since: Moment | None = None
+        self._is_ended = False
 
     def confirmed(self, sent: Moment) -> None:
         """The open, attach or heartbeat that was sent at this moment is confirmed."""
+        if self._is_ended:
+            return
         if not self.remaining():
             self.lapses += 1
         self._since = sent
         self.changed.set()
 
     def ended(self) -> None:
-        self._since = None
+        """The session has ended, or may end at any moment. No later confirmation counts."""
+        self._since, self._is_ended = None, True
         self.changed.set()
+        for action in list(self.at_end):
+            action()
 
     def remaining(self) -> float:
         since = self._since

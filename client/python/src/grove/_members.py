@@ -12,6 +12,7 @@ _ADDRESS = re.compile(r"(\[[0-9a-fA-F:.]+\]|[^\s:/,]+):([0-9]{1,5})")
 _FIRST_DELAY = 0.05
 _DELAY_MAX = 1.0
 _DOUBLINGS_MAX = 10
+_LIMIT_MIN = 0.2
 
 
 def is_address(text: str) -> bool:
@@ -67,11 +68,20 @@ class Members:
                 self._learned.remove(self.current)
                 self._learned.append(self.current)
 
-    def limits(self, timeout: float, has_session: bool) -> tuple[float, float]:
-        """Seconds to connect, and then to open or attach the session."""
+    def limits(self, timeout: float, has_session: bool, lease: float) -> tuple[float, float]:
+        """Seconds to connect, and then to open or attach the session.
+
+        They shrink with the lease, and grow only after it: a balancer may lead to a silent member repeatedly.
+        """
+        if lease:
+            connect, attach = (
+                min(timeout / 6, max(timeout / 12, lease / 3)),
+                min(timeout / 3, max(timeout / 6, lease / 2)),
+            )
+            return max(_LIMIT_MIN, connect), max(_LIMIT_MIN, attach)
         longest = timeout * 2 / 3
         if not has_session:
-            return max(0.2, timeout / self.round_length), longest
+            return max(_LIMIT_MIN, timeout / self.round_length), longest
         to_connect = timeout / 6 * self._growth
         return min(longest, to_connect), min(longest, 2 * to_connect)
 
@@ -92,14 +102,14 @@ class Members:
             self._to_ask = set(self._configured)
         return not self._to_ask and not has_lease
 
-    def failed(self, timeout: float) -> float:
-        """Move to the next address; returns the seconds to wait before."""
+    def failed(self, timeout: float, lease: float) -> float:
+        """Move to the next address; returns the seconds to wait before, which are few while a lease remains."""
         if self._to_ask:
             self._to_ask.discard(self.current)
         kind = self._learned if self._learned and self.current in self._configured else self._configured
         self.current = kind[0]
         kind.rotate(-1)
-        most = min(_DELAY_MAX, timeout / 12, _FIRST_DELAY * self._growth)
+        most = min(_DELAY_MAX, timeout / (24 if lease else 12), _FIRST_DELAY * self._growth)
         self.failures += 1
         return random.uniform(0, most)
 

@@ -114,7 +114,7 @@ class Session:
                     self.window.overloaded()
                 self.window.broken()
                 asked = int(self.problem.metadata.get("retry_after_ms", "0")) / 1000
-                await asyncio.sleep(max(self._members.failed(self.lease.timeout), asked))
+                await asyncio.sleep(max(self._members.failed(self.lease.timeout, self.lease.remaining()), asked))
         except Exception as defect:
             _LOG.exception("event=client_defect")
             end = errors.GroveError(f"a defect of the client: {defect!r}")
@@ -175,8 +175,9 @@ class Session:
         first = session_pb2.ConnectRequest(open=self._open)
         if self._credential:
             first.attach.CopyFrom(session_pb2.Attach(session=self._credential, last_zxid_seen=self.last_zxid))
+        limits = self._members.limits(self.lease.timeout, bool(self._credential), self.lease.remaining())
         try:
-            opened, sent = await stream.open(first, *self._members.limits(self.lease.timeout, bool(self._credential)))
+            opened, sent = await stream.open(first, *limits)
         except errors.GroveError as problem:
             if problem.reason in _DENIES_SESSION and not self._members.believes_denial(self.lease.remaining() > 0):
                 raise stream.failure("does not know the session, and may belong to another ensemble") from None
@@ -251,9 +252,8 @@ class Session:
             return
         if response.HasField("error"):
             error = errors.of_answer(response.error)
-            if error.reason in _ENDS_STREAM or (
-                (pending.is_write or pending.is_of_stream) and error.reason in _IS_TRIED_AGAIN
-            ):
+            is_tried_again = (pending.is_write or pending.is_of_stream) and error.reason in _IS_TRIED_AGAIN
+            if error.reason in _ENDS_STREAM or (is_tried_again and not self.watches.is_excess(pending, error)):
                 raise error
         self.window.answered(pending)
         self._saw(response.zxid)
@@ -275,6 +275,7 @@ class Session:
                 elif requests := self.window.next_frame():
                     frame = session_pb2.ConnectRequest(requests=requests)
                 elif self._closing_since is not None and self.window.is_empty:
+                    self.lease.ended()  # Another client may get a lock before the answer arrives.
                     frame = session_pb2.ConnectRequest(close=session_pb2.Close())
                 else:
                     timer = asyncio.get_running_loop().call_later(heartbeats.due_in(), self._wake.set)

@@ -199,6 +199,12 @@ class Watches:
 
         pending.answer.add_done_callback(answered)
 
+    def is_excess(self, pending: Pending, refusal: errors.GroveError) -> bool:
+        """Whether a member has no room for a new watch. Only that watch fails: each new stream would end alike."""
+        watch = self._all.get(pending.request.add_watch.watch_id)
+        is_new = not (watch and watch._registered and watch._registered.done())
+        return is_new and refusal.metadata.get("limited_by") in ("watches", "watches_bytes")
+
     def remove(self, watch: Watch) -> None:
         """Remove a watch without waiting for the answer."""
         if self._all.pop(watch._request.watch_id, None):

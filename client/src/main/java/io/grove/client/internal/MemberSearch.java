@@ -56,12 +56,18 @@ final class MemberSearch {
     }
 
     /**
-     * An attempt begins at the current address; returns its time limits. They are short while there is a session, so
-     * that other addresses get their turn before it expires.
+     * An attempt begins at the current address; returns its time limits. They shrink with the lease, and grow only
+     * after it: a balancer may lead to a silent member repeatedly, and several attempts have to fit into the lease.
      */
-    StreamAttempt.Limits begun(boolean hasSession) {
+    StreamAttempt.Limits begun(boolean hasSession, Moment now) {
         outcomes.putIfAbsent(current(), "member " + current() + " has not answered yet");
         long timeoutMs = TimeUnit.NANOSECONDS.toMillis(lease.timeoutNanos());
+        long leaseMs = TimeUnit.NANOSECONDS.toMillis(lease.remainingNanos(now));
+        if (leaseMs > 0) {
+            return new StreamAttempt.Limits(
+                    Math.max(timeoutMs / 12, Math.min(timeoutMs / 6, leaseMs / 3)),
+                    Math.max(timeoutMs / 6, Math.min(timeoutMs / 3, leaseMs / 2)));
+        }
         long mostMs = timeoutMs / 3 * 2;
         return hasSession
                 ? new StreamAttempt.Limits(

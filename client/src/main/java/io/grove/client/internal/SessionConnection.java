@@ -195,7 +195,7 @@ final class SessionConnection implements StreamAttempt.Owner {
 
     private void dial() {
         attempt = new StreamAttempt(search.current(), runtime, lease, inDelivery, this);
-        attempt.begin(handshake.first(status.lastZxidSeen()), search.begun(handshake.hasSession()));
+        attempt.begin(handshake.first(status.lastZxidSeen()), search.begun(handshake.hasSession(), loop.now()));
     }
 
     private void backOff() {

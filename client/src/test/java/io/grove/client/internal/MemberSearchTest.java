@@ -84,20 +84,22 @@ class MemberSearchTest {
     }
 
     @Test
-    void aSilentAddressCostsASixthOfTheTimeoutAndThenTwiceAsMuch() {
+    void aSilentAddressCostsLessWhileTheLeaseShrinksAndMoreAfterIt() {
         TestClient test = connected(CONFIG);
         test.dialer.silent.add(GIVEN);
         test.dialer.last().cut();
-
-        test.loop.until("five attempts", () -> test.dialer.begun.size() == 6);
-
         List<FakeDialer.Stream> begun = test.dialer.begun;
-        long[] limitsMs = {TIMEOUT_MS / 6, TIMEOUT_MS / 3, TIMEOUT_MS * 2 / 3, TIMEOUT_MS * 2 / 3};
-        for (int i = 0; i < limitsMs.length; i++) {
-            long mostDelayMs = 100L << i;
-            assertThat(begun.get(i + 2).begunMs - begun.get(i + 1).begunMs)
-                    .isBetween(limitsMs[i], limitsMs[i] + mostDelayMs);
-        }
+
+        test.loop.until(
+                "the end of the lease", () -> test.client.leaseRemaining().toNanos() <= 0);
+        int withinLease = begun.size();
+        test.loop.until("two more attempts", () -> begun.size() == withinLease + 2);
+
+        assertThat(begun.get(2).begunMs - begun.get(1).begunMs).isBetween(TIMEOUT_MS / 6L, TIMEOUT_MS / 6L + 100);
+        assertThat(begun.get(withinLease - 1).begunMs - begun.get(withinLease - 2).begunMs)
+                .isLessThan(TIMEOUT_MS / 6);
+        assertThat(begun.get(withinLease + 1).begunMs - begun.get(withinLease).begunMs)
+                .isBetween(TIMEOUT_MS * 2L / 3, TIMEOUT_MS * 2L / 3 + 1_000);
     }
 
     @Test
