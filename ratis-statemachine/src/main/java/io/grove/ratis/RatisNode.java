@@ -2,7 +2,6 @@ package io.grove.ratis;
 
 import io.grove.command.Batch;
 import io.grove.command.FeatureLevel;
-import io.grove.ratis.StartRefusedException.Reason;
 import io.grove.ratis.transport.SocketRpcType;
 import io.grove.replication.AppliedListener;
 import io.grove.replication.Leadership;
@@ -22,8 +21,6 @@ import io.grove.replication.Succession;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -226,7 +223,7 @@ public final class RatisNode implements ReplicatedLog, MembershipLog, Succession
         RatisServerParts made = null;
         try {
             Quarantine.check(settings.storage().folder());
-            checkPort();
+            StartFailure.requireFreePort(settings);
             preparation.prepare(entered);
             long last = StorageCheck.run(entered.groupFolder(), entered.memory());
             if (entered.outdated(last, acknowledged.getAsLong())) {
@@ -285,20 +282,6 @@ public final class RatisNode implements ReplicatedLog, MembershipLog, Succession
             LOG.error("event=divergence_not_recorded", e);
         }
         failStop.stop(reason, null);
-    }
-
-    /** Ratis would exit the process when it cannot bind the port. */
-    private void checkPort() throws StartRefusedException {
-        int port = settings.selfMember().raftPort();
-        try (ServerSocket socket = new ServerSocket()) {
-            socket.setReuseAddress(true);
-            socket.bind(new InetSocketAddress(settings.listenHost(), port));
-        } catch (IOException e) {
-            throw new StartRefusedException(
-                    Reason.PORT_IN_USE,
-                    "raft port " + settings.listenHost() + ":" + port + " cannot be bound: " + e.getMessage(),
-                    e);
-        }
     }
 
     @Override

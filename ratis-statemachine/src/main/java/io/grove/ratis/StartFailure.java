@@ -1,7 +1,10 @@
 package io.grove.ratis;
 
 import io.grove.ratis.StartRefusedException.Reason;
+import java.io.IOException;
 import java.net.BindException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 
@@ -32,5 +35,19 @@ final class StartFailure {
             root = root.getCause();
         }
         return root;
+    }
+
+    /** Ratis would exit the process when it cannot bind the port. */
+    static void requireFreePort(RatisSettings settings) throws StartRefusedException {
+        int port = settings.selfMember().raftPort();
+        try (ServerSocket socket = new ServerSocket()) {
+            socket.setReuseAddress(true);
+            socket.bind(new InetSocketAddress(settings.listenHost(), port));
+        } catch (IOException e) {
+            throw new StartRefusedException(
+                    Reason.PORT_IN_USE,
+                    "raft port " + settings.listenHost() + ":" + port + " cannot be bound: " + e.getMessage(),
+                    e);
+        }
     }
 }

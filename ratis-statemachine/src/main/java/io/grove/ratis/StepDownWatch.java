@@ -11,7 +11,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Ends a leadership that has lost its majority. Ratis does that after one election timeout, but not while it fills a
- * new member, which can take hours. Then this class does it, after two. One thread calls {@link #tick}, several times a second.
+ * new member, which can take hours. Then this class does it, after two. One thread calls {@link #tick}, several times a
+ * second.
  */
 final class StepDownWatch {
     private static final Logger LOG = LoggerFactory.getLogger(StepDownWatch.class);

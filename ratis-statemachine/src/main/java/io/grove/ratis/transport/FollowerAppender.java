@@ -3,16 +3,12 @@ package io.grove.ratis.transport;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
@@ -43,9 +39,6 @@ final class FollowerAppender extends LogAppenderBase {
 
     /** After this time the request is sent again to a follower whose disk stalls. */
     private static final long ANSWER_MAX_MS = 60_000;
-
-    /** A follower answers the last part of a snapshot only when it has forced and loaded it. */
-    private static final int SNAPSHOT_ANSWER_MAX_MS = 60_000;
 
     /** Largest number of entries that any thread may send. */
     private static final int SENT_AT_ONCE_MAX = 8;
@@ -417,12 +410,8 @@ final class FollowerAppender extends LogAppenderBase {
             case UNRECOGNIZED -> LOG.warn("event=unknown_answer peer={}", getFollowerId());
         }
         getLeaderState().onAppendEntriesReply(this, reply);
-        countAnswer(request.getLeaderTerm(), reply.getTerm(), sent.nanos());
-    }
-
-    private void countAnswer(long leaderTerm, long followerTerm, long askedNanos) {
-        if (followerTerm == leaderTerm) {
-            majority.answered(getServer(), getFollowerId(), leaderTerm, askedNanos);
+        if (reply.getTerm() == request.getLeaderTerm()) {
+            majority.answered(getServer(), getFollowerId(), reply.getTerm(), sent.nanos());
         }
     }
 
@@ -473,46 +462,13 @@ final class FollowerAppender extends LogAppenderBase {
 
     private void sendSnapshot(SnapshotInfo snapshot) throws IOException {
         long index = snapshot.getTermIndex().getIndex();
-        LOG.info("event=snapshot_transfer_started peer={} index={}", getFollowerId(), index);
         if (partner != null) {
             partner.keepLogFor(getFollowerId(), index);
             isLogKept = true;
         }
-        PeerConnection open = transport.connect(getFollowerId());
-        try {
-            InstallSnapshotReplyProto reply = null;
-            for (InstallSnapshotRequestProto part :
-                    newInstallSnapshotRequests(UUID.randomUUID().toString(), snapshot)) {
-                getFollower().updateLastRpcSendTime(false);
-                InstallSnapshotRequestProto addressed = part.toBuilder()
-                        .setServerRequest(Admissions.addressed(getServer(), part.getServerRequest()))
-                        .build();
-                long askedNanos = Timestamp.currentTimeNanos();
-                reply = open.ask(RaftCall.INSTALL_SNAPSHOT, addressed, SNAPSHOT_ANSWER_MAX_MS);
-                countAnswer(part.getLeaderTerm(), reply.getTerm(), askedNanos);
-                getFollower().updateLastRpcResponseTime();
-                if (reply.getResult() != InstallSnapshotResult.SUCCESS) {
-                    break;
-                }
-            }
-            if (reply != null) {
-                snapshotAnswered(index, reply);
-            }
-        } finally {
-            transport.disconnect(getFollowerId(), open);
-        }
-    }
-
-    private void snapshotAnswered(long index, InstallSnapshotReplyProto reply) throws IOException {
-        switch (reply.getResult()) {
-            case SUCCESS, ALREADY_INSTALLED -> {
-                getFollower().setSnapshotIndex(index);
-                getFollower().setAttemptedToInstallSnapshot();
-                failures = 0;
-                LOG.info("event=snapshot_transfer_completed peer={} index={}", getFollowerId(), index);
-            }
-            case NOT_LEADER -> throw newerTerm(reply.getTerm());
-            default -> throw new IOException("snapshot refused: " + reply.getResult());
+        SnapshotTransfer transfer = new SnapshotTransfer(this, transport, majority, snapshot);
+        if (transfer.run(this::newerTerm)) {
+            failures = 0;
         }
     }
 }

@@ -36,7 +36,11 @@ public final class Majority {
     private volatile @Nullable Demand demand;
 
     /** A follower has answered a request of this term that was sent at this time. */
-    private record Answer(long term, long sentNanos) {}
+    private record Answer(long term, long sentNanos) {
+        Answer later(Answer other) {
+            return other.term > term || (other.term == term && other.sentNanos - sentNanos > 0) ? other : this;
+        }
+    }
 
     private record Question(long term, long askedNanos, long spacingMs, Runnable confirmed) {}
 
@@ -89,7 +93,8 @@ public final class Majority {
 
     /** A follower in this term has answered a request of the same term. */
     void answered(RaftServer.Division division, RaftPeerId follower, long term, long sentNanos) {
-        answers.put(follower, new Answer(term, sentNanos));
+        // The answer to entries may come after those to later heartbeats.
+        answers.merge(follower, new Answer(term, sentNanos), Answer::later);
         if (demand != null) {
             answerQuestions(division);
         }

@@ -1,0 +1,90 @@
+package io.grove.ratis.transport;
+
+import java.io.IOException;
+import java.util.UUID;
+import java.util.function.LongFunction;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.util.Timestamp;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Sends one snapshot to one follower, part by part, on a connection of its own. Used by the follower's thread. */
+final class SnapshotTransfer {
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotTransfer.class);
+
+    /** A follower answers the last part of a snapshot only when it has forced and loaded it. */
+    private static final int ANSWER_MAX_MS = 60_000;
+
+    private final LogAppender appender;
+    private final FollowerInfo follower;
+    private final SocketTransport transport;
+    private final Majority majority;
+    private final SnapshotInfo snapshot;
+    private final long index;
+
+    SnapshotTransfer(LogAppender appender, SocketTransport transport, Majority majority, SnapshotInfo snapshot) {
+        this.appender = appender;
+        this.follower = appender.getFollower();
+        this.transport = transport;
+        this.majority = majority;
+        this.snapshot = snapshot;
+        this.index = snapshot.getTermIndex().getIndex();
+    }
+
+    /**
+     * Returns whether the follower has the snapshot now.
+     *
+     * @param newerTerm handles the later term of a follower, and returns the exception to throw
+     */
+    boolean run(LongFunction<IOException> newerTerm) throws IOException {
+        LOG.info("event=snapshot_transfer_started peer={} index={}", follower.getId(), index);
+        PeerConnection open = transport.connect(follower.getId());
+        try {
+            InstallSnapshotReplyProto reply = null;
+            for (InstallSnapshotRequestProto part :
+                    appender.newInstallSnapshotRequests(UUID.randomUUID().toString(), snapshot)) {
+                reply = send(open, part);
+                if (reply.getResult() != InstallSnapshotResult.SUCCESS) {
+                    break;
+                }
+            }
+            if (reply != null) {
+                finish(reply, newerTerm);
+            }
+            return reply != null;
+        } finally {
+            transport.disconnect(follower.getId(), open);
+        }
+    }
+
+    private InstallSnapshotReplyProto send(PeerConnection open, InstallSnapshotRequestProto part) throws IOException {
+        follower.updateLastRpcSendTime(false);
+        InstallSnapshotRequestProto addressed = part.toBuilder()
+                .setServerRequest(Admissions.addressed(appender.getServer(), part.getServerRequest()))
+                .build();
+        long sentNanos = Timestamp.currentTimeNanos();
+        InstallSnapshotReplyProto reply = open.ask(RaftCall.INSTALL_SNAPSHOT, addressed, ANSWER_MAX_MS);
+        follower.updateLastRpcResponseTime();
+        if (reply.getTerm() == part.getLeaderTerm()) {
+            majority.answered(appender.getServer(), follower.getId(), reply.getTerm(), sentNanos);
+        }
+        return reply;
+    }
+
+    private void finish(InstallSnapshotReplyProto reply, LongFunction<IOException> newerTerm) throws IOException {
+        switch (reply.getResult()) {
+            case SUCCESS, ALREADY_INSTALLED -> {
+                follower.setSnapshotIndex(index);
+                follower.setAttemptedToInstallSnapshot();
+                LOG.info("event=snapshot_transfer_completed peer={} index={}", follower.getId(), index);
+            }
+            case NOT_LEADER -> throw newerTerm.apply(reply.getTerm());
+            default -> throw new IOException("snapshot refused: " + reply.getResult());
+        }
+    }
+}
