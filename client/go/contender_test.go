@@ -104,7 +104,7 @@ func TestTheCheckFencesWhenTheNameRepeats(t *testing.T) {
 	must(two.Commit(ctx, next.Check()))(t)
 }
 
-// The member repeats the first result of a create, and judges the turn by the name.
+// The member repeats the first result of a create, whose name belongs to another znode by then.
 func TestARepeatedCreateDoesNotTakeTheTurnOfANamesake(t *testing.T) {
 	ctx := begin(t)
 	line := lineTo(t, ensemble.leader(ctx).address)

@@ -2299,7 +2299,8 @@ func (x *KeepAliveRequest) GetSession() *SessionCredential {
 	return nil
 }
 
-// A leader has confirmed the heartbeat, as described at `HeartbeatAck`.
+// A leader has confirmed the heartbeat, as described at `HeartbeatAck`. A session that was closed with `linger` has
+// that time in place of its timeout.
 type KeepAliveResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Member, term and zxid of the answer.

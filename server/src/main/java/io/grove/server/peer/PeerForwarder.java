@@ -193,10 +193,10 @@ public final class PeerForwarder implements PeerLink, PeerStream.Listener, AutoC
     }
 
     @Override
-    public void answered(Confirmation answer) {
+    public void answered(PeerStream from, Confirmation answer) {
         PeerInbox listener = inbox;
         if (listener != null) {
-            listener.reportAnswered(answer);
+            listener.reportAnswered(from.leader(), answer);
         }
     }
 

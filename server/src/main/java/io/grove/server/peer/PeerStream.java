@@ -56,7 +56,7 @@ final class PeerStream {
     /** Receives the events of the stream. */
     interface Listener {
         /** The leader has answered a report. */
-        void answered(Confirmation answer);
+        void answered(PeerStream stream, Confirmation answer);
 
         /** The leader reports that commands may have been lost. */
         void lost(PeerStream stream);
@@ -207,7 +207,7 @@ final class PeerStream {
         if (response.hasLost()) {
             listener.lost(this);
         } else if (response.hasConfirmed()) {
-            listener.answered(confirmation(response.getConfirmed()));
+            listener.answered(this, confirmation(response.getConfirmed()));
         }
     }
 

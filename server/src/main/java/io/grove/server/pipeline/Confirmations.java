@@ -1,5 +1,7 @@
 package io.grove.server.pipeline;
 
+import io.grove.replication.Leadership;
+import io.grove.replication.MemberId;
 import io.grove.replication.ReplicatedLog;
 import io.grove.server.session.ActivityReport;
 import io.grove.server.session.ActivityReporter;
@@ -48,8 +50,8 @@ final class Confirmations {
         log = startedLog;
     }
 
-    void leaderChanged() {
-        silent.leaderChanged();
+    void leaderChanged(Leadership leadership) {
+        silent.leaderChanged(leadership.leader().orElse(null));
         reporter.leaderChanged();
     }
 
@@ -91,8 +93,8 @@ final class Confirmations {
     }
 
     /** Another member has answered a report. */
-    void answered(Confirmation answer) {
-        silent.answered();
+    void answered(MemberId by, Confirmation answer) {
+        silent.answered(by);
         reporter.answered(answer);
     }
 }

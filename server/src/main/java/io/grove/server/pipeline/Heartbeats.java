@@ -15,10 +15,10 @@ import java.util.stream.Collectors;
 
 /**
  * The ways in which the leader's expirer learns of live sessions. Every tick a member reports the sessions from which
- * it received data ({@link Confirmations}). This alone is too late after the ensemble has answered a session: the member may lose its
- * connection between the answer and its next report, and the session would expire before its timeout is over. So the
- * leader also counts the commands that it receives, and a member reports the session before it asks the leader for a
- * barrier for a read.
+ * it received data ({@link Confirmations}). This alone is too late after the ensemble has answered a session: the
+ * member may lose its connection between the answer and its next report, and the session would expire before its
+ * timeout is over. So the leader also counts the commands that it receives, and a member reports the session before it
+ * asks the leader for a barrier for a read.
  *
  * <p>Thread-safe; takes only the expirer's lock.
  */

@@ -47,7 +47,7 @@ final class KeepAliveCall implements Renewal {
 
     @Override
     public void confirmed(int heartbeats) {
-        complete(new Reply.KeptAlive());
+        complete(isOver() ? expired(sessionId) : new Reply.KeptAlive());
     }
 
     @Override

@@ -141,7 +141,17 @@ public final class MemberCore {
         expirer = new SessionExpirer(ports.ticker(), config.get(Settings.TICK), this::proposeExpiry);
         heartbeats = new Heartbeats(state, registry, forwarder, expirer);
         long probeMs = Math.min(internalTimeoutMs, config.get(Settings.STALENESS_MAX)) / PROBES;
-        confirmations = new Confirmations(
+        confirmations = newConfirmations(times, probeMs);
+        reaper = new NodeReaper(
+                clock, ZNODES_PER_SWEEP, config.get(Settings.CONTAINER_EMPTY_MAX), this::proposeForEnsemble);
+        softQuotas = new SoftQuotas(ports.ticker());
+        publisher = new ConfigPublisher(members, this::proposeForEnsemble);
+        pipeline = newPipeline();
+        state.observe(new ApplyFanout(writes, registry, List.of(internal, sessionless), expirer, reaper, clock));
+    }
+
+    private Confirmations newConfirmations(ConfirmationTimes times, long probeMs) {
+        return new Confirmations(
                 forwarder,
                 expirer,
                 new SilentLeader(state, barriers, ports.scheduler(), times),
@@ -152,12 +162,6 @@ public final class MemberCore {
                                 sink, ports.lifeScheduler(), ports.ticker(), this::ownSessions, contact::confirmed),
                         times,
                         probeMs));
-        reaper = new NodeReaper(
-                clock, ZNODES_PER_SWEEP, config.get(Settings.CONTAINER_EMPTY_MAX), this::proposeForEnsemble);
-        softQuotas = new SoftQuotas(ports.ticker());
-        publisher = new ConfigPublisher(members, this::proposeForEnsemble);
-        pipeline = newPipeline();
-        state.observe(new ApplyFanout(writes, registry, List.of(internal, sessionless), expirer, reaper, clock));
     }
 
     private RequestPipeline newPipeline() {
@@ -241,7 +245,7 @@ public final class MemberCore {
             batcher.stepDown();
             expirer.demote();
         }
-        confirmations.leaderChanged();
+        confirmations.leaderChanged(leadership);
         writes.resendAll();
     }
 
@@ -333,8 +337,8 @@ public final class MemberCore {
             }
 
             @Override
-            public void reportAnswered(Confirmation answer) {
-                confirmations.answered(answer);
+            public void reportAnswered(MemberId by, Confirmation answer) {
+                confirmations.answered(by, answer);
             }
 
             @Override

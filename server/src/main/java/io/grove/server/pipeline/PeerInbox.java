@@ -1,6 +1,7 @@
 package io.grove.server.pipeline;
 
 import io.grove.command.CommandEnvelope;
+import io.grove.replication.MemberId;
 import io.grove.server.session.ActivityReport;
 import io.grove.server.session.Confirmation;
 import io.grove.tree.SessionId;
@@ -30,7 +31,7 @@ public interface PeerInbox {
     void reportReceived(ActivityReport report, Consumer<Confirmation> answer);
 
     /** Another member has answered a report of this one. */
-    void reportAnswered(Confirmation answer);
+    void reportAnswered(MemberId by, Confirmation answer);
 
     /** Another member passes a heartbeat to this one, as the leader, which has to check the secret. */
     default void unverifiedReceived(UnverifiedHeartbeat heartbeat) {}

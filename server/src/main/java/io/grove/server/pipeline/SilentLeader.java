@@ -1,5 +1,6 @@
 package io.grove.server.pipeline;
 
+import io.grove.replication.MemberId;
 import io.grove.server.session.ActivityReport;
 import io.grove.server.session.Confirmation;
 import io.grove.server.session.ConfirmationTimes;
@@ -23,6 +24,7 @@ final class SilentLeader {
     private final Scheduler scheduler;
     private final long silenceNanos;
 
+    private @Nullable MemberId leader;
     private boolean hasAnswered;
     private @Nullable Long firstStamp;
     /** The report for which a barrier is under way. */
@@ -35,7 +37,8 @@ final class SilentLeader {
         this.silenceNanos = TimeUnit.MILLISECONDS.toNanos(times.tickMs());
     }
 
-    synchronized void leaderChanged() {
+    synchronized void leaderChanged(@Nullable MemberId newLeader) {
+        leader = newLeader;
         hasAnswered = false;
         firstStamp = null;
         awaited = null;
@@ -46,9 +49,9 @@ final class SilentLeader {
         awaited = null;
     }
 
-    /** The leader has answered a report, so it needs no barriers. */
-    synchronized void answered() {
-        hasAnswered = true;
+    /** A member has answered a report, so it needs no barriers. The answer of a former leader may come late. */
+    synchronized void answered(MemberId by) {
+        hasAnswered |= by.equals(leader);
     }
 
     /** A report is about to be sent to another member; returns whether a barrier has to {@link #follow} it. */

@@ -4,6 +4,8 @@ import io.grove.command.Command;
 import io.grove.command.Result;
 import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
+import io.grove.server.config.Settings;
+import io.grove.server.metrics.Overload;
 import io.grove.server.read.Viewer;
 import io.grove.server.session.Answer;
 import io.grove.server.session.Credential;
@@ -16,6 +18,7 @@ import io.grove.session.Session;
 import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +32,10 @@ final class UnaryCalls {
     /** Weight of a request that carries no data. */
     private static final long SMALL_REQUEST_BYTES = 256;
 
+    private static final int KEEP_ALIVES_SPARE = 10_000;
+    private static final long RETRY_AFTER_MS = 100;
+
+    private final AtomicInteger keepAlives = new AtomicInteger();
     private final PipelineParts parts;
     private final LocalState state;
 
@@ -127,8 +134,8 @@ final class UnaryCalls {
     }
 
     /**
-     * Processes a heartbeat. It never waits for room, so that a flood of requests expires no session; each stream
-     * limits the number of its own.
+     * Processes a heartbeat. It never waits for room, so that a flood of requests expires no session; heartbeats
+     * have a limit of their own.
      */
     CompletableFuture<Answer> keepAlive(Credential credential, long timeoutMs) {
         if (!parts.contact().isInContact()) {
@@ -137,11 +144,16 @@ final class UnaryCalls {
                     RefusalReason.NO_LEADER, "this member has lost contact to the ensemble: keep alive elsewhere"));
         }
         return verified(credential, future -> true, timeoutMs, () -> {
+            if (keepAlives.incrementAndGet() > 2L * parts.config().get(Settings.SESSIONS_MAX) + KEEP_ALIVES_SPARE) {
+                keepAlives.decrementAndGet();
+                return refused(Reply.Refusal.overloaded(
+                        Overload.REQUESTS, "too many heartbeats wait for their confirmation", RETRY_AFTER_MS));
+            }
             Session session = state.current().sessions().find(credential.sessionId());
             KeepAliveCall call =
                     new KeepAliveCall(state, credential.sessionId(), session == null ? 0 : session.timeoutMs());
             parts.reporter().add(call);
-            return call.answer();
+            return call.answer().whenComplete((answer, failure) -> keepAlives.decrementAndGet());
         });
     }
 

@@ -137,7 +137,7 @@ public final class ActivityReporter {
     private void report(boolean isUrgent) {
         long nowNanos = ports.ticker().nanos();
         long stamp = nowNanos - lastStamp > 0 ? nowNanos : lastStamp + 1;
-        registry.takeAlive(client -> note(client, stamp), unsent);
+        registry.takeAlive(nowNanos, client -> note(client, stamp), unsent);
         for (Renewal call = calls.poll(); call != null; call = calls.poll()) {
             note(call, stamp);
         }

@@ -7,8 +7,10 @@ import io.grove.session.Session;
 import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One stream that is attached to a session, at the epoch of its attaching. Only the stream with the newest epoch of a
@@ -24,6 +26,8 @@ public final class SessionConnection implements WatchSink, Renewal {
     private final Runnable onEnd;
     private volatile Caller caller;
     private volatile boolean hasSentData;
+    private volatile boolean hasEventsInSilence;
+    private @Nullable Long silentSinceNanos;
     private final AtomicInteger heartbeats = new AtomicInteger();
     /** Guarded by the state lock. */
     private boolean isClosing;
@@ -109,6 +113,21 @@ public final class SessionConnection implements WatchSink, Renewal {
         touch();
     }
 
+    /**
+     * Sends a silent client of ZooKeeper away if it has received events since its last data. It takes every frame for a
+     * sign that its session lives, and would not notice in time that its own frames are lost. One thread calls it.
+     */
+    void checkSilence(long nowNanos, boolean hasSent) {
+        if (hasSent || silentSinceNanos == null) {
+            silentSinceNanos = nowNanos;
+            hasEventsInSilence = false;
+        } else if (hasEventsInSilence
+                && TimeUnit.NANOSECONDS.toMillis(nowNanos - silentSinceNanos) > timeoutMs * 2 / 3) {
+            outbox.offer(new OutboundFrame.Ended(Reply.Refusal.of(
+                    RefusalReason.NO_LEADER, "nothing has arrived from the client: continue at another member")));
+        }
+    }
+
     /** Whether the client has sent data since the last call. */
     boolean takeLife() {
         boolean alive = hasSentData;
@@ -183,6 +202,9 @@ public final class SessionConnection implements WatchSink, Renewal {
 
     @Override
     public void deliver(long zxid, List<WatchEvent> events) {
+        if (!knowsResync) {
+            hasEventsInSilence = true;
+        }
         if (!outbox.offer(new OutboundFrame.Events(zxid, false, events))) {
             throw new IllegalStateException("OUTBOX_ZXID_ORDER: an event of zxid " + zxid
                     + " came after something newer, session " + sessionId);

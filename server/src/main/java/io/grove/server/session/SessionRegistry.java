@@ -124,12 +124,15 @@ public final class SessionRegistry {
     /**
      * Takes the heartbeats since the last call. Needs no lock, because heartbeats must not wait.
      *
+     * @param nowNanos the time by the monotonic clock
      * @param attached receives the connections that have sent data
      * @param others receives the sessions without a connection
      */
-    void takeAlive(Consumer<SessionConnection> attached, Set<SessionId> others) {
+    void takeAlive(long nowNanos, Consumer<SessionConnection> attached, Set<SessionId> others) {
         for (SessionConnection connection : connections.values()) {
-            if (connection.takeLife()) {
+            boolean hasSent = connection.takeLife();
+            connection.checkSilence(nowNanos, hasSent);
+            if (hasSent) {
                 attached.accept(connection);
             }
         }

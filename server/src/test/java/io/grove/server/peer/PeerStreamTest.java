@@ -239,7 +239,7 @@ class PeerStreamTest {
         }
 
         @Override
-        public void reportAnswered(Confirmation answer) {
+        public void reportAnswered(MemberId by, Confirmation answer) {
             answers.add(answer);
         }
 

@@ -28,7 +28,7 @@ class SocketCarrierTest {
     private final List<Throwable> breaks = new ArrayList<>();
     private final PeerStream stream = new PeerStream(PeerStreamTest.LEADER, new PeerStream.Listener() {
         @Override
-        public void answered(Confirmation answer) {}
+        public void answered(PeerStream from, Confirmation answer) {}
 
         @Override
         public void lost(PeerStream from) {}

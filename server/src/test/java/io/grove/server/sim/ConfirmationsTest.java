@@ -2,10 +2,18 @@ package io.grove.server.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grove.command.Command;
+import io.grove.command.Expected;
+import io.grove.replication.MemberId;
+import io.grove.server.pipeline.Consistency;
 import io.grove.server.pipeline.OpenSessionParams;
+import io.grove.server.pipeline.ReadOptions;
+import io.grove.server.pipeline.Request;
 import io.grove.server.pipeline.SessionStream;
+import io.grove.server.read.Query;
 import io.grove.server.session.Answer;
 import io.grove.server.session.AnswerEncoder;
+import io.grove.server.session.Confirmation;
 import io.grove.server.session.Credential;
 import io.grove.server.session.OutboundFrame;
 import io.grove.server.session.RefusalReason;
@@ -13,6 +21,7 @@ import io.grove.server.session.Renewal;
 import io.grove.server.session.Reply;
 import io.grove.server.sim.Nemesis.Fault;
 import io.grove.tree.Caller;
+import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -129,6 +138,41 @@ class ConfirmationsTest {
         stream.heartbeat();
         ensemble.time.advance(TIMEOUT_MS / 3);
         assertThat(frames(stream)).containsExactly(SENT_AWAY);
+    }
+
+    @Test
+    void aLateAnswerOfTheFormerLeaderSaysNothingAboutOneOfAnEarlierVersion() {
+        ensemble.leaveReportsUnanswered();
+        ensemble.log.dropLeader();
+        ensemble.log.elect();
+        ensemble.time.advance(50);
+        SimNode follower = node(false);
+
+        follower.core().peerInbox().reportAnswered(new MemberId("former"), new Confirmation.NotLeading());
+        ensemble.time.advance(2 * STALENESS_MAX_MS);
+
+        assertThat(follower.core().isInContact()).isTrue();
+    }
+
+    /** It counts the event as a sign of its session, and would wait two thirds of the timeout from there. */
+    @Test
+    void aClientOfZooKeeperThatReceivesEventsButIsNotHeardIsSentAwayInTime() {
+        SessionStream stream = node(false)
+                .core()
+                .pipeline()
+                .connectUnnumbered(Caller.ANONYMOUS, ensemble.time, () -> {}, AnswerEncoder.NONE);
+        open(stream, TIMEOUT_MS);
+        ZnodePath root = new ZnodePath("/");
+        stream.submit(1, 0, new Request.Read(new Query.Exists(root), new ReadOptions(Consistency.SESSION, 0), 1));
+        ensemble.time.advance(TIMEOUT_MS / 2);
+        Request write = new Request.Write(new Command.SetData(root, new byte[1], Expected.ANY), null);
+        var unused = node(true).core().pipeline().submitUnary(write, Caller.ANONYMOUS, FOREVER_MS);
+        ensemble.time.advance(TICK_MS);
+        assertThat(frames(stream)).last().isInstanceOf(OutboundFrame.Events.class);
+
+        ensemble.time.advance(TIMEOUT_MS / 4);
+
+        assertThat(frames(stream)).singleElement().isInstanceOf(OutboundFrame.Ended.class);
     }
 
     @Test

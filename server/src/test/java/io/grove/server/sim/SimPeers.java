@@ -157,7 +157,7 @@ final class SimPeers {
         public boolean sendReport(MemberId leader, ActivityReport report) {
             Life sender = processes.get(from);
             Consumer<Confirmation> answered = answer ->
-                    sender.clock().execute(() -> sender.core().peerInbox().reportAnswered(answer));
+                    sender.clock().execute(() -> sender.core().peerInbox().reportAnswered(leader, answer));
             if (log.sabotage().confirmsItself()) {
                 answered.accept(new Confirmation.Granted(report.stamp(), Set.of()));
             }
