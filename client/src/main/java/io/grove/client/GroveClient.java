@@ -141,10 +141,10 @@ public interface GroveClient extends GroveReader {
 
     /**
      * How long the session certainly lives from now on, unless an administrator ends it: the session timeout less 2 %,
-     * counted from the sending of the last heartbeat that a leader has confirmed. Zero or negative when that is unknown,
-     * for example after the machine was suspended, or while a slow callback keeps the client from reading. Ask for it
-     * before an action that relies on an ephemeral. A process can be paused after it has asked; only a fencing token
-     * protects against that.
+     * counted from the sending of the last heartbeat that a leader has confirmed. Zero or negative when that is
+     * unknown, for example after the machine was suspended, or while a slow callback keeps the client from reading. Ask
+     * for it before an action that relies on an ephemeral. A process can be paused after it has asked; only a fencing
+     * token protects against that.
      */
     Duration leaseRemaining();
 
@@ -177,9 +177,9 @@ public interface GroveClient extends GroveReader {
 
     /**
      * Closes the session, which deletes its ephemerals, after all earlier operations are answered, even if the session
-     * is not open yet or has no member at the moment. If no member can be reached, the remaining operations fail with CLOSED, and
-     * {@link GroveException#mayBeApplied()} says whether each may have been applied; the session then expires. The
-     * future never fails.
+     * is not open yet or has no member at the moment. If no member can be reached, the remaining operations fail with
+     * CLOSED, and {@link GroveException#mayBeApplied()} says whether each may have been applied; the session then
+     * expires. The future never fails.
      */
     CompletableFuture<Void> closeAsync();
 

@@ -335,6 +335,9 @@ class ArchitectureTest {
         check(noClasses()
                 .that()
                 .resideOutsideOfPackages(concat(TALKS_TO_PEOPLE, "io.grove.server.config.."))
+                .and()
+                // It reads a setting of the JDK's resolver, none of Grove.
+                .doNotHaveFullyQualifiedName("io.grove.client.internal.HostsFile")
                 .should()
                 .accessTargetWhere(access(System.class, "getProperty|getProperties|setProperty|getenv")
                         .or(access(Boolean.class, "getBoolean"))

@@ -19,9 +19,9 @@ import java.util.stream.IntStream;
  *
  * <p>The Java VM remembers an answer for 30 s, which is longer than most sessions live without a member, and only
  * settings of the whole process change that. But it remembers the answer under the exact spelling of the name, while
- * name servers and most hosts files (see {@link HostsFile}) ignore the case of letters. So this class asks for another spelling each time. Unlike a
- * DNS library, it thereby keeps the system's rules: hosts files, search domains, and resolvers that the program has
- * installed. A VM that ignored the case, too, would merely give its remembered answer.
+ * name servers and most hosts files (see {@link HostsFile}) ignore the case of letters. So this class asks for another
+ * spelling each time. Unlike a DNS library, it thereby keeps the system's rules: hosts files, search domains, and
+ * resolvers that the program has installed. A VM that ignored the case, too, would merely give its remembered answer.
  */
 final class HostLookup {
     private static final long REMEMBERED_NANOS = TimeUnit.SECONDS.toNanos(30);
