@@ -170,7 +170,8 @@ class ProgramsIT {
                         "lock", "/jobs/e", "--servers", server, "--", "sh", program.toString(), file.toString()));
         String line = String.join(
                 " ", builder.command().stream().map(ClientVariables::quoted).toList());
-        Process terminal = builder.command("script", "-qec", "exec " + line, "/dev/null")
+        // A build in the background inherits an ignored SIGINT, which a shell cannot trap.
+        Process terminal = builder.command("env", "--default-signal=INT", "script", "-qec", "exec " + line, "/dev/null")
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("screen").toFile())
                 .start();
