@@ -102,7 +102,7 @@ class LeaseGuardTest {
         assertThat(outcome.get(20, TimeUnit.SECONDS)).isEmpty();
     }
 
-    /** With an exported variable {@code mark} it would find its own helpers for ever. */
+    /** With an exported variable {@code mark} it would find its own helpers forever. */
     @Test
     @EnabledOnOs(OS.LINUX)
     void theKeeperDoesNotDependOnTheEnvironment() throws Exception {
