@@ -27,8 +27,9 @@ public final class Job implements Running, AutoCloseable {
     private final Consumer<String> outlived;
     private volatile boolean isOutlived;
 
-    // The results of the last search. Guarded by this object.
-    private List<ProcessHandle> known;
+    // The results of the last search. Changed only with the lock of this object.
+    private volatile List<ProcessHandle> known;
+    private volatile boolean wasSearched;
     private boolean hasEnded;
 
     private Job(Mark mark, Keeper keeper, Program program, Consumer<String> outlived) {
@@ -100,8 +101,27 @@ public final class Job implements Running, AutoCloseable {
         // In the order of their start, mostly, so that no script continues with its next command when a child is ended.
         marked.stream().sorted().forEach(pid -> ProcessHandle.of(pid).ifPresent(roots::add));
         known = Processes.withDescendants(roots);
+        wasSearched = true;
         hasEnded = marked.isEmpty() && known.isEmpty();
         return !hasEnded;
+    }
+
+    /** Finds the processes ahead of time, for {@link #killKnown}. */
+    void locate() {
+        var unused = search();
+    }
+
+    /**
+     * Kills the processes that were found last. It waits for no search, which takes longer on a busy machine than the
+     * lease has left. Does nothing before the first search, or without marks: then only parents lead to the others.
+     */
+    void killKnown() {
+        if (wasSearched && Processes.showsMarks()) {
+            // No method reference: to link one takes longer than all the rest.
+            for (ProcessHandle process : known) {
+                process.destroyForcibly();
+            }
+        }
     }
 
     @Override

@@ -61,11 +61,43 @@ public record LeaseGuard(Supplier<Duration> remaining, CompletableFuture<Void> o
 
     /** Waits for the end of all processes of the job: the program's exit code, or empty if this guard ended them. */
     public OptionalInt await(Job job) throws InterruptedException {
+        Thread killer = new Thread(() -> killInTime(job), "grove-guard");
+        killer.setDaemon(true);
+        killer.start();
+        try {
+            return watch(job);
+        } finally {
+            killer.interrupt();
+        }
+    }
+
+    /** Runs on a thread of its own, because the other one may be searching for processes when the lease ends. */
+    private void killInTime(Job job) {
+        try {
+            for (long leftMs = msToKill(); leftMs > 0; leftMs = msToKill()) {
+                TimeUnit.MILLISECONDS.sleep(Math.min(PAUSE_MAX_MS, leftMs));
+            }
+            job.killKnown();
+        } catch (InterruptedException jobIsOver) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** A healthy session has more than half of its timeout left. */
+    private boolean isUnhealthy() {
+        return remaining.get().compareTo(last.multipliedBy(LAST_DIVISOR / 2)) < 0;
+    }
+
+    private long msToKill() {
+        return remaining.get().minus(last).plusNanos(999_999).toMillis();
+    }
+
+    private OptionalInt watch(Job job) throws InterruptedException {
         boolean isAsked = false;
-        while (!isLost()) {
+        for (long round = 0; !isLost(); round++) {
             boolean hasProgramEnded = job.programEnded().isDone();
             if (job.isOver()) {
-                return isAsked
+                return isAsked || msToKill() <= 0
                         ? OptionalInt.empty()
                         : OptionalInt.of(job.programEnded().join());
             }
@@ -77,6 +109,9 @@ public record LeaseGuard(Supplier<Duration> remaining, CompletableFuture<Void> o
             if (isShort && !isAsked) {
                 isAsked = true;
                 job.terminate();
+            } else if (!isAsked && (round == 1 || isUnhealthy())) {
+                // The first search of a Java VM is slow, so it is made while there is time.
+                job.locate();
             }
             long leftMs = remaining.get().minus(isAsked ? last : grace).toMillis();
             if (hasProgramEnded) {

@@ -67,6 +67,11 @@ final class Processes {
         return found;
     }
 
+    /** Whether the system lets {@link #marked} find anything. */
+    static boolean showsMarks() {
+        return new File("/proc/self/limits").exists();
+    }
+
     /** The ids that are not in this set yet, the highest first; adds them to it. */
     private static List<Long> newlyListed(Set<Long> listed) {
         return Arrays.stream(Objects.requireNonNullElse(new File("/proc").list(), new String[0]))

@@ -102,6 +102,24 @@ class LeaseGuardTest {
         assertThat(outcome.get(20, TimeUnit.SECONDS)).isEmpty();
     }
 
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aSearchThatTakesLongDoesNotDelayTheKill() throws Exception {
+        CompletableFuture<OptionalInt> outcome =
+                run("trap 'echo asked >> \"$1\"' TERM; echo begun > \"$1\"; while :; do sleep 0.05; done");
+        remaining = GRACE;
+        await().atMost(SOON).until(() -> written().equals("begun\nasked\n"));
+
+        // A search holds this lock.
+        Job searching = job;
+        synchronized (searching) {
+            remaining = LAST;
+            assertThat(job.programEnded().get(20, TimeUnit.SECONDS)).isEqualTo(137);
+        }
+
+        assertThat(outcome.get(20, TimeUnit.SECONDS)).isEmpty();
+    }
+
     /** With an exported variable {@code mark} it would find its own helpers forever. */
     @Test
     @EnabledOnOs(OS.LINUX)
