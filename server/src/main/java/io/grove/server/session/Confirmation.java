@@ -7,7 +7,7 @@ import java.util.Set;
 public sealed interface Confirmation {
     /**
      * The leader has renewed the sessions of a report, and a majority has confirmed the leader afterwards. So none of
-     * them expires before its timeout has passed since the report was made, whoever leads by then.
+     * them expires before its timeout has passed since the report was made, whichever member leads by then.
      *
      * @param stamp the stamp of the report
      * @param refused the exceptions: sessions that the leader does not know, or whose expiry it has proposed
