@@ -22,18 +22,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(3_600)
 class LeaseSimulationTest {
     private static final int SEEDS = Integer.getInteger("sim.seeds", 60);
+    /** Shows that the histories end sessions at all. On average each ends a little more than one. */
+    private static final int EXPIRIES_MIN = SEEDS / 2;
+
     private static final String ALL = "m1:1,m2:1,m3:1";
     private static final int SPAN_MAX_MS = 14_000;
     private static final List<Fault> PARTITIONS = List.of(Fault.CUT_OFF, Fault.MUTE, Fault.DEAF, Fault.UNDIALABLE);
 
     @Test
     void noSessionEndsWhileItsClientSaysThatTimeRemains() {
-        assertThat(expiriesUnderPartitions(ensemble -> {})).isGreaterThan(SEEDS);
+        assertThat(expiriesUnderPartitions(ensemble -> {})).isGreaterThan(EXPIRIES_MIN);
     }
 
     @Test
     void theSameWhileTheLeaderIsOfAnEarlierVersion() {
-        assertThat(expiriesUnderPartitions(SimEnsemble::leaveReportsUnanswered)).isGreaterThan(SEEDS);
+        assertThat(expiriesUnderPartitions(SimEnsemble::leaveReportsUnanswered)).isGreaterThan(EXPIRIES_MIN);
     }
 
     @Test
