@@ -668,6 +668,17 @@
                     <exclude>org.apache.ratis:ratis-metrics-dropwizard3</exclude>
                   </excludes>
                 </bannedDependencies>
+                <bannedDependencies>
+                  <!-- Not the property, which a command line can set. RatisVersion checks the same at the start. -->
+                  <message>Grove is safe only with Apache Ratis 3.3.0. docs/ratis.md says how to change the version.</message>
+                  <excludes>
+                    <exclude>org.apache.ratis</exclude>
+                  </excludes>
+                  <includes>
+                    <include>org.apache.ratis:*:[3.3.0]</include>
+                    <include>org.apache.ratis:ratis-thirdparty-misc</include>
+                  </includes>
+                </bannedDependencies>
               </rules>
             </configuration>
           </execution>

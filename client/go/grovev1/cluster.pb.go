@@ -1005,8 +1005,7 @@ type GetStatusResponse struct {
 	FeatureLevel int32 `protobuf:"varint,15,opt,name=feature_level,json=featureLevel,proto3" json:"feature_level,omitempty"`
 	// The highest feature level that this member's program knows.
 	KnownFeatureLevel int32 `protobuf:"varint,16,opt,name=known_feature_level,json=knownFeatureLevel,proto3" json:"known_feature_level,omitempty"`
-	// Id of the ensemble: the same on all of its members, and on no others. Two ensembles may have the same name by
-	// mistake.
+	// Id of the Raft group: the same on all members, and in ensembles that began with the same name, members and backup.
 	Group string `protobuf:"bytes,17,opt,name=group,proto3" json:"group,omitempty"`
 	// Why clients should not be sent to this member now, for example because it is still applying its log; empty when it
 	// is ready.
@@ -1014,7 +1013,9 @@ type GetStatusResponse struct {
 	// The ports of this member that anyone who reaches them can use, without showing who they are.
 	OpenPorts []*OpenPort `protobuf:"bytes,19,rep,name=open_ports,json=openPorts,proto3" json:"open_ports,omitempty"`
 	// Signs of trouble at this member. Not set by members of earlier versions.
-	Health        *Health `protobuf:"bytes,20,opt,name=health,proto3" json:"health,omitempty"`
+	Health *Health `protobuf:"bytes,20,opt,name=health,proto3" json:"health,omitempty"`
+	// The random id of this life of the ensemble. Empty while the member does not know it, and from earlier versions.
+	Ensemble      string `protobuf:"bytes,21,opt,name=ensemble,proto3" json:"ensemble,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1187,6 +1188,13 @@ func (x *GetStatusResponse) GetHealth() *Health {
 		return x.Health
 	}
 	return nil
+}
+
+func (x *GetStatusResponse) GetEnsemble() string {
+	if x != nil {
+		return x.Ensemble
+	}
+	return ""
 }
 
 // What a member has noticed of itself: the figures behind the alerts.
@@ -2463,7 +2471,7 @@ const file_grove_v1_cluster_proto_rawDesc = "" +
 	"\x02id\x18\x01 \x01(\tR\x02id\"f\n" +
 	"\x1aTransferLeadershipResponse\x120\n" +
 	"\x06header\x18\x01 \x01(\v2\x18.grove.v1.ResponseHeaderR\x06header\x12\x16\n" +
-	"\x06leader\x18\x02 \x01(\tR\x06leader\"\xfa\x05\n" +
+	"\x06leader\x18\x02 \x01(\tR\x06leader\"\x96\x06\n" +
 	"\x11GetStatusResponse\x120\n" +
 	"\x06header\x18\x01 \x01(\v2\x18.grove.v1.ResponseHeaderR\x06header\x12*\n" +
 	"\amembers\x18\x02 \x03(\v2\x10.grove.v1.MemberR\amembers\x12\"\n" +
@@ -2486,7 +2494,8 @@ const file_grove_v1_cluster_proto_rawDesc = "" +
 	"\tnot_ready\x18\x12 \x01(\tR\bnotReady\x121\n" +
 	"\n" +
 	"open_ports\x18\x13 \x03(\v2\x12.grove.v1.OpenPortR\topenPorts\x12(\n" +
-	"\x06health\x18\x14 \x01(\v2\x10.grove.v1.HealthR\x06health\"\xe7\x04\n" +
+	"\x06health\x18\x14 \x01(\v2\x10.grove.v1.HealthR\x06health\x12\x1a\n" +
+	"\bensemble\x18\x15 \x01(\tR\bensemble\"\xe7\x04\n" +
 	"\x06Health\x121\n" +
 	"\x06period\x18\x01 \x01(\v2\x19.google.protobuf.DurationR\x06period\x12\x1c\n" +
 	"\telections\x18\x02 \x01(\x05R\telections\x12\x1b\n" +

@@ -75,7 +75,7 @@ type ClusterServiceClient interface {
 	// Removes a member, running or not; a leader transfers leadership first. A running member stops by itself. Errors:
 	// NO_MEMBER, QUORUM_AT_RISK.
 	RemoveMember(ctx context.Context, in *RemoveMemberRequest, opts ...grpc.CallOption) (*RemoveMemberResponse, error)
-	// Adds a member and, once it has caught up, replaces another member by it, including the vote, in one step. Errors:
+	// Adds a member and, once it has caught up, gives it the place of another member, which is then removed. Errors:
 	// those of adding, promoting and removing.
 	ReplaceMember(ctx context.Context, in *ReplaceMemberRequest, opts ...grpc.CallOption) (*ReplaceMemberResponse, error)
 	// Transfers leadership to another member. Errors: NO_MEMBER when there is no such voter, MEMBER_NOT_READY when the
@@ -252,7 +252,7 @@ type ClusterServiceServer interface {
 	// Removes a member, running or not; a leader transfers leadership first. A running member stops by itself. Errors:
 	// NO_MEMBER, QUORUM_AT_RISK.
 	RemoveMember(context.Context, *RemoveMemberRequest) (*RemoveMemberResponse, error)
-	// Adds a member and, once it has caught up, replaces another member by it, including the vote, in one step. Errors:
+	// Adds a member and, once it has caught up, gives it the place of another member, which is then removed. Errors:
 	// those of adding, promoting and removing.
 	ReplaceMember(context.Context, *ReplaceMemberRequest) (*ReplaceMemberResponse, error)
 	// Transfers leadership to another member. Errors: NO_MEMBER when there is no such voter, MEMBER_NOT_READY when the

@@ -73,7 +73,7 @@ public interface GroveAdmin extends AutoCloseable {
     /** Removes a member. Errors: NO_MEMBER, QUORUM_AT_RISK. */
     CompletableFuture<List<MemberDescription>> removeMember(String id, ChangeOptions options);
 
-    /** Adds a member and replaces another one by it, in one step. Errors: those of adding and removing. */
+    /** Adds a member and replaces another one by it. Errors: those of adding and removing. */
     CompletableFuture<List<MemberDescription>> replaceMember(String id, NewMember member, ChangeOptions options);
 
     /**

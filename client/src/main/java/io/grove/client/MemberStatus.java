@@ -14,7 +14,7 @@ import java.util.Set;
  * The state of a member, as it reports it.
  *
  * @param cluster name of its ensemble
- * @param group id of its ensemble, unique even if two ensembles have the same name; empty from members of old versions
+ * @param group id of its Raft group, equal in ensembles that began with equal settings; empty from old versions
  * @param id its id
  * @param version version of its program
  * @param raft its state in Raft
@@ -23,6 +23,7 @@ import java.util.Set;
  * @param notReady why clients should not be sent to it now; empty when it is ready
  * @param openPorts its ports that anyone who reaches them can use; empty from members of old versions
  * @param health signs of trouble that it has noticed of itself
+ * @param ensemble random id of its ensemble; empty while the member does not know it, and from old versions
  */
 public record MemberStatus(
         String cluster,
@@ -34,10 +35,26 @@ public record MemberStatus(
         Usage usage,
         String notReady,
         List<OpenPort> openPorts,
-        Health health) {
+        Health health,
+        String ensemble) {
     /** Copies the list. */
     public MemberStatus {
         openPorts = List.copyOf(openPorts);
+    }
+
+    /** Without the id of the ensemble. */
+    public MemberStatus(
+            String cluster,
+            String group,
+            String id,
+            String version,
+            Raft raft,
+            State state,
+            Usage usage,
+            String notReady,
+            List<OpenPort> openPorts,
+            Health health) {
+        this(cluster, group, id, version, raft, state, usage, notReady, openPorts, health, "");
     }
 
     /** Without signs of trouble. */

@@ -65,6 +65,8 @@ class ArchitectureTest {
         "io.grove.client.grpc.."
     };
 
+    private static final String INSIDE_RATIS = "io.grove.ratis.inside";
+
     private static final String[] TALKS_TO_PEOPLE = {"io.grove.cli..", "io.grove.deploy.."};
 
     private final JavaClasses classes = new ClassFileImporter()
@@ -122,6 +124,36 @@ class ArchitectureTest {
                 .dependOnClassesThat()
                 .resideInAPackage("org.apache.ratis..")
                 .because("Ratis is quarantined behind the ports of io.grove.replication"));
+    }
+
+    @Test
+    void onlyOnePackageTouchesPrivatePartsOfRatis() {
+        check(noClasses()
+                .that()
+                .resideInAPackage("io.grove.ratis..")
+                .and()
+                .resideOutsideOfPackage(INSIDE_RATIS)
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(
+                        "java.lang.reflect",
+                        "java.lang.invoke",
+                        "org.apache.ratis.server.impl..",
+                        "org.apache.ratis.server.raftlog.segmented..")
+                .orShould()
+                .accessTargetWhere(access(Class.class, "forName|getDeclared.*")
+                        .or(access(Thread.class, "enumerate|getAllStackTraces"))
+                        .or(access(ThreadGroup.class, "enumerate")))
+                .because("each such place has to be checked against a new version of Ratis"));
+    }
+
+    @Test
+    void thePackageInsideRatisKnowsNothingElseOfGrove() {
+        check(noClasses()
+                .that()
+                .resideInAPackage(INSIDE_RATIS)
+                .should()
+                .dependOnClassesThat(resideInAnyPackage("io.grove..").and(not(resideInAnyPackage(INSIDE_RATIS)))));
     }
 
     @Test

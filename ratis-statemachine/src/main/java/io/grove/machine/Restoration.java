@@ -5,13 +5,14 @@ import io.grove.command.CommandEnvelope;
 import io.grove.session.Session;
 
 /**
- * The initial state of a new ensemble that is created from a backup. A pure function of the backup, so that all members
- * with the same file begin with the same state.
+ * The initial state of a new ensemble that is created from a backup. A pure function of the backup and the time of the
+ * restore, so that all founders begin with the same state.
  *
- * <p><b>Zxids continue.</b> The old ensemble may have continued after the backup was taken, and its clients have seen
- * zxids that the backup does not contain. The new ensemble must not use them again for other commands, nor make such a
- * client wait for them. So it begins at the next multiple of 2^40 (ZXID_MONOTONIC also across a restore): far above any
- * zxid that the old ensemble can have reached, with room for eight million restores.
+ * <p><b>Zxids continue</b> (ZXID_MONOTONIC). Clients have seen zxids that the backup does not contain: later ones of
+ * the old ensemble, and those of other restores since. The new ensemble must not use them again, nor make such a client
+ * wait for them. Only the clock links all these ensembles, so the new one begins at the time of the restore in
+ * microseconds. No ensemble makes a million writes a second, so none overtakes the clock; and until the year 2255 the
+ * zxids stay below 2^53, exact also as floating-point numbers.
  *
  * <p><b>Sessions end.</b> Writes that were acknowledged to a session after the backup are lost, which breaks what a
  * session promises: its later writes would be out of order forever, and a lock that it released would be held by it
@@ -20,29 +21,50 @@ import io.grove.session.Session;
  * state.
  */
 public final class Restoration {
-    private static final int LIFE_BITS = 40;
+    /** Far more zxids than an ensemble uses. */
+    private static final long LIFE = 1L << 40;
 
     private Restoration() {}
 
-    /** The initial state of an ensemble that is restored from this backup. */
+    /**
+     * The initial state of an ensemble that is restored from this backup.
+     *
+     * @param timeMs the time of the restore, in milliseconds since 1970
+     */
+    public static MachineState of(MachineState backup, long timeMs) {
+        MachineState state = withoutSessions(backup);
+        long clock = timeMs * 1_000;
+        if (clock > state.zxid()) {
+            return at(state, Math.max(clock, LIFE));
+        }
+        // A clock is or was wrong. The backup's age still puts a repeated restore above the one before.
+        return at(state, Math.addExact(state.zxid(), LIFE + Math.max(0, clock - state.timeMs() * 1_000)));
+    }
+
+    /** The same without a time, as founders of earlier versions compute it: at the next multiple of 2^40. */
     public static MachineState of(MachineState backup) {
+        MachineState state = withoutSessions(backup);
+        return at(state, Math.multiplyExact(state.zxid() / LIFE + 1, LIFE));
+    }
+
+    private static MachineState withoutSessions(MachineState backup) {
         MachineState state = backup;
         for (Session session : backup.sessions()) {
             Command close = new Command.CloseSession(session.id(), Command.CloseReason.CLIENT, 0);
             state = CoordinationMachine.apply(state, state.timeMs(), CommandEnvelope.ofEnsemble(close))
                     .next();
         }
+        return state;
+    }
+
+    private static MachineState at(MachineState state, long zxid) {
         return new MachineState(
                 state.tree(),
                 state.sessions(),
                 state.quotas(),
-                nextLife(state.zxid()),
+                zxid,
                 state.timeMs(),
                 state.contentDigest(),
                 state.featureLevel());
-    }
-
-    private static long nextLife(long zxid) {
-        return Math.multiplyExact((zxid >> LIFE_BITS) + 1, 1L << LIFE_BITS);
     }
 }

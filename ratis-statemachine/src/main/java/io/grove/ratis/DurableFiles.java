@@ -49,8 +49,7 @@ final class DurableFiles {
         if (fileOrFolder == null) {
             return;
         }
-        StandardOpenOption how = Files.isDirectory(fileOrFolder) ? StandardOpenOption.READ : StandardOpenOption.WRITE;
-        try (FileChannel channel = FileChannel.open(fileOrFolder, how)) {
+        try (FileChannel channel = FileChannel.open(fileOrFolder, StandardOpenOption.READ)) {
             channel.force(true);
         }
     }

@@ -56,7 +56,7 @@ final class FolderReader {
     }
 
     static StoppedMember read(Path folder) throws FolderRefusedException {
-        Path lock = folder.resolve(StorageGuard.LOCK);
+        Path lock = folder.resolve(FolderLock.FILE);
         try {
             if (!Files.exists(lock)) {
                 // A copy of the folder may lack the lock file.
@@ -96,6 +96,7 @@ final class FolderReader {
         }
         return new StoppedMember(
                 marker.map(MemberMarker::cluster).orElse(""),
+                marker.flatMap(own -> own.affiliation().ensemble()),
                 marker.map(MemberMarker::member).orElse(""),
                 state,
                 term,

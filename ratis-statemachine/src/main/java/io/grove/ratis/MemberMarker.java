@@ -1,6 +1,8 @@
 package io.grove.ratis;
 
 import io.grove.ratis.transport.Admissions;
+import io.grove.replication.Affiliation;
+import io.grove.replication.EnsembleId;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
 import java.io.IOException;
@@ -34,6 +36,7 @@ import java.util.stream.Collectors;
  * @param hadVote whether the member had a vote before its folder was lost, and has not got it back yet
  * @param backup the identity of the backup that the settings named when the member joined; empty for none. The member
  *     got everything from the others instead, so the setting may stay
+ * @param affiliation id of the ensemble. Earlier versions skip these keys, and drop them when they write the marker
  */
 record MemberMarker(
         String cluster,
@@ -45,7 +48,8 @@ record MemberMarker(
         Map<MemberId, Long> folders,
         long listIndex,
         boolean hadVote,
-        String backup) {
+        String backup,
+        Affiliation affiliation) {
     static final String FILE = "grove.member";
     private static final String FORMAT = "1";
 
@@ -76,10 +80,10 @@ record MemberMarker(
             if (!FORMAT.equals(text.getProperty("format"))) {
                 return Optional.empty();
             }
-            List<Member> founders = founders(text.getProperty("founders", ""));
+            List<Member> founders = members(text.getProperty("founders", ""));
             // Earlier versions did not write the number. The log of a member that was added contains it.
             long byDefault = founders.isEmpty() ? Admissions.UNKNOWN : 0;
-            return Optional.of(new MemberMarker(
+            MemberMarker marker = new MemberMarker(
                     text.getProperty("cluster", ""),
                     text.getProperty("member", ""),
                     UUID.fromString(text.getProperty("group", "")),
@@ -89,19 +93,22 @@ record MemberMarker(
                     folders(text.getProperty("folders", "")),
                     Long.parseLong(text.getProperty("list", "-1")),
                     Boolean.parseBoolean(text.getProperty("vote.lost", "false")),
-                    text.getProperty("backup", "")));
+                    text.getProperty("backup", ""),
+                    Affiliation.parse(text.getProperty("ensemble", ""), text.getProperty("ensemble.proposed", "")));
+            return Optional.of(marker.withFoundersId());
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }
 
-    private static List<Member> founders(String text) {
+    /** Reads a list of members; refuses anything else with {@link IllegalArgumentException}. */
+    static List<Member> members(String text) {
         return text.isEmpty()
                 ? List.of()
-                : Arrays.stream(text.split(",", -1)).map(MemberMarker::founder).toList();
+                : Arrays.stream(text.split(",", -1)).map(MemberMarker::parse).toList();
     }
 
-    private static Member founder(String text) {
+    private static Member parse(String text) {
         String[] parts = text.split("[=/]", -1);
         if (parts.length != 4) {
             throw new IllegalArgumentException("'" + text + "' is not id=raft/peer/client");
@@ -119,36 +126,66 @@ record MemberMarker(
                                 folder -> Long.parseLong(folder[folder.length - 1])));
     }
 
-    MemberMarker in(State newState) {
-        return new MemberMarker(
-                cluster, member, groupId, newState, founders, admission, folders, listIndex, hadVote, backup);
+    /** This marker with the id that follows from the founders' folders, if it has them all and no id yet. */
+    MemberMarker withFoundersId() {
+        boolean hasAll =
+                !founders.isEmpty() && founders.stream().map(Member::id).allMatch(folders::containsKey);
+        return hasAll && affiliation.ensemble().isEmpty()
+                ? with(Affiliation.to(EnsembleId.of(groupId, folders)))
+                : this;
     }
 
-    /** The same folder with another ensemble in mind. */
-    MemberMarker of(UUID newGroupId) {
-        return new MemberMarker(
-                cluster, member, newGroupId, state, founders, admission, folders, listIndex, hadVote, backup);
+    MemberMarker in(State newState) {
+        return changed(newState, admission, hadVote);
     }
 
     /** This marker with the number from the log. */
     MemberMarker admitted(long newAdmission) {
-        return new MemberMarker(
-                cluster,
-                member,
-                groupId,
-                State.INITIALISED,
-                founders,
-                newAdmission,
-                folders,
-                listIndex,
-                hadVote,
-                backup);
+        return changed(State.INITIALISED, newAdmission, hadVote);
     }
 
     /** This marker of a member that has lost its vote with its folder, or has it back. */
     MemberMarker missingVote(boolean isMissing) {
+        return changed(state, admission, isMissing);
+    }
+
+    private MemberMarker changed(State newState, long newAdmission, boolean newHadVote) {
         return new MemberMarker(
-                cluster, member, groupId, state, founders, admission, folders, listIndex, isMissing, backup);
+                cluster,
+                member,
+                groupId,
+                newState,
+                founders,
+                newAdmission,
+                folders,
+                listIndex,
+                newHadVote,
+                backup,
+                affiliation);
+    }
+
+    /** The same folder with another ensemble in mind. */
+    MemberMarker of(UUID newGroupId) {
+        return of(newGroupId, affiliation);
+    }
+
+    MemberMarker with(Affiliation newAffiliation) {
+        return of(groupId, newAffiliation);
+    }
+
+    private MemberMarker of(UUID newGroupId, Affiliation newAffiliation) {
+        return new MemberMarker(
+                cluster,
+                member,
+                newGroupId,
+                state,
+                founders,
+                admission,
+                folders,
+                listIndex,
+                hadVote,
+                backup,
+                newAffiliation);
     }
 
     void write(Path folder) throws IOException {
@@ -157,7 +194,9 @@ record MemberMarker(
                 + "cluster=" + cluster + "\n"
                 + "member=" + member + "\n"
                 + "group=" + groupId + "\n"
-                + "founders=" + founders.stream().map(MemberMarker::text).collect(Collectors.joining(",")) + "\n"
+                + "ensemble=" + affiliation.ensembleText() + "\n"
+                + "ensemble.proposed=" + affiliation.proposedText() + "\n"
+                + "founders=" + text(founders) + "\n"
                 + "admission=" + admission + "\n"
                 + "folders="
                 + folders.entrySet().stream().map(Object::toString).collect(Collectors.joining(",")) + "\n"
@@ -166,6 +205,10 @@ record MemberMarker(
                 + "backup=" + backup + "\n"
                 + "state=" + state.name().toLowerCase(Locale.ROOT) + "\n";
         DurableFiles.replace(folder.resolve(FILE), text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    static String text(List<Member> members) {
+        return members.stream().map(MemberMarker::text).collect(Collectors.joining(","));
     }
 
     private static String text(Member member) {

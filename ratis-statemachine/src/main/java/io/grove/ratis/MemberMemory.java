@@ -37,8 +37,9 @@ record MemberMemory(
     /** An empty memory, with which everything agrees. */
     static final MemberMemory NOTHING = new MemberMemory(-1, "", -1, -1, "", Map.of());
 
+    static final String FILE = "grove.memory";
+
     private static final Logger LOG = LoggerFactory.getLogger(MemberMemory.class);
-    private static final String FILE = "grove.memory";
     private static final String FORMAT = "2";
 
     /** Reads the memory from the data folder; {@link #NOTHING} if it is missing or damaged. */

@@ -89,12 +89,12 @@ final class RatisGauges implements AutoCloseable {
                 s -> s.lastWriteMs() / 1_000.0);
         gauge(
                 "grove.raft.snapshot.failures",
-                "Snapshots that could not be written",
+                "Snapshots that could not be written, or were found damaged",
                 snapshots,
                 RatisSnapshots::failures);
         counter(
                 "grove.raft.snapshots.failed",
-                "Snapshots that could not be written",
+                "Snapshots that could not be written, or were found damaged",
                 snapshots,
                 RatisSnapshots::failures);
     }

@@ -1,5 +1,6 @@
 package io.grove.ratis;
 
+import io.grove.ratis.inside.CaughtUpMarks;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
 import io.grove.replication.Membership;
@@ -17,6 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -115,6 +117,11 @@ final class RatisMembership {
      * number than any earlier member with the same id: the log index of the list that is changed.
      */
     CompletableFuture<Void> change(Membership from, Membership to) {
+        Optional<String> objection = objection(from, to);
+        if (objection.isPresent()) {
+            return CompletableFuture.failedFuture(new MembershipException(Reason.FAILED, objection.get()));
+        }
+        CaughtUpMarks.set(division);
         Map<MemberId, Long> known = admissions();
         long next = Math.max(0, from.index()) + 1;
         ToLongFunction<MemberId> admission = id -> known.getOrDefault(id, from.contains(id) ? 0 : next);
@@ -130,6 +137,27 @@ final class RatisMembership {
                 clientId, division.getId(), groupId(), callId.incrementAndGet(), arguments)));
         CompletableFuture<Void> unused = outcome.whenComplete((done, failure) -> changes.decrementAndGet());
         return outcome;
+    }
+
+    /** Why Ratis cannot be trusted with a change; empty if it can. */
+    private Optional<String> objection(Membership from, Membership to) {
+        long changed = Stream.concat(from.voters().stream(), to.voters().stream())
+                .filter(member -> from.hasVoter(member.id()) != to.hasVoter(member.id()))
+                .count();
+        if (changed > 1) {
+            // A leader that is elected in a joint list drops the old half before the joint list is committed. That is
+            // safe only if all majorities of the two halves overlap.
+            return Optional.of("only one voter may come or go at a time");
+        }
+        if (to.listeners().stream().anyMatch(member -> from.hasVoter(member.id()))) {
+            // A leader that is elected in the joint list would send to it twice, and fail.
+            return Optional.of("a voter cannot become a listener");
+        }
+        if (division.getInfo().isLeader() && !to.hasVoter(RaftPeers.id(division.getId()))) {
+            // After a crash it may have the only log that can win, with a list in which it cannot stand.
+            return Optional.of("the leader has to transfer leadership before it is removed");
+        }
+        return Optional.empty();
     }
 
     /** Whether Ratis still works on a change that was requested here. */

@@ -4,10 +4,10 @@ import io.grove.command.Batch;
 import io.grove.command.FeatureLevel;
 import io.grove.ratis.transport.SocketRpcType;
 import io.grove.replication.AppliedListener;
+import io.grove.replication.Identity;
 import io.grove.replication.Leadership;
 import io.grove.replication.LeadershipListener;
 import io.grove.replication.LogEnd;
-import io.grove.replication.Member;
 import io.grove.replication.MemberId;
 import io.grove.replication.MemberStreams;
 import io.grove.replication.Membership;
@@ -15,6 +15,7 @@ import io.grove.replication.MembershipException;
 import io.grove.replication.MembershipLog;
 import io.grove.replication.Progress;
 import io.grove.replication.ProposalException;
+import io.grove.replication.Recognition;
 import io.grove.replication.ReplicatedLog;
 import io.grove.replication.ReplicationStatus;
 import io.grove.replication.Succession;
@@ -34,6 +35,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,10 +55,11 @@ public final class RatisNode implements ReplicatedLog, MembershipLog, Succession
     private final MeterRegistry meters;
     private final FailStop failStop;
     private final int knownFeatureLevel;
-    private final HeldFolder folder;
+    private final MemberFolder folder;
     private final RpcType transport;
     private final LeadershipWatch leadership;
     private final RatisStreams streams = new RatisStreams();
+    private final Recognition recognition = new Recognition(this, Timestamp::currentTimeNanos);
     private volatile @Nullable RatisServerParts parts;
 
     /**
@@ -102,7 +105,7 @@ public final class RatisNode implements ReplicatedLog, MembershipLog, Succession
             int knownFeatureLevel,
             RpcType transport) {
         this.knownFeatureLevel = knownFeatureLevel;
-        this.folder = new HeldFolder(settings, knownFeatureLevel);
+        this.folder = new MemberFolder(settings, knownFeatureLevel);
         this.transport = transport;
         this.settings = settings;
         this.applied = applied;
@@ -119,6 +122,7 @@ public final class RatisNode implements ReplicatedLog, MembershipLog, Succession
      * @throws StartRefusedException when the member cannot start with this configuration and data
      */
     public boolean enter() throws StartRefusedException {
+        StartFailure.requireTestedRatis();
         return folder.enter().isAdmitted();
     }
 
@@ -172,41 +176,14 @@ public final class RatisNode implements ReplicatedLog, MembershipLog, Succession
         run(entered -> entered.join(introduction));
     }
 
-    /** Names the ensemble for which this member waits, while its folder is empty; {@link #groupId} returns it. */
-    public void seek(UUID group) {
-        folder.seek(group);
+    /** The data folder. */
+    public MemberFolder folder() {
+        return folder;
     }
 
-    /** Whether the data folder is an old copy, see {@link #start(LongSupplier)}. */
-    public boolean isOutdated() {
-        return folder.isOutdated();
-    }
-
-    /** The other members, as the data folder last knew them, for use before the start. */
-    public List<Member> lastMembers() {
-        return folder.lastMembers().stream()
-                .filter(member -> !member.id().equals(settings.self()))
-                .toList();
-    }
-
-    /** This member, with the addresses that the data folder last knew, for use before the start. */
-    public Optional<Member> lastSelf() {
-        return folder.lastMembers().stream()
-                .filter(member -> member.id().equals(settings.self()))
-                .findFirst();
-    }
-
-    /**
-     * Records that this member had a vote before its data folder was lost, so that it can request it back, also after a
-     * restart.
-     */
-    public void missVote() {
-        folder.missVote();
-    }
-
-    /** Whether this member had a vote before its data folder was lost, and has not got it back yet. */
-    public boolean hadVote() {
-        return folder.hadVote();
+    /** Decides about the other side of each connection to or from a member. */
+    public Recognition recognition() {
+        return recognition;
     }
 
     /** The last step before Ratis reads the folder. */
@@ -251,7 +228,8 @@ public final class RatisNode implements ReplicatedLog, MembershipLog, Succession
                 meters,
                 (seen, admission) -> membershipSeen(entered, seen, admission),
                 knownFeatureLevel,
-                transport);
+                transport,
+                recognition);
     }
 
     private static void membershipSeen(StorageGuard entered, Membership seen, long admission) {
@@ -390,6 +368,11 @@ public final class RatisNode implements ReplicatedLog, MembershipLog, Succession
     @Override
     public UUID groupId() {
         return folder.groupId();
+    }
+
+    @Override
+    public Identity identity() {
+        return folder.identity(parts == null ? Identity.WAITING : admissions().getOrDefault(settings.self(), 0L));
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.apache.ratis.util.TimeDuration.ONE_SECOND;
 
 import io.grove.ratis.transport.SocketRpcType;
 import io.grove.ratis.transport.TransportSettings;
+import io.grove.replication.Recognition;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -38,13 +39,14 @@ final class RatisProperties {
     }
 
     /** The settings of the transport. */
-    static TransportSettings transport(RatisSettings settings, Runnable appendReceived) {
+    static TransportSettings transport(RatisSettings settings, Runnable appendReceived, Recognition recognition) {
         return new TransportSettings(
                         settings.listenHost(),
                         settings.selfMember().raftPort(),
                         settings.timing().requestTimeoutMs(),
                         2 * entryBytesMax(settings.storage().log()) + (8 << 20),
-                        appendReceived)
+                        appendReceived,
+                        recognition)
                 .with(settings.security());
     }
 

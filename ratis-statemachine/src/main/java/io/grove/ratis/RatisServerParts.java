@@ -1,16 +1,22 @@
 package io.grove.ratis;
 
+import io.grove.ratis.inside.ApplySignal;
+import io.grove.ratis.inside.CaughtUpMarks;
+import io.grove.ratis.inside.DirectWrites;
+import io.grove.ratis.inside.LogWriterEnd;
+import io.grove.ratis.transport.Admissions;
+import io.grove.ratis.transport.Candidacy;
 import io.grove.ratis.transport.Majority;
 import io.grove.replication.AppliedListener;
 import io.grove.replication.MemberId;
 import io.grove.replication.Membership;
+import io.grove.replication.Recognition;
 import io.grove.replication.ReplicationStatus;
 import io.grove.replication.ReplicationStatus.Role;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -61,13 +67,14 @@ final class RatisServerParts implements AutoCloseable {
     private final RaftServer.Division division;
     private final AppendsReceived appends = new AppendsReceived();
     private final Majority majority = new Majority();
-    private final InlineCommits commits;
+    private final ApplySignal apply = new ApplySignal();
     private final StartPatience patience;
     private final LeaderContact contact;
     private final RatisLog log;
     private final RatisSuccession succession;
     private final Watchdog watchdog;
     private final StepDownWatch stepDown;
+    private final Candidacy candidacy;
     private final MemberDisk memory;
     private final DiskWatch disk;
     private final LockWatch lock;
@@ -94,7 +101,8 @@ final class RatisServerParts implements AutoCloseable {
             MeterRegistry meters,
             ObjLongConsumer<Membership> membershipSeen,
             int knownFeatureLevel,
-            RpcType transport) {}
+            RpcType transport,
+            Recognition recognition) {}
 
     /** Builds everything; nothing runs and nothing is written before {@link #start}. */
     RatisServerParts(RatisSettings settings, StorageGuard guard, Collaborators collaborators) throws IOException {
@@ -107,14 +115,14 @@ final class RatisServerParts implements AutoCloseable {
         snapshots = new RatisSnapshots(settings, collaborators.knownFeatureLevel(), guard.toRestore());
         server = build(settings, guard, collaborators);
         division = server.getDivision(groupId);
-        commits = new InlineCommits(division);
-        shortenWrites();
+        machine().beforeFlush(new DirectWrites(division)::beforeFlush);
         patience = new StartPatience(server, division, settings.timing());
         contact = new LeaderContact(division, appends);
         log = new RatisLog(division, groupId, settings.storage().log().batchBytesMax());
         watchdog = new Watchdog(server, division, settings.timing().peerSilenceMs(), contact, collaborators.failStop());
         membership = new RatisMembership(server, division, settings.members());
         stepDown = new StepDownWatch(division, majority, membership, settings.timing());
+        candidacy = new Candidacy(division, () -> guard.admission() == Admissions.JOINING);
         named = RaftPeers.of(new Membership(-1, false, settings.others(), List.of()));
         membershipSeen = collaborators.membershipSeen();
         succession = new RatisSuccession(server, division, membership);
@@ -137,7 +145,7 @@ final class RatisServerParts implements AutoCloseable {
                     .setGroup(RaftGroup.valueOf(groupId, RaftPeers.of(guard.initial())))
                     .setOption(RaftStorage.StartupOption.RECOVER)
                     .setProperties(RatisProperties.of(settings, guard.raftFolder(), collaborators.transport()))
-                    .setParameters(RatisProperties.transport(settings, appends::received)
+                    .setParameters(RatisProperties.transport(settings, appends::received, collaborators.recognition())
                             .with(guard::admission)
                             .with(majority)
                             .toParameters())
@@ -154,15 +162,6 @@ final class RatisServerParts implements AutoCloseable {
         }
     }
 
-    private void shortenWrites() {
-        DirectWrites direct = new DirectWrites(division);
-        Optional<InlineAnswers> answers = InlineAnswers.installedIn(division);
-        machine().beforeFlush(() -> {
-            direct.beforeFlush();
-            answers.ifPresent(InlineAnswers::logIsWrittenHere);
-        });
-    }
-
     private RatisStateMachine machine() {
         return (RatisStateMachine) division.getStateMachine();
     }
@@ -171,8 +170,6 @@ final class RatisServerParts implements AutoCloseable {
         leadership.check();
         if (!division.getInfo().isLeader()) {
             log.refusePending();
-        } else if (division.getInfo().isLeaderReady()) {
-            commits.lead();
         }
     }
 
@@ -189,7 +186,8 @@ final class RatisServerParts implements AutoCloseable {
         // files.
         server.getServerRpc().addRaftPeers(named);
         server.start();
-        commits.start();
+        candidacy.update();
+        apply.installIn(division);
         snapshots.connect(this::askForSnapshot);
         leadership.connect(division.getInfo());
         gauges = new RatisGauges(meters, division, snapshots, log, watchdog, disk);
@@ -224,7 +222,7 @@ final class RatisServerParts implements AutoCloseable {
         RaftLog raftLog = division.getRaftLog();
         if (raftLog.getLastCommittedIndex() < committedBefore) {
             raftLog.updateCommitIndex(committedBefore, division.getInfo().getCurrentTerm(), false);
-            commits.committed();
+            apply.signal();
         }
     }
 
@@ -233,6 +231,8 @@ final class RatisServerParts implements AutoCloseable {
         chore(leadership::checkIfChanged);
         chore(watchdog::tick);
         chore(stepDown::tick);
+        chore(candidacy::update);
+        chore(() -> CaughtUpMarks.set(division));
         chore(() -> membershipSeen.accept(
                 membership.current(), membership.admissions().getOrDefault(RaftPeers.id(self), 0L)));
         chore(() -> snapshots.tick(

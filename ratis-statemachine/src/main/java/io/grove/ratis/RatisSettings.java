@@ -88,6 +88,7 @@ public record RatisSettings(
      * @param log the log
      * @param snapshots the snapshots
      * @param restoreFrom a backup with which the ensemble begins when the folder is initialised; null for none
+     * @param startMs the time of this start, in milliseconds since 1970. It dates a new folder, and a restore
      */
     public record Storage(
             Path folder,
@@ -95,10 +96,11 @@ public record RatisSettings(
             Disk disk,
             Log log,
             Snapshots snapshots,
-            @Nullable Path restoreFrom) {
-        /** Without a backup. */
+            @Nullable Path restoreFrom,
+            long startMs) {
+        /** Without a backup and a time. */
         public Storage(Path folder, boolean bootstrap, Disk disk, Log log, Snapshots snapshots) {
-            this(folder, bootstrap, disk, log, snapshots, null);
+            this(folder, bootstrap, disk, log, snapshots, null, 0);
         }
 
         /** The defaults, in this folder. */

@@ -2,7 +2,9 @@ package io.grove.ratis;
 
 import io.grove.codec.NewerVersionException;
 import io.grove.machine.MachineState;
+import io.grove.ratis.transport.SnapshotSource;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +19,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.SnapshotRetentionPolicy;
 import org.apache.ratis.statemachine.StateMachineStorage;
 import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
@@ -34,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * <p>Threads: Ratis's threads call {@code take}, {@code open} and {@code reload}, one at a time; the member's chores
  * call {@link #tick}; the writer has its own thread; any thread may call the rest.
  */
-final class RatisSnapshots implements StateMachineStorage, AutoCloseable {
+final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RatisSnapshots.class);
     /** Delay after a failure, whose usual cause is a full disk. */
     private static final long RETRY_MS = 30_000;
@@ -54,6 +57,7 @@ final class RatisSnapshots implements StateMachineStorage, AutoCloseable {
     private volatile @Nullable Path folder;
     private volatile @Nullable Path logFolder;
     private volatile @Nullable SingleFileSnapshotInfo latest;
+    private volatile @Nullable SnapshotInfo damaged;
     private volatile Supplier<CompletableFuture<?>> ratisSnapshot =
             () -> CompletableFuture.failedFuture(new IOException("not started"));
     private volatile Timestamp lastAttempt = Timestamp.currentTime();
@@ -66,6 +70,9 @@ final class RatisSnapshots implements StateMachineStorage, AutoCloseable {
 
     /** The index that Ratis knows for the newest snapshot. It must not decrease, or Ratis stops the member. */
     private volatile long knownToRatis = RaftLog.INVALID_LOG_INDEX;
+
+    /** The state in the newest snapshot, at least as long as it is the current one. */
+    private volatile WeakReference<MachineState> latestState = new WeakReference<>(null);
 
     /** The snapshot in progress. The monitor of this object guards it and its content. */
     private @Nullable Job job;
@@ -85,6 +92,7 @@ final class RatisSnapshots implements StateMachineStorage, AutoCloseable {
     private static final class Job {
         private final CompletableFuture<Long> published = new CompletableFuture<>();
         private boolean isCaptured;
+        private WeakReference<MachineState> state = new WeakReference<>(null);
         private volatile boolean isCancelled;
         private volatile @Nullable SingleFileSnapshotInfo written;
     }
@@ -157,6 +165,7 @@ final class RatisSnapshots implements StateMachineStorage, AutoCloseable {
             try {
                 SnapshotFiles.Loaded loaded = SnapshotFiles.read(info, knownFeatureLevel);
                 latest = info;
+                latestState = new WeakReference<>(loaded.state());
                 knownToRatis = info.getIndex();
                 return loaded;
             } catch (NewerVersionException e) {
@@ -188,9 +197,11 @@ final class RatisSnapshots implements StateMachineStorage, AutoCloseable {
         Path file = info.getFile().getPath();
         DurableFiles.force(file);
         DurableFiles.force(file.resolveSibling(file.getFileName() + ".md5"));
-        DurableFiles.force(file.getParent());
+        DurableFiles.force(where);
+        DurableFiles.force(where.getParent());
         SnapshotFiles.Loaded loaded = SnapshotFiles.read(info, knownFeatureLevel);
         latest = info;
+        latestState = new WeakReference<>(loaded.state());
         knownToRatis = info.getIndex();
         bytesSinceCapture.set(0);
         return loaded;
@@ -217,7 +228,23 @@ final class RatisSnapshots implements StateMachineStorage, AutoCloseable {
         sentUpTo.remove(follower);
     }
 
-    /** Requests a snapshot when enough entries were applied since the last one. */
+    @Override
+    public synchronized void replace(SnapshotInfo snapshot, String reason) {
+        if (snapshot == latest && !isDamaged(snapshot)) {
+            LOG.error("event=snapshot_damaged index={} reason=\"{}\"", snapshot.getIndex(), reason);
+            // A disk that damages each snapshot gets a pause between them.
+            hasFailed = damaged != null;
+            damaged = snapshot;
+            failures.incrementAndGet();
+        }
+    }
+
+    @Override
+    public boolean isDamaged(SnapshotInfo snapshot) {
+        return snapshot == damaged;
+    }
+
+    /** Requests a snapshot when enough entries were applied since the last one, or the last one is damaged. */
     void tick(long appliedIndex, long znodeCount) {
         long latest = Math.max(latestIndex(), 0);
         long entries = appliedIndex - latest;
@@ -226,8 +253,27 @@ final class RatisSnapshots implements StateMachineStorage, AutoCloseable {
                 || turn(appliedIndex) > turn(latest)
                 || bytesSinceCapture.get() >= settings.everyBytes()
                 || (entries > 0 && elapsedMs >= settings.everyMs());
-        if (isDue && (!hasFailed || elapsedMs >= RETRY_MS)) {
+        boolean isDamaged = damaged != null && damaged == this.latest;
+        if (hasFailed && elapsedMs < RETRY_MS) {
+            return;
+        }
+        if (isDamaged && entries <= 0) {
+            writeAgain();
+        } else if (isDamaged || isDue) {
             CompletableFuture<Long> unused = request();
+        }
+    }
+
+    /** Ratis takes no snapshot while nothing is new, so the newest one is written again without it. */
+    private synchronized void writeAgain() {
+        SingleFileSnapshotInfo last = latest;
+        MachineState state = latestState.get();
+        if (job == null && last != null && state != null) {
+            Job mine = new Job();
+            mine.isCaptured = true;
+            job = mine;
+            lastAttempt = Timestamp.currentTime();
+            startWriter(mine, Objects.requireNonNull(folder, "not open"), last.getTermIndex(), state);
         }
     }
 
@@ -235,8 +281,8 @@ final class RatisSnapshots implements StateMachineStorage, AutoCloseable {
         return (index + phaseEntries) / settings.everyEntries();
     }
 
-    /** Begins a snapshot, or joins the one in progress; completes with its index when it is published. */
-    CompletableFuture<Long> request() {
+    @Override
+    public CompletableFuture<Long> request() {
         Job mine;
         synchronized (this) {
             if (job != null) {
@@ -295,16 +341,23 @@ final class RatisSnapshots implements StateMachineStorage, AutoCloseable {
             current.isCaptured = true;
             written = current.written;
             if (written != null) {
-                job = null;
+                publish(current, written);
             }
         }
         if (written != null) {
-            latest = written;
             current.published.complete(written.getIndex());
         } else if (isFirstCall) {
             begin(current, at, state);
         }
         return purgeableIndex();
+    }
+
+    private synchronized void publish(Job mine, SingleFileSnapshotInfo written) {
+        if (job == mine) {
+            latest = written;
+            latestState = mine.state;
+            job = null;
+        }
     }
 
     private long purgeableIndex() throws IOException {
@@ -338,6 +391,10 @@ final class RatisSnapshots implements StateMachineStorage, AutoCloseable {
             return;
         }
         bytesSinceCapture.set(0);
+        startWriter(mine, where, at, state);
+    }
+
+    private void startWriter(Job mine, Path where, TermIndex at, MachineState state) {
         Thread writer = new Thread(() -> write(mine, where, at, state), "grove-snapshot-writer");
         writer.setDaemon(true);
         writer.start();
@@ -354,8 +411,14 @@ final class RatisSnapshots implements StateMachineStorage, AutoCloseable {
             LOG.info("event=snapshot_written index={} bytes={} ms={}", at.getIndex(), lastBytes, lastWriteMs);
             synchronized (this) {
                 mine.written = info;
+                mine.state = new WeakReference<>(state);
             }
-            callRatis(mine);
+            if (at.getIndex() == latestIndex()) {
+                publish(mine, info);
+                mine.published.complete(at.getIndex());
+            } else {
+                callRatis(mine);
+            }
         } catch (IOException | RuntimeException | Error e) {
             fail(mine, e);
         }

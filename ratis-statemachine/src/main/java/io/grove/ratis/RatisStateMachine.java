@@ -8,7 +8,6 @@ import io.grove.command.FeatureLevel;
 import io.grove.machine.Applied;
 import io.grove.machine.CoordinationMachine;
 import io.grove.machine.MachineState;
-import io.grove.ratis.transport.CommitDemand;
 import io.grove.ratis.transport.SnapshotPartner;
 import io.grove.replication.AppliedListener;
 import java.io.IOException;
@@ -49,7 +48,7 @@ import org.slf4j.LoggerFactory;
  * <p>A refused command is a result. An exception here means a bug, or a log of another version: the member stops,
  * because its state would differ from the others', and it reports that before Ratis closes itself silently.
  */
-final class RatisStateMachine extends BaseStateMachine implements SnapshotPartner, CommitDemand {
+final class RatisStateMachine extends BaseStateMachine implements SnapshotPartner {
     private static final Logger LOG = LoggerFactory.getLogger(RatisStateMachine.class);
     private static final CompletableFuture<Message> APPLIED = CompletableFuture.completedFuture(Message.EMPTY);
     private static final CompletableFuture<Void> FLUSHED = CompletableFuture.completedFuture(null);
@@ -232,11 +231,6 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
     /** The state after these commands. */
     static MachineState after(MachineState before, List<Applied> done) {
         return done.isEmpty() ? before : done.get(done.size() - 1).next();
-    }
-
-    @Override
-    public boolean isCommitAwaited() {
-        return listener.isAwaited();
     }
 
     // Snapshots

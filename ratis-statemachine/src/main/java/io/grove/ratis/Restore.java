@@ -15,6 +15,7 @@ import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.OptionalLong;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.jspecify.annotations.Nullable;
@@ -34,11 +35,13 @@ final class Restore {
     private static final TermIndex BEFORE_THE_LOG = TermIndex.valueOf(0, 0);
 
     private final Path file;
+    private final RatisSettings.Storage settings;
     private final String identity;
     private final int knownFeatureLevel;
 
-    private Restore(Path file, String identity, int knownFeatureLevel) {
+    private Restore(Path file, RatisSettings.Storage settings, String identity, int knownFeatureLevel) {
         this.file = file;
+        this.settings = settings;
         this.identity = identity;
         this.knownFeatureLevel = knownFeatureLevel;
     }
@@ -56,7 +59,7 @@ final class Restore {
             throw new StartRefusedException(
                     Reason.BAD_BACKUP, "backup " + file + " cannot be read: " + FileFault.text(e), e);
         }
-        return new Restore(file, HexFormat.of().formatHex(sha.digest()), knownFeatureLevel);
+        return new Restore(file, settings, HexFormat.of().formatHex(sha.digest()), knownFeatureLevel);
     }
 
     private static MessageDigest sha256() {
@@ -79,11 +82,11 @@ final class Restore {
     /**
      * Refuses a backup that is damaged, truncated or of a newer version, before anything is written.
      *
-     * @return the state with which the ensemble begins
+     * @return the state in the backup
      */
     MachineState verified() throws StartRefusedException {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES)) {
-            return Restoration.of(SnapshotReader.read(in, knownFeatureLevel));
+            return SnapshotReader.read(in, knownFeatureLevel);
         } catch (FormatException e) {
             throw new StartRefusedException(Reason.BAD_BACKUP, "backup " + file + ": " + e.getMessage(), e);
         } catch (IOException e) {
@@ -92,9 +95,11 @@ final class Restore {
         }
     }
 
-    /** Writes the backup into the snapshot folder of a new member. A repetition has the same effect. */
+    /** Writes the backup into the snapshot folder of a new member. */
     SingleFileSnapshotInfo writeTo(Path folder) throws IOException, StartRefusedException {
-        MachineState state = verified();
+        OptionalLong timeMs = timeMs();
+        MachineState state =
+                timeMs.isPresent() ? Restoration.of(verified(), timeMs.getAsLong()) : Restoration.of(verified());
         SingleFileSnapshotInfo written = SnapshotFiles.write(folder, BEFORE_THE_LOG, state, () -> {});
         LOG.info(
                 "event=backup_restored file={} zxid={} digest={}",
@@ -102,5 +107,21 @@ final class Restore {
                 state.zxid(),
                 HexFormat.of().toHexDigits(state.digest()));
         return written;
+    }
+
+    /**
+     * The time of the restore. Several founders take it from their markers, so that it is the same for all of them, and
+     * after an interruption. Empty if one of them is of an earlier version, which restores without a time.
+     */
+    private OptionalLong timeMs() throws IOException {
+        MemberMarker marker = MemberMarker.read(settings.folder())
+                .orElseThrow(() -> new IOException("file " + MemberMarker.FILE + " is damaged"));
+        int founders = marker.founders().size();
+        if (founders == 1) {
+            return OptionalLong.of(settings.startMs());
+        }
+        return marker.folders().size() == founders
+                ? FolderNumber.timeMs(marker.folders().values())
+                : OptionalLong.empty();
     }
 }

@@ -217,6 +217,8 @@ final class SnapshotFiles {
             DurableFiles.rename(last, snapshots);
         }
         for (Path left : entries(groupFolder, "sm.tmp")) {
+            // The new name of the received folder may be in the page cache only.
+            DurableFiles.force(groupFolder);
             FileUtils.deleteFully(left);
         }
         for (Path left : entries(groupFolder.resolve("tmp"), "snapshot-")) {

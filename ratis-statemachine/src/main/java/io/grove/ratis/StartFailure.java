@@ -1,12 +1,14 @@
 package io.grove.ratis;
 
 import io.grove.ratis.StartRefusedException.Reason;
+import io.grove.ratis.inside.RatisVersion;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** Says in one sentence why Ratis did not start. */
 final class StartFailure {
@@ -35,6 +37,13 @@ final class StartFailure {
             root = root.getCause();
         }
         return root;
+    }
+
+    static void requireTestedRatis() throws StartRefusedException {
+        Optional<String> objection = RatisVersion.objection();
+        if (objection.isPresent()) {
+            throw new StartRefusedException(Reason.OTHER_RATIS, objection.get());
+        }
     }
 
     /** Ratis would exit the process when it cannot bind the port. */

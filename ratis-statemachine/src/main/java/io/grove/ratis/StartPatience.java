@@ -1,9 +1,8 @@
 package io.grove.ratis;
 
-import java.lang.reflect.Field;
+import io.grove.ratis.inside.ElectionTimer;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.server.DivisionInfo;
-import org.apache.ratis.server.DivisionProperties;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -11,8 +10,6 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.TimeDuration;
 import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Gives the first elections after a start more time. A young Java VM answers late, most of all when all members start
@@ -25,12 +22,9 @@ import org.slf4j.LoggerFactory;
  *       leader. It votes for others as usual, so a member that starts into a running ensemble does not delay them.
  * </ol>
  *
- * <p>Ratis has no setting for this: it reads the election timeout once, and keeps it in two private fields. If these
- * cannot be set, members start without this patience. One thread calls {@link #tick}.
+ * <p>If the timeouts cannot be changed, members start without this patience. One thread calls {@link #tick}.
  */
 final class StartPatience {
-    private static final Logger LOG = LoggerFactory.getLogger(StartPatience.class);
-
     /** How much longer the first elections may take. */
     private static final int FACTOR = 5;
 
@@ -102,20 +96,9 @@ final class StartPatience {
     }
 
     private void setTimeouts(int minFactor, int maxFactor) {
-        try {
-            set(division.properties(), "rpcTimeoutMax", max(maxFactor));
-            set(division.properties(), "rpcTimeoutMin", min(minFactor));
-        } catch (ReflectiveOperationException | RuntimeException e) {
+        if (!ElectionTimer.setTimeouts(division, min(minFactor), max(maxFactor))) {
             phase = Phase.OVER;
-            LOG.warn("event=no_start_patience reason=\"{}\"", e.toString());
         }
-    }
-
-    private static void set(DivisionProperties properties, String name, TimeDuration value)
-            throws ReflectiveOperationException {
-        Field field = properties.getClass().getDeclaredField(name);
-        field.setAccessible(true);
-        field.set(properties, value);
     }
 
     private TimeDuration min(int factor) {

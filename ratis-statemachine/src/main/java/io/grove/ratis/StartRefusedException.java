@@ -46,6 +46,8 @@ public final class StartRefusedException extends Exception {
         DISK_FULL,
         /** The Raft port is in use, or its address does not belong to this machine. */
         PORT_IN_USE,
+        /** The class path has another version of Ratis than the tested one. */
+        OTHER_RATIS,
         /** The member's state differed from that of the others. */
         DIVERGED,
         /** The backup to restore cannot be used. */

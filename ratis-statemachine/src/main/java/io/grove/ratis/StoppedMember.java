@@ -1,6 +1,7 @@
 package io.grove.ratis;
 
 import io.grove.machine.MachineState;
+import io.grove.replication.EnsembleId;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import java.util.Optional;
  * The content of a stopped member's data folder.
  *
  * @param cluster name of its ensemble; empty if unknown
+ * @param ensemble id of its ensemble; empty if unknown
  * @param member its id; empty if unknown
  * @param state its newest snapshot with the log after it. The last entries may never have been acknowledged: only other
  *     members, which may be gone, know whether a majority had them
@@ -20,6 +22,7 @@ import java.util.Optional;
  */
 public record StoppedMember(
         String cluster,
+        Optional<EnsembleId> ensemble,
         String member,
         MachineState state,
         long term,

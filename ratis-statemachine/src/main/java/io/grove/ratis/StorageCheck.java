@@ -40,11 +40,12 @@ final class StorageCheck {
     }
 
     /**
-     * Checks the folder of Ratis's group, which need not exist.
+     * Forces the folder of Ratis's group to disk, and checks it. It need not exist.
      *
      * @return index of the last entry in log and snapshot; -1 when there is none
      */
     static long run(Path groupFolder, MemberMemory memory) throws IOException, StartRefusedException {
+        CachedFiles.force(groupFolder);
         return new StorageCheck(groupFolder, memory).run();
     }
 

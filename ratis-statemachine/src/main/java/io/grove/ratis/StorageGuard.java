@@ -3,19 +3,15 @@ package io.grove.ratis;
 import io.grove.ratis.MemberMarker.State;
 import io.grove.ratis.StartRefusedException.Reason;
 import io.grove.ratis.transport.Admissions;
+import io.grove.replication.Affiliation;
+import io.grove.replication.Identity;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
 import io.grove.replication.Membership;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -35,22 +31,20 @@ import org.slf4j.LoggerFactory;
  * files).
  */
 final class StorageGuard implements AutoCloseable {
-    static final String LOCK = "grove.lock";
-
     private static final Logger LOG = LoggerFactory.getLogger(StorageGuard.class);
 
     private final RatisSettings settings;
     private final Path folder;
-    private final FileChannel lockFile;
+    private final FolderLock lock;
     private final @Nullable Restore restore;
     private volatile MemberMarker marker;
     private Membership initial = new Membership(-1, false, List.of(), List.of());
 
-    private StorageGuard(RatisSettings settings, @Nullable Restore restore, FileChannel lockFile) {
+    private StorageGuard(RatisSettings settings, @Nullable Restore restore, FolderLock lock) {
         this.settings = settings;
         this.restore = restore;
         this.folder = settings.storage().folder();
-        this.lockFile = lockFile;
+        this.lock = lock;
         this.marker = waiting(Map.of());
     }
 
@@ -62,20 +56,9 @@ final class StorageGuard implements AutoCloseable {
     static StorageGuard enter(RatisSettings settings, int knownFeatureLevel) throws StartRefusedException {
         Restore restore = Restore.of(settings.storage(), knownFeatureLevel);
         Path folder = settings.storage().folder();
-        FileChannel lockFile;
+        StorageGuard guard = new StorageGuard(settings, restore, FolderLock.open(folder));
         try {
-            if (!Files.isDirectory(folder)) {
-                Files.createDirectories(folder);
-            }
-            lockFile = FileChannel.open(
-                    folder.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
-        } catch (IOException e) {
-            throw new StartRefusedException(
-                    Reason.NOT_WRITABLE, "data folder " + folder + " cannot be written: " + FileFault.text(e), e);
-        }
-        StorageGuard guard = new StorageGuard(settings, restore, lockFile);
-        try {
-            guard.lock();
+            guard.lock.take();
             guard.removeLeftovers();
             checkFreeSpace(folder, settings.storage().disk().freeBytesMin());
             guard.checkMarker();
@@ -186,7 +169,7 @@ final class StorageGuard implements AutoCloseable {
                     "data folder " + folder + " is of a member that has not been added yet: it can only join");
         }
         initial = new Membership(-1, false, settings.members(), List.of());
-        write(new MemberMarker(
+        MemberMarker begun = new MemberMarker(
                 settings.cluster(),
                 settings.self().value(),
                 group(settings.members()),
@@ -196,12 +179,14 @@ final class StorageGuard implements AutoCloseable {
                 folders,
                 -1,
                 false,
-                ""));
+                "",
+                Affiliation.NONE);
+        write(begun.withFoundersId());
     }
 
-    /** Ratis runs on the folder of a founding member. */
-    void started() throws IOException {
-        if (marker.state() == State.NEW) {
+    /** Ratis runs on the folder. The marker of a founder of an earlier version gets the id that follows from it. */
+    synchronized void started() throws IOException {
+        if (marker.state() == State.NEW || !marker.folders().isEmpty()) {
             write(State.INITIALISED);
         }
     }
@@ -212,7 +197,7 @@ final class StorageGuard implements AutoCloseable {
      *
      * @param admission its number in the member list
      */
-    void admit(Membership membership, long admission) throws IOException {
+    synchronized void admit(Membership membership, long admission) throws IOException {
         if (!membership.isSettled() || membership.index() <= marker.listIndex()) {
             return;
         }
@@ -225,7 +210,7 @@ final class StorageGuard implements AutoCloseable {
     }
 
     /** The ensemble counts on this member's vote, which the leader is going to take until the member is filled. */
-    void missVote() throws IOException {
+    synchronized void missVote() throws IOException {
         if (!marker.hadVote()) {
             write(marker.missingVote(true));
         }
@@ -240,6 +225,24 @@ final class StorageGuard implements AutoCloseable {
     long admission() {
         MemberMarker now = marker;
         return isWithoutVote(now.state()) ? Admissions.JOINING : now.admission();
+    }
+
+    /** Who this member is; {@code listed} is the admission for a marker that does not have it yet. */
+    Identity identity(long listed) {
+        MemberMarker now = marker;
+        long admission = switch (now.state()) {
+            case WAITING, OUTDATED -> Identity.WAITING;
+            case JOINING -> Identity.JOINING;
+            case NEW, INITIALISED, REMOVED -> now.admission() < 0 ? listed : now.admission();
+        };
+        return new Identity(now.cluster(), now.groupId(), now.affiliation(), settings.selfMember(), admission);
+    }
+
+    /** Records what is known of the ensemble's id, unless the folder has the id already. */
+    synchronized void affiliate(Affiliation affiliation) throws IOException {
+        if (marker.affiliation().ensemble().isEmpty()) {
+            write(marker.with(affiliation));
+        }
     }
 
     void markRemoved() throws IOException {
@@ -266,7 +269,8 @@ final class StorageGuard implements AutoCloseable {
                 folders,
                 -1,
                 false,
-                "");
+                "",
+                Affiliation.NONE);
     }
 
     /**
@@ -319,24 +323,12 @@ final class StorageGuard implements AutoCloseable {
         }
     }
 
-    private void lock() throws IOException, StartRefusedException {
-        FileLock lock;
-        try {
-            lock = lockFile.tryLock();
-        } catch (OverlappingFileLockException e) {
-            lock = null;
-        }
-        if (lock == null) {
-            throw new StartRefusedException(
-                    Reason.FOLDER_IN_USE, "data folder " + folder + " is in use by another process");
-        }
-    }
-
     private void checkMarker() throws IOException, StartRefusedException {
         if (!Files.exists(folder.resolve(MemberMarker.FILE))) {
             requireNoLog();
             // Recorded before the member answers any question, so that others recognise a folder that is lost later.
-            write(waiting(Map.of(settings.self(), new SecureRandom().nextLong() >>> 1)));
+            long number = FolderNumber.at(settings.storage().startMs());
+            write(waiting(Map.of(settings.self(), number)));
         }
         marker = MemberMarker.read(folder)
                 .orElseThrow(() -> new StartRefusedException(
@@ -429,7 +421,8 @@ final class StorageGuard implements AutoCloseable {
                 Map.of(),
                 found.contains(self.id()) ? found.index() - 1 : found.index(),
                 marker.hadVote(),
-                restore == null ? "" : restore.identity()));
+                restore == null ? "" : restore.identity(),
+                introduction.ensemble().map(Affiliation::to).orElse(Affiliation.NONE)));
     }
 
     private void requireNoLog() throws IOException, StartRefusedException {
@@ -458,10 +451,6 @@ final class StorageGuard implements AutoCloseable {
     /** Releases the folder. */
     @Override
     public void close() {
-        try {
-            lockFile.close();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        lock.close();
     }
 }

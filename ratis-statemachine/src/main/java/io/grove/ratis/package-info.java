@@ -1,4 +1,4 @@
-/** Implements the replication ports with Apache Ratis. No other package may use Ratis. */
+/** Implements the replication ports with Apache Ratis. Only this package and those below it may use Ratis. */
 @NullMarked
 package io.grove.ratis;
 

@@ -17,12 +17,4 @@ public interface AppliedListener {
      * was installed because this member lagged too far behind. The changes in between are unknown.
      */
     void restored(MachineState state);
-
-    /**
-     * Whether a client may notice how soon entries are applied here. If not, a follower may apply them a few
-     * milliseconds later, which takes less CPU time. Called on any thread, for each entry.
-     */
-    default boolean isAwaited() {
-        return true;
-    }
 }

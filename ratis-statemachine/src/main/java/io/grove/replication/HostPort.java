@@ -28,6 +28,11 @@ public record HostPort(String host, int port) {
         }
     }
 
+    /** Whether the host is written as one that only this machine reaches. */
+    public boolean isLoopback() {
+        return host.matches("(?i)localhost|127(\\.\\d+){3}|\\[?::1]?");
+    }
+
     /** Looks the host up, which may take long. */
     public InetAddress[] addresses() throws UnknownHostException {
         return InetAddress.getAllByName(host);

@@ -1,8 +1,8 @@
 package io.grove.replication;
 
 /**
- * A member and its addresses. They are {@code host:port}; a name is resolved again after each failure, so that the host
- * behind it may change.
+ * A member and its addresses. They are {@code host:port}; a name is resolved again for each connection, so that the
+ * host behind it may change.
  *
  * @param id its id
  * @param raftAddress where other members reach it for consensus

@@ -2,17 +2,24 @@ package io.grove.replication;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /**
  * The port to the membership. It is part of the log, so that it changes in one order with everything else. Thread-safe.
  */
-public interface MembershipLog {
+public interface MembershipLog extends Recognition.Self {
     /** Id of the Raft group. It never changes, whatever the members are. */
     UUID groupId();
 
+    /** Id of this life of the ensemble; empty while the data folder does not know it. */
+    default Optional<EnsembleId> ensemble() {
+        return identity().affiliation().ensemble();
+    }
+
     /** The current membership, as far as this member knows. Cheap enough for every request. */
+    @Override
     Membership membership();
 
     /** Whether this member is admitted: a joining member is not, until its log contains it. */
@@ -22,6 +29,7 @@ public interface MembershipLog {
      * Numbers of the members that were added while the ensemble ran: when several members had the same id, each later
      * one has a larger number. Founding members have none.
      */
+    @Override
     default Map<MemberId, Long> admissions() {
         return Map.of();
     }

@@ -11,7 +11,7 @@ final class Chunk {
     /** Size of a chunk; only the last one may be shorter. */
     static final int PLAIN_BYTES_MAX = 256 * 1024;
 
-    /** More than deflating makes of incompressible bytes. */
+    /** More than deflating makes of incompressible bytes, with an {@link EnsembleLabel}. */
     static final int STORED_BYTES_MAX = PLAIN_BYTES_MAX + 1024;
 
     /** Length of the frame before the deflated bytes. */

@@ -4,6 +4,8 @@ import io.grove.codec.FormatException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 
@@ -21,9 +23,15 @@ final class ChunkInputStream extends InputStream {
     private int takenBytes;
     private int place;
     private boolean isEnded;
+    private Optional<UUID> ensemble = Optional.empty();
 
     ChunkInputStream(InputStream in) {
         this.in = in;
+    }
+
+    /** The {@link EnsembleLabel}, once a byte was read. */
+    Optional<UUID> ensemble() {
+        return ensemble;
     }
 
     @Override
@@ -79,6 +87,9 @@ final class ChunkInputStream extends InputStream {
             throw new FormatException("chunk " + place + " is damaged: its checksum is wrong");
         }
         inflate(storedBytes, plainBytes);
+        if (place == 0) {
+            ensemble = EnsembleLabel.read(stored, storedBytes);
+        }
         filledBytes = plainBytes;
         takenBytes = 0;
         place++;

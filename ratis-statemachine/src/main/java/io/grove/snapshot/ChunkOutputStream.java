@@ -3,6 +3,8 @@ package io.grove.snapshot;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.zip.Deflater;
 
 /**
@@ -11,6 +13,7 @@ import java.util.zip.Deflater;
  */
 final class ChunkOutputStream extends OutputStream {
     private final OutputStream out;
+    private final Optional<UUID> ensemble;
     private final Deflater deflater = new Deflater(Deflater.BEST_SPEED);
     private final byte[] plain = new byte[Chunk.PLAIN_BYTES_MAX];
     private final byte[] stored = new byte[Chunk.STORED_BYTES_MAX];
@@ -19,7 +22,13 @@ final class ChunkOutputStream extends OutputStream {
     private boolean isClosed;
 
     ChunkOutputStream(OutputStream out) {
+        this(out, Optional.empty());
+    }
+
+    /** The same with an {@link EnsembleLabel}, if there is an id. */
+    ChunkOutputStream(OutputStream out, Optional<UUID> ensemble) {
         this.out = out;
+        this.ensemble = ensemble;
     }
 
     @Override
@@ -50,6 +59,9 @@ final class ChunkOutputStream extends OutputStream {
         int storedBytes = deflater.deflate(stored);
         if (!deflater.finished()) {
             throw new IllegalStateException("a chunk of " + filledBytes + " bytes deflates to more than the limit");
+        }
+        if (place == 0 && ensemble.isPresent()) {
+            storedBytes = EnsembleLabel.insert(ensemble.get(), stored, storedBytes);
         }
         out.write(ByteBuffer.allocate(Chunk.FRAME_BYTES)
                 .putInt(place)

@@ -68,7 +68,7 @@ final class ItemReader implements Closeable {
         int bytes = 0;
         try {
             while (read.size() < AHEAD_MAX && bytes < AHEAD_BYTES_MAX) {
-                byte[] item = bytesOfNext();
+                byte[] item = bytesOfNext(stream);
                 if (item == null) {
                     return new Part(read, true, null);
                 }
@@ -81,7 +81,8 @@ final class ItemReader implements Closeable {
         }
     }
 
-    private byte @Nullable [] bytesOfNext() throws IOException {
+    /** The bytes of the next item, null at the end of the stream. */
+    static byte @Nullable [] bytesOfNext(InputStream stream) throws IOException {
         byte[] prefix = stream.readNBytes(Integer.BYTES);
         if (prefix.length == 0) {
             return null;

@@ -1,7 +1,12 @@
 package io.grove.snapshot;
 
+import io.grove.codec.FormatException;
+import io.grove.codec.NewerVersionException;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /** The first bytes of a snapshot, which are the same in all versions. */
 public final class SnapshotFormat {
@@ -18,12 +23,16 @@ public final class SnapshotFormat {
         return ByteBuffer.allocate(PREAMBLE_BYTES).put(MAGIC).putInt(VERSION).array();
     }
 
-    static boolean hasMagic(byte[] preamble) {
-        return preamble.length == PREAMBLE_BYTES
-                && ByteBuffer.wrap(preamble, 0, MAGIC.length).equals(ByteBuffer.wrap(MAGIC));
-    }
-
-    static int version(byte[] preamble) {
-        return ByteBuffer.wrap(preamble).getInt(MAGIC.length);
+    /** Reads the first bytes, and refuses anything but a snapshot of this version. */
+    static void readPreamble(InputStream in) throws IOException {
+        byte[] preamble = in.readNBytes(PREAMBLE_BYTES);
+        if (preamble.length < PREAMBLE_BYTES || !Arrays.equals(preamble, 0, MAGIC.length, MAGIC, 0, MAGIC.length)) {
+            throw new FormatException("this is not a snapshot, or it is cut off");
+        }
+        int version = ByteBuffer.wrap(preamble).getInt(MAGIC.length);
+        if (version != VERSION) {
+            String message = "unknown snapshot format version " + version + ", this member knows " + VERSION;
+            throw version > VERSION ? new NewerVersionException(message) : new FormatException(message);
+        }
     }
 }

@@ -60,16 +60,7 @@ public final class SnapshotReader {
      * @throws NewerVersionException if the snapshot is of a higher level
      */
     public static MachineState read(InputStream in, int knownFeatureLevel) throws IOException {
-        byte[] preamble = in.readNBytes(SnapshotFormat.PREAMBLE_BYTES);
-        if (!SnapshotFormat.hasMagic(preamble)) {
-            throw new FormatException("this is not a snapshot, or it is cut off");
-        }
-        int version = SnapshotFormat.version(preamble);
-        if (version != SnapshotFormat.VERSION) {
-            String message =
-                    "unknown snapshot format version " + version + ", this member knows " + SnapshotFormat.VERSION;
-            throw version > SnapshotFormat.VERSION ? new NewerVersionException(message) : new FormatException(message);
-        }
+        SnapshotFormat.readPreamble(in);
         try (ChunkInputStream chunks = new ChunkInputStream(in);
                 ItemReader items = new ItemReader(chunks)) {
             return new SnapshotReader(items).state(knownFeatureLevel);

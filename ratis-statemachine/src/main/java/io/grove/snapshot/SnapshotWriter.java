@@ -13,6 +13,8 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
 
 /**
  * Writes a state as a snapshot. The state is immutable, so the machine continues meanwhile, and no encoded copy is kept
@@ -30,8 +32,13 @@ public final class SnapshotWriter {
      * hide it until it is complete.
      */
     public static void write(MachineState state, OutputStream out) throws IOException {
+        write(state, Optional.empty(), out);
+    }
+
+    /** The same as a backup, which names its ensemble if that has an id; see {@link SnapshotOrigin}. */
+    public static void write(MachineState state, Optional<UUID> ensemble, OutputStream out) throws IOException {
         out.write(SnapshotFormat.preamble());
-        try (ChunkOutputStream chunks = new ChunkOutputStream(out)) {
+        try (ChunkOutputStream chunks = new ChunkOutputStream(out, ensemble)) {
             new SnapshotWriter(chunks).writeItems(state);
         }
         out.flush();

@@ -9,16 +9,49 @@ import io.grove.tree.NodeKind;
 import io.grove.tree.SessionId;
 import io.grove.tree.TreeWalk;
 import io.grove.tree.ZnodePath;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** The initial state of a new ensemble that is created from a backup. */
 class RestorationTest {
     private static final long LIFE = 1L << 40;
+    private static final long NOW_MS = Instant.parse("2026-03-04T12:00:00Z").toEpochMilli();
 
     private final MachineState backup = States.rich();
 
     @Test
-    void zxidsContinueFarAboveThoseOfTheOldEnsemble() {
+    void zxidsRiseWithEachRestoreWhicheverBackupItUses() {
+        Random random = new Random(1);
+        List<MachineState> backups = new ArrayList<>(List.of(backup, Restoration.of(backup)));
+        long highest = LIFE;
+        long timeMs = NOW_MS;
+        for (int restore = 0; restore < 200; restore++) {
+            MachineState state = Restoration.of(backups.get(random.nextInt(backups.size())), timeMs);
+            assertThat(state.zxid()).isGreaterThan(highest).isLessThan(1L << 53);
+            backups.add(state);
+            backups.add(States.after(state, new Command.Barrier()));
+            long livedMs = 1L << random.nextInt(32);
+            highest = state.zxid() + 999 * livedMs;
+            timeMs += livedMs;
+        }
+    }
+
+    @Test
+    void aWrongClockNeverLeadsBelowTheEnsembleOfTheBackup() {
+        MachineState ahead = Restoration.of(backup, 2 * NOW_MS);
+
+        assertThat(Restoration.of(backup, 60_000).zxid()).isEqualTo(LIFE);
+        assertThat(Restoration.of(ahead, 0).zxid()).isEqualTo(ahead.zxid() + LIFE);
+        assertThat(Restoration.of(ahead, NOW_MS + 1).zxid())
+                .isGreaterThan(Restoration.of(ahead, NOW_MS).zxid())
+                .isGreaterThan(ahead.zxid() + LIFE);
+    }
+
+    @Test
+    void withoutATimeZxidsContinueAtTheNextLife() {
         MachineState once = Restoration.of(backup);
         MachineState twice = Restoration.of(States.after(once, new Command.Barrier()));
 

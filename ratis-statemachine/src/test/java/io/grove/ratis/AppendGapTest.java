@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.grove.ratis.transport.LogCut;
 import io.grove.ratis.transport.PeerLine;
 import io.grove.ratis.transport.SocketRpcType;
 import io.grove.ratis.transport.UnguardedRpcType;
@@ -37,6 +38,21 @@ class AppendGapTest {
     @Test
     void plainRatisHasTheGap(@TempDir Path folder) throws Exception {
         assertThat(isAcknowledgedInNewTerm(folder, new UnguardedRpcType())).isTrue();
+    }
+
+    /** Why {@code FollowerAppender} never sends such a heartbeat. */
+    @Test
+    void plainRatisCommitsAFirstEntryThatTheLeaderMayNotHave(@TempDir Path folder) throws Exception {
+        try (PlayedPeers peers = new PlayedPeers(folder, new UnguardedRpcType());
+                PeerLine line = new PeerLine(peers.port)) {
+            long term = lead(peers, line).getTerm();
+
+            line.append(peers.append(N3, term + 1, null, 0).toBuilder()
+                    .setLeaderCommit(0)
+                    .build());
+
+            assertThat(peers.division.getRaftLog().getLastCommittedIndex()).isZero();
+        }
     }
 
     /** As when the thread that has counted the votes is held up until another term has begun. */
@@ -108,6 +124,26 @@ class AppendGapTest {
             if (leader.append(peers.append(N2, term, last, next + 1)).getResult() == AppendResult.SUCCESS) {
                 return TermIndex.valueOf(term, next);
             }
+        }
+    }
+
+    /** The next start would cut entries that the member has kept, and that may have been committed since. */
+    @Test
+    void aRefusedRequestLeavesNoRecordOfACut(@TempDir Path own) throws Exception {
+        try (PlayedPeers peers = new PlayedPeers(own, new SocketRpcType());
+                PeerLine line = new PeerLine(peers.port)) {
+            line.append(peers.append(N2, 1, null, 3));
+            var laterThanItsLeader =
+                    peers.append(N3, 3, null, 3).toBuilder().setLeaderTerm(2).build();
+
+            assertThatThrownBy(() -> line.append(laterThanItsLeader)).hasMessageContaining("Unexpected Term");
+
+            Path log = peers.division
+                    .getRaftStorage()
+                    .getStorageDir()
+                    .getCurrentDir()
+                    .toPath();
+            assertThat(LogCut.interrupted(log)).isEmpty();
         }
     }
 }

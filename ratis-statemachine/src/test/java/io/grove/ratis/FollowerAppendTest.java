@@ -2,20 +2,26 @@ package io.grove.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grove.replication.FixedSelf;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.protocol.RaftGroup;
@@ -23,7 +29,10 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.Test;
@@ -38,6 +47,7 @@ class FollowerAppendTest {
     private static final RaftPeerId LEADER = RaftPeerId.valueOf("n2");
 
     private final RaftGroupId groupId = RaftGroupId.valueOf(UUID.randomUUID());
+    private final Set<Thread> appenders = ConcurrentHashMap.newKeySet();
     private final List<Member> members =
             IntStream.rangeClosed(1, 3).mapToObj(i -> TestPeers.next("n" + i)).toList();
 
@@ -47,7 +57,7 @@ class FollowerAppendTest {
      */
     @Test
     void onlyWhatIsInTheLogIsAcknowledged(@TempDir Path folder) throws Exception {
-        RaftServer server = start(folder);
+        RaftServer server = start(folder, properties -> {});
         try {
             for (int round = 0; round < ROUNDS; round++) {
                 long from = (long) round * LATER;
@@ -67,7 +77,43 @@ class FollowerAppendTest {
         }
     }
 
-    private RaftServer start(Path folder) throws Exception {
+    /** {@code GuardedServer} holds the server lock during the call, and so until the entries are in the log. */
+    @Test
+    void ratisAppendsOnTheCallingThread(@TempDir Path folder) throws Exception {
+        try (RaftServer server = start(folder, properties -> {})) {
+            RaftLog log = server.getDivision(groupId).getRaftLog();
+            // The second request comes while the disk may still be busy with the first.
+            for (long end = FIRST; end <= LATER; end += FIRST) {
+                CompletableFuture<?> unused = server.appendEntriesAsync(request(end, end - FIRST, end));
+
+                assertThat(log.getNextIndex()).isEqualTo(end);
+            }
+            assertThat(appenders).containsExactly(Thread.currentThread());
+        }
+    }
+
+    /** Sabotage: the test above would notice a pool. */
+    @Test
+    void plainRatisAppendsOnAPool(@TempDir Path folder) throws Exception {
+        Consumer<RaftProperties> asByDefault =
+                properties -> RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, true);
+        try (RaftServer server = start(folder, asByDefault)) {
+            server.appendEntriesAsync(request(0, 0, FIRST)).get(20, TimeUnit.SECONDS);
+
+            assertThat(appenders).isNotEmpty().doesNotContain(Thread.currentThread());
+        }
+    }
+
+    /** Ratis begins the transaction of an entry while it puts the entry into the log. */
+    private final class AppendWitness extends BaseStateMachine {
+        @Override
+        public TransactionContext startTransaction(LogEntryProto entry, RaftPeerRole role) {
+            appenders.add(Thread.currentThread());
+            return super.startTransaction(entry, role);
+        }
+    }
+
+    private RaftServer start(Path folder, Consumer<RaftProperties> change) throws Exception {
         RatisSettings.Storage storage = new RatisSettings.Storage(
                 folder,
                 true,
@@ -82,13 +128,16 @@ class FollowerAppendTest {
                         .setAddress(member.raftAddress())
                         .build())
                 .toList();
+        RaftProperties properties = RatisProperties.of(settings, folder);
+        change.accept(properties);
         RaftServer server = RaftServer.newBuilder()
                 .setServerId(FOLLOWER)
                 .setGroup(RaftGroup.valueOf(groupId, peers))
                 .setOption(RaftStorage.StartupOption.RECOVER)
-                .setProperties(RatisProperties.of(settings, folder))
-                .setParameters(RatisProperties.transport(settings, () -> {}).toParameters())
-                .setStateMachine(new BaseStateMachine())
+                .setProperties(properties)
+                .setParameters(RatisProperties.transport(settings, () -> {}, FixedSelf.anyOf("n1"))
+                        .toParameters())
+                .setStateMachine(new AppendWitness())
                 .build();
         server.start();
         return server;

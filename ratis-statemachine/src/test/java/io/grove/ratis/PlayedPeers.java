@@ -6,6 +6,7 @@ import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
 import io.grove.ratis.transport.Admissions;
 import io.grove.replication.AppliedListener;
+import io.grove.replication.FixedSelf;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
 import java.io.IOException;
@@ -110,7 +111,7 @@ final class PlayedPeers implements AppliedListener, AutoCloseable {
                 .setGroup(RaftGroup.valueOf(groupId, peers))
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setProperties(RatisProperties.of(settings, folder, transport))
-                .setParameters(RatisProperties.transport(settings, appendsHeard::incrementAndGet)
+                .setParameters(RatisProperties.transport(settings, appendsHeard::incrementAndGet, FixedSelf.anyOf("n1"))
                         .with(() -> admission)
                         .toParameters())
                 .setStateMachine(new RatisStateMachine(

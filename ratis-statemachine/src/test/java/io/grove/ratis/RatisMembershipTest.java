@@ -190,7 +190,6 @@ class RatisMembershipTest {
             String removed = group.idOf(group.anyFollower());
             TestMember member = group.member(removed);
             change(group, without(group.awaitLeader().node.membership(), removed));
-            await().atMost(TestGroup.LIMIT).until(() -> !member.failures.isEmpty());
             member.node.markRemoved();
             group.kill(removed);
 
@@ -231,13 +230,23 @@ class RatisMembershipTest {
         change(group, new Membership(0, true, now.voters(), listeners));
     }
 
-    private static void promote(TestGroup group, String id) throws Exception {
+    static void promote(TestGroup group, String id) throws Exception {
         Membership now = group.awaitLeader().node.membership();
         Member member = now.find(new MemberId(id)).orElseThrow();
         Membership rest = without(now, id);
         List<Member> voters =
                 Stream.concat(rest.voters().stream(), Stream.of(member)).toList();
         change(group, new Membership(0, true, voters, rest.listeners()));
+    }
+
+    /** Transfers leadership first, if that member leads. */
+    static void remove(TestGroup group, String id) throws Exception {
+        TestMember leader = group.awaitLeader();
+        if (group.idOf(leader).equals(id)) {
+            leader.node.handOver();
+            await().atMost(TestGroup.LIMIT).until(() -> !leader.leads());
+        }
+        change(group, without(group.awaitLeader().node.membership(), id));
     }
 
     private static Membership without(Membership membership, String id) {

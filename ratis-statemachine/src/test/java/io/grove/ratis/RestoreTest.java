@@ -9,13 +9,18 @@ import io.grove.command.FeatureLevel;
 import io.grove.machine.MachineState;
 import io.grove.machine.Restoration;
 import io.grove.ratis.StartRefusedException.Reason;
+import io.grove.replication.MemberId;
 import io.grove.snapshot.SnapshotSamples;
 import io.grove.testing.States;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,6 +64,36 @@ class RestoreTest {
             group.awaitLeader();
             group.awaitEqual(zxid);
         }
+    }
+
+    @Test
+    void foundersTakeTheTimeFromTheirFoldersUnlessOneIsOfAnEarlierVersion() throws Exception {
+        long nowMs = TestGroup.START_MS - 1;
+
+        assertThat(firstZxids("dated", FolderNumber.at(nowMs), FolderNumber.at(2 * nowMs), FolderNumber.at(nowMs - 9)))
+                .containsOnly(nowMs * 1_000);
+        assertThat(firstZxids("mixed", FolderNumber.at(nowMs), 4711, FolderNumber.at(nowMs)))
+                .containsOnly(Restoration.of(old).zxid());
+    }
+
+    /** Each founder restores by itself, and once more, as after a crash before its snapshot had a name. */
+    private List<Long> firstZxids(String name, long n1, long n2, long n3) throws Exception {
+        List<Long> zxids = new ArrayList<>();
+        try (TestGroup group = new TestGroup(folder.resolve(name), 3)) {
+            group.restoreFrom = backup("backup", old);
+            for (String id : List.of("n1", "n2", "n3", "n1")) {
+                try (StorageGuard guard = StorageGuard.enter(group.settings(id, true), FeatureLevel.KNOWN)) {
+                    if (!guard.isAdmitted()) {
+                        guard.begin(Map.of(new MemberId("n1"), n1, new MemberId("n2"), n2, new MemberId("n3"), n3));
+                    }
+                    SingleFileSnapshotInfo written = guard.toRestore().writeTo(folder);
+                    zxids.add(SnapshotFiles.read(written, FeatureLevel.KNOWN)
+                            .state()
+                            .zxid());
+                }
+            }
+        }
+        return zxids;
     }
 
     @Test
@@ -109,8 +144,7 @@ class RestoreTest {
 
             group.restoreFrom = backup("good", old);
             group.start("n1", true);
-            assertThat(group.member("n1").state.zxid())
-                    .isEqualTo(Restoration.of(old).zxid());
+            assertThat(group.member("n1").state.zxid()).isEqualTo(TestGroup.START_MS * 1_000);
         }
     }
 

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.grove.machine.MachineState;
 import io.grove.ratis.FolderRefusedException.Reason;
+import io.grove.replication.EnsembleId;
 import io.grove.replication.Member;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,6 +66,7 @@ class StoppedMemberTest {
 
     @Test
     void hasEverythingAndTheFolderIsAsItWas() throws Exception {
+        EnsembleId ensemble = member.node.ensemble().orElseThrow();
         stop();
         Map<Path, String> before = files();
 
@@ -73,6 +75,7 @@ class StoppedMemberTest {
         assertThat(found.state().digest()).isEqualTo(all.digest());
         assertThat(found.committedZxid()).isEqualTo(all.zxid());
         assertThat(found.cluster() + " " + found.member()).isEqualTo("lost n1");
+        assertThat(found.ensemble()).contains(ensemble);
         assertThat(found.damage()).isEmpty();
         assertThat(found.remarks()).isEmpty();
         assertThat(files()).isEqualTo(before);

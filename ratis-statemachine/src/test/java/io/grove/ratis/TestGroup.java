@@ -28,6 +28,7 @@ import org.apache.ratis.rpc.RpcType;
 /** A group of members in this process, on loopback, each with a folder of its own. */
 final class TestGroup implements AutoCloseable {
     static final Duration LIMIT = Duration.ofSeconds(20);
+    static final long START_MS = 1_800_000_000_000L;
     /** Snapshots only when asked for. */
     static final RatisSettings.Snapshots ON_DEMAND =
             new RatisSettings.Snapshots(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, 2, Long.MAX_VALUE);
@@ -69,7 +70,7 @@ final class TestGroup implements AutoCloseable {
     RatisSettings settings(String id, boolean bootstrap) {
         MemberId self = new MemberId(id);
         RatisSettings.Storage storage =
-                new RatisSettings.Storage(folder(id), bootstrap, disk, log, snapshots, restoreFrom);
+                new RatisSettings.Storage(folder(id), bootstrap, disk, log, snapshots, restoreFrom, START_MS);
         return new RatisSettings(cluster, self, view.apply(self, members), "127.0.0.1", storage, timing);
     }
 
@@ -121,7 +122,7 @@ final class TestGroup implements AutoCloseable {
             start(member);
         } else {
             RatisNode seed = awaitLeader().node;
-            member.node.join(new Introduction(seed.groupId(), seed.membership()));
+            member.node.join(new Introduction(seed.groupId(), seed.ensemble(), seed.membership()));
         }
         running.put(idOf(member), member);
         return member;
@@ -129,8 +130,8 @@ final class TestGroup implements AutoCloseable {
 
     private RatisSettings settingsOf(Member joiner) {
         List<Member> known = Stream.concat(members.stream(), Stream.of(joiner)).toList();
-        RatisSettings.Storage storage =
-                new RatisSettings.Storage(folder(joiner.id().value()), false, disk, log, snapshots, restoreFrom);
+        RatisSettings.Storage storage = new RatisSettings.Storage(
+                folder(joiner.id().value()), false, disk, log, snapshots, restoreFrom, START_MS);
         return new RatisSettings(cluster, joiner.id(), known, "127.0.0.1", storage, timing);
     }
 

@@ -25,6 +25,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
+import org.assertj.core.util.introspection.FieldSupport;
 
 /** A member under test: a real {@link RatisNode}, and everything it has told. */
 final class TestMember implements AppliedListener {
@@ -39,7 +40,6 @@ final class TestMember implements AppliedListener {
     volatile MachineState state = MachineState.EMPTY;
     final AtomicInteger restores = new AtomicInteger();
     volatile RuntimeException bug;
-    volatile boolean hasClients = true;
     boolean recordsPaths = true;
     Consumer<MachineState> witness = state -> {};
 
@@ -79,14 +79,9 @@ final class TestMember implements AppliedListener {
         restores.incrementAndGet();
     }
 
-    @Override
-    public boolean isAwaited() {
-        return hasClients;
-    }
-
     /** Ratis's server, whose monitor is the server lock. */
     RaftServer.Division division() {
-        return ((RatisServerParts) RatisFields.read(node, "parts")).division();
+        return FieldSupport.EXTRACTION.fieldValue("parts.division", RaftServer.Division.class, node);
     }
 
     boolean leads() {

@@ -18,14 +18,14 @@ final class CoreSettings {
 
     private CoreSettings() {}
 
-    static RatisSettings ratis(GroveConfig config, PeerTls tls) {
+    static RatisSettings ratis(GroveConfig config, PeerTls tls, long startMs) {
         GroveConfig.Ensemble ensemble = config.ensemble();
         return new RatisSettings(
                 ensemble.cluster(),
                 ensemble.self(),
                 ensemble.members().stream().map(MemberAddress::member).toList(),
                 config.get(Settings.LISTEN_HOST),
-                storage(config),
+                storage(config, startMs),
                 RatisSettings.Timing.ofElections(
                         Math.toIntExact(config.get(Settings.ELECTION_TIMEOUT_MIN)),
                         Math.toIntExact(config.get(Settings.ELECTION_TIMEOUT_MAX))),
@@ -43,7 +43,10 @@ final class CoreSettings {
     static Newcomer.Rules newcomer(GroveConfig config) {
         Newcomer.Entry alone = beginsEnsemble(config) ? Newcomer.Entry.BEGIN : Newcomer.Entry.WAIT;
         return new Newcomer.Rules(
-                config.get(Settings.JOIN) ? Newcomer.Entry.JOIN : alone, config.get(Settings.REPLACE_LOST_MEMBERS));
+                config.get(Settings.JOIN) ? Newcomer.Entry.JOIN : alone,
+                config.get(Settings.REPLACE_LOST_MEMBERS),
+                others(config),
+                config.get(Settings.RESTORE_FILE).isPresent());
     }
 
     private static boolean beginsEnsemble(GroveConfig config) {
@@ -51,7 +54,7 @@ final class CoreSettings {
                 && GROUP_SIZES.contains(config.ensemble().members().size());
     }
 
-    private static RatisSettings.Storage storage(GroveConfig config) {
+    private static RatisSettings.Storage storage(GroveConfig config, long startMs) {
         RatisSettings.Log log = RatisSettings.Log.DEFAULT;
         int entryBytesMax = config.get(Settings.REQUEST_BYTES_MAX) + RequestPipeline.ENVELOPE_BYTES_MAX;
         int snapshotEntries = config.get(Settings.SNAPSHOT_ENTRIES);
@@ -66,7 +69,8 @@ final class CoreSettings {
                 RatisSettings.Snapshots.DEFAULT
                         .every(snapshotEntries, config.get(Settings.SNAPSHOT_LOG_BYTES))
                         .keeping(config.get(Settings.SNAPSHOTS_KEPT), config.get(Settings.SNAPSHOTS_BYTES_KEPT)),
-                config.get(Settings.RESTORE_FILE).orElse(null));
+                config.get(Settings.RESTORE_FILE).orElse(null),
+                startMs);
     }
 
     /** A member that has not answered for this time counts as not running. */

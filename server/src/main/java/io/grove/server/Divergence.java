@@ -19,6 +19,7 @@ final class Divergence {
         return new DigestExchange.Ensemble(
                 membership.all().map(Member::id).collect(Collectors.toUnmodifiableSet()),
                 membership.voters().stream().map(Member::id).collect(Collectors.toUnmodifiableSet()),
-                log.leadership().leader());
+                log.leadership().leader(),
+                members.progress().stream().anyMatch(follower -> follower.silenceMs() > PERIOD_MS));
     }
 }

@@ -3,9 +3,11 @@ package io.grove.server;
 import io.grove.command.FeatureLevel;
 import io.grove.ratis.RatisNode;
 import io.grove.ratis.StartRefusedException;
+import io.grove.replication.EnsembleId;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
 import io.grove.replication.PeerTls;
+import io.grove.replication.Recognition;
 import io.grove.server.admin.AdminGuard;
 import io.grove.server.admin.AdminHttp;
 import io.grove.server.admin.AdminPages;
@@ -25,15 +27,13 @@ import io.grove.server.endpoint.zookeeper.ZooKeeperEndpoint;
 import io.grove.server.members.ConfigText;
 import io.grove.server.members.KnownHosts;
 import io.grove.server.members.MemberAdministration;
-import io.grove.server.members.Newcomer;
-import io.grove.server.members.Remembrance;
-import io.grove.server.members.RemovalWatch;
 import io.grove.server.metrics.RecentEvents;
 import io.grove.server.metrics.ServerMeter;
 import io.grove.server.metrics.ServerMeters;
 import io.grove.server.peer.ConsoleGrpcService;
 import io.grove.server.peer.DigestGrpcService;
 import io.grove.server.peer.PeerCalls;
+import io.grove.server.peer.PeerDialer;
 import io.grove.server.peer.PeerDigests;
 import io.grove.server.peer.PeerForwarder;
 import io.grove.server.peer.PeerGrpcService;
@@ -92,7 +92,6 @@ public final class GroveServer implements AutoCloseable {
     private final Workers reads =
             Workers.inBackground("grove-reads", Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
 
-    private final Workers changing = new Workers("grove-members", 1);
     private final PeerForwarder forwarder;
     private final MemberCore core;
     private final Workers auditWriter = Workers.inBackground("grove-audit", 1);
@@ -108,9 +107,7 @@ public final class GroveServer implements AutoCloseable {
     private final PeerCalls calls;
     private final MemberAdministration members;
     private final ScheduledBackups backups;
-    private final RemovalWatch removal;
-    private final Newcomer newcomer;
-    private final Remembrance remembrance;
+    private final MembershipParts membership;
     private final PeerServer peers;
     private final CertificateWatch certificates = new CertificateWatch(ticker);
     private final @Nullable EndpointTls tls;
@@ -139,13 +136,14 @@ public final class GroveServer implements AutoCloseable {
         Authenticator authenticator =
                 Authenticator.load(config.get(Settings.DIGEST_ALGORITHM), config.get(Settings.SUPER_DIGEST));
         MemberTls peerTls = peerTls(config.peerPorts(), certificates, ticker);
-        forwarder = new PeerForwarder(config, this::member, peerTls, scheduler, ticker);
+        PeerDialer dialer = new PeerDialer(peerTls, this::recognition);
+        forwarder = new PeerForwarder(config, this::member, dialer, scheduler, ticker);
         CorePorts ports = new CorePorts(
                 ticker, scheduler, lifeScheduler, batcher, reads, forwarder, SessionSecret::create, authenticator);
         core = new MemberCore(config.ensemble().self(), this::membersText, config, ports);
         forwarder.onLoss(core.peerInbox());
         log = new RatisNode(
-                CoreSettings.ratis(config, peerTls),
+                CoreSettings.ratis(config, peerTls, ticker.wallMillis()),
                 core.appliedListener(),
                 core.leadershipListener(),
                 registry,
@@ -157,22 +155,20 @@ public final class GroveServer implements AutoCloseable {
         auditLog = new AuditLog(config, ticker, auditWriter, auditSearches);
         auditedRequests = new AuditedRequests(auditLog, config.ensemble().self().value(), core::state, ticker);
         observeChanges();
-        peerDigests = new PeerDigests(log, peerTls);
+        peerDigests = new PeerDigests(log, dialer);
         digests = digestExchange(knownFeatureLevel);
-        Member self = config.ensemble().selfAddress().member();
-        long silenceMsMax = CoreSettings.silenceMsMax(config);
-        calls = new PeerCalls(config.ensemble().cluster(), peerTls);
+        calls = new PeerCalls(config.ensemble().cluster(), dialer);
         peerTls.letIn(new KnownHosts(config.ensemble(), log, calls, ticker));
-        members = new MemberAdministration(self, log, log, calls, ticker, scheduler, changing, silenceMsMax);
-        newcomer = newcomer(self, failStop);
-        remembrance = new Remembrance(self, CoreSettings.others(config), log, calls);
-        readiness = new Readiness(core, log, digests, newcomer);
-        removal = removalWatch(self, failStop);
-        forwarder.onRefusal(removal::refused);
-        peerService = new PeerGrpcService(config.ensemble(), core.peerInbox(), log, log, members);
+        membership = membershipParts(failStop);
+        members = membership.administration();
+        readiness = new Readiness(core, log, digests, membership.newcomer(), log.recognition());
+        forwarder.onRefusal(membership.removal()::refused);
+        meters.counter(ServerMeter.MISMATCHES, log.recognition()::mismatches);
+        peerService = new PeerGrpcService(config.ensemble(), core.peerInbox(), log, log, members, log.recognition());
         peers = new PeerServer(
                 config,
                 peerTls,
+                log.recognition(),
                 peerService,
                 new DigestGrpcService(() -> log.groupId().toString(), marks, knownFeatureLevel),
                 new ConsoleGrpcService(
@@ -186,11 +182,13 @@ public final class GroveServer implements AutoCloseable {
         gauges = new MemberGauges(core);
         gauges.register(meters, log, grpcEndpoint, certificates, readiness, digests);
         EnsembleGauges.register(meters, config, members::describe);
-        backups = new ScheduledBackups(
-                config,
-                ticker,
-                new ScheduledBackups.Source(core::state, () -> readiness.check().isGood(), this::leadsOthers));
+        backups = new ScheduledBackups(config, ticker, backupSource(services));
         backups.register(meters);
+    }
+
+    private ScheduledBackups.Source backupSource(EndpointServices services) {
+        return new ScheduledBackups.Source(
+                core::state, services.ensemble(), () -> readiness.check().isGood(), this::leadsOthers);
     }
 
     /** Other members ask for it when it is there. */
@@ -215,6 +213,7 @@ public final class GroveServer implements AutoCloseable {
                 this::openPorts,
                 digests,
                 members,
+                () -> log.ensemble().map(EnsembleId::value),
                 meters,
                 auditedRequests,
                 spans,
@@ -245,32 +244,25 @@ public final class GroveServer implements AutoCloseable {
                 log::quarantine);
     }
 
-    private Newcomer newcomer(Member self, Consumer<MemberEnd> failStop) {
-        return new Newcomer(
-                self,
-                CoreSettings.others(config),
-                CoreSettings.newcomer(config),
+    private MembershipParts membershipParts(Consumer<MemberEnd> failStop) {
+        return new MembershipParts(
+                config,
                 log,
                 calls,
                 ticker,
-                reason -> fail(reason, failStop));
+                scheduler,
+                reason -> fail(reason, failStop),
+                () -> failStop.accept(MemberEnd.removed(config.ensemble().self())));
     }
 
-    private RemovalWatch removalWatch(Member self, Consumer<MemberEnd> failStop) {
-        return new RemovalWatch(
-                self,
-                log,
-                log,
-                calls,
-                ticker,
-                CoreSettings.silenceMsMax(config),
-                () -> members.afterChange(() -> failStop.accept(MemberEnd.removed(self.id()))));
+    Recognition recognition() {
+        return log.recognition();
     }
 
     /** Ratis also shuts itself down when other members report that this one was removed. */
     private void fail(String reason, Consumer<MemberEnd> failStop) {
         liveness.failed(reason);
-        if (!removal.isRemoved()) {
+        if (!membership.removal().isRemoved()) {
             failStop.accept(MemberEnd.failed(reason));
         }
     }
@@ -323,16 +315,17 @@ public final class GroveServer implements AutoCloseable {
         meters.load().start(ticker.nanos());
         meters.recent().sample(ticker.nanos());
         scheduler.repeat(() -> meters.recent().sample(ticker.nanos()), RecentEvents.PERIOD_MS);
-        startLog();
+        membership.startLog();
         auditLog.start(scheduler);
         core.start(log);
-        scheduler.repeat(removal::tick, config.get(Settings.TICK));
+        membership.startWatches();
     }
 
     /** The second half: the ports for members and clients, and what needs them. */
     void listen() throws ServerStartException {
         log.streams().accept(peerService::serviceFor);
         bind("peer", config.ensemble().selfAddress().peerPort(), peers::start);
+        membership.newcomer().portOpened();
         scheduler.repeat(digests::tick, Divergence.PERIOD_MS);
         backups.start(scheduler);
         bind("client", config.ensemble().selfAddress().clientPort(), grpcEndpoint::start);
@@ -360,14 +353,6 @@ public final class GroveServer implements AutoCloseable {
 
     private boolean leadsOthers() {
         return log.leadership().isReadyHere() && log.membership().voters().size() > 1;
-    }
-
-    private void startLog() throws StartRefusedException {
-        if (log.enter() && log.start(remembrance.ask())) {
-            newcomer.resume();
-        } else {
-            newcomer.start();
-        }
     }
 
     private void startAdmin() throws ServerStartException {
@@ -441,7 +426,7 @@ public final class GroveServer implements AutoCloseable {
         }
         isStopped = true;
         readiness.stopping();
-        newcomer.close();
+        membership.stopAsking();
         // First, while everything works, so that the next leader immediately serves the clients of all members.
         log.handOver();
         grpcEndpoint.drain();
@@ -459,7 +444,7 @@ public final class GroveServer implements AutoCloseable {
         forwarder.close();
         calls.close();
         peerDigests.close();
-        changing.close();
+        membership.close();
         backups.close();
         log.close();
         if (spans != null) {

@@ -1,5 +1,6 @@
 package io.grove.server;
 
+import io.grove.replication.Recognition;
 import io.grove.replication.ReplicatedLog;
 import io.grove.replication.ReplicationStatus;
 import io.grove.server.admin.Probe;
@@ -17,10 +18,12 @@ final class Readiness implements Probe {
     private final ReplicatedLog log;
     private final DigestExchange digests;
     private final Newcomer newcomer;
+    private final Recognition recognition;
     private boolean isListening;
     private boolean isStopping;
 
-    Readiness(MemberCore core, ReplicatedLog log, DigestExchange digests, Newcomer newcomer) {
+    Readiness(MemberCore core, ReplicatedLog log, DigestExchange digests, Newcomer newcomer, Recognition recognition) {
+        this.recognition = recognition;
         this.newcomer = newcomer;
         this.digests = digests;
         this.core = core;
@@ -58,7 +61,8 @@ final class Readiness implements Probe {
                     + ", and not yet all that was committed when a leader was found";
         }
         if (!core.isInContact()) {
-            return "no contact with a leader";
+            return "no contact with a leader"
+                    + recognition.recentMismatch().map(why -> "; " + why).orElse("");
         }
         return isListening ? digests.doubt() : "its ports for clients are not open yet";
     }

@@ -8,10 +8,14 @@ import io.grove.server.metrics.ServerMeters;
 import io.grove.server.time.Scheduler;
 import io.grove.server.time.Ticker;
 import io.grove.server.time.Workers;
+import io.grove.snapshot.SnapshotOrigin;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -24,6 +28,8 @@ import org.slf4j.LoggerFactory;
  * Backups by schedule: a member makes one when the newest in its folder is too old. So members that share a folder
  * share the work, and need no messages for that. The leader waits longest, so that a follower does it if one can. A
  * backup that fails is logged and tried again, and never harms the member.
+ *
+ * <p>Only backups of this life of the ensemble count. One that is dated in the future says nothing about the age.
  */
 final class ScheduledBackups implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ScheduledBackups.class);
@@ -36,17 +42,27 @@ final class ScheduledBackups implements AutoCloseable {
     private final Source source;
     private final Workers writer = Workers.inBackground("grove-backup", 1);
     private final AtomicBoolean isBusy = new AtomicBoolean();
-    /** When the newest backup was made; while there is none, when this member was started. */
+    /**
+     * When the newest backup was made, by the ticker, which nothing sets back; while none is known, when this member
+     * was started.
+     */
     private volatile long newestMs;
+
+    private volatile boolean hasMadeOne;
 
     /**
      * The member.
      *
      * @param state its state
+     * @param ensemble the id of its ensemble, if that has one
      * @param isCurrent whether it is in contact with the ensemble
      * @param leads whether it leads others
      */
-    record Source(Supplier<MachineState> state, BooleanSupplier isCurrent, BooleanSupplier leads) {}
+    record Source(
+            Supplier<MachineState> state,
+            Supplier<Optional<UUID>> ensemble,
+            BooleanSupplier isCurrent,
+            BooleanSupplier leads) {}
 
     ScheduledBackups(GroveConfig config, Ticker ticker, Source source) {
         this.folder = config.get(Settings.BACKUP_FOLDER)
@@ -60,7 +76,7 @@ final class ScheduledBackups implements AutoCloseable {
         this.kept = config.get(Settings.BACKUPS_KEPT);
         this.ticker = ticker;
         this.source = source;
-        this.newestMs = ticker.wallMillis();
+        this.newestMs = tickerMs();
     }
 
     void register(ServerMeters meters) {
@@ -68,8 +84,12 @@ final class ScheduledBackups implements AutoCloseable {
         meters.gauge(ServerMeter.BACKUP_INTERVAL, () -> folder == null ? Double.NaN : intervalMs / 1_000.0);
     }
 
-    private long ageMs() {
-        return Math.max(0, ticker.wallMillis() - newestMs);
+    long ageMs() {
+        return tickerMs() - newestMs;
+    }
+
+    private long tickerMs() {
+        return TimeUnit.NANOSECONDS.toMillis(ticker.nanos());
     }
 
     void start(Scheduler scheduler) {
@@ -97,12 +117,7 @@ final class ScheduledBackups implements AutoCloseable {
             return;
         }
         try {
-            List<BackupFolder.Backup> backups = folder.backups();
-            if (!backups.isEmpty()) {
-                newestMs = backups.get(0).time().toEpochMilli();
-            }
-            long waitMs = intervalMs + (source.leads().getAsBoolean() ? intervalMs / 20 : 0);
-            if (backups.isEmpty() || ageMs() >= waitMs) {
+            if (isDue(folder)) {
                 make(folder);
             }
         } catch (IOException | UncheckedIOException e) { // The second one while a folder is listed.
@@ -110,17 +125,35 @@ final class ScheduledBackups implements AutoCloseable {
         }
     }
 
+    private boolean isDue(BackupFolder in) throws IOException {
+        Instant now = Instant.ofEpochMilli(ticker.wallMillis());
+        // The clocks of members that share the folder differ a little.
+        Instant latest = now.plusMillis(intervalMs / 20);
+        List<BackupFolder.Backup> backups = in.backups(
+                new SnapshotOrigin(source.ensemble().get(), source.state().get().zxid()), latest);
+        Optional<Instant> newest = backups.stream()
+                .map(BackupFolder.Backup::time)
+                .filter(time -> !time.isAfter(latest))
+                .findFirst();
+        if (newest.isPresent()) {
+            long ageMs = Math.max(0, newest.get().until(now, ChronoUnit.MILLIS));
+            newestMs = tickerMs() - ageMs;
+        } else if (backups.isEmpty() || !hasMadeOne) {
+            return true;
+        }
+        // If all are dated in the future, this member's last one counts, which a member with a faster clock replaced.
+        return ageMs() >= intervalMs + (source.leads().getAsBoolean() ? intervalMs / 20 : 0);
+    }
+
     private void make(BackupFolder into) throws IOException {
-        long start = ticker.nanos();
+        long startMs = tickerMs();
         MachineState state = source.state().get();
-        BackupFolder.Backup made = into.write(state, Instant.ofEpochMilli(ticker.wallMillis()));
-        newestMs = made.time().toEpochMilli();
-        LOG.info(
-                "event=backup_made file={} zxid={} took_ms={}",
-                made.file(),
-                state.zxid(),
-                TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - start));
-        into.keep(kept);
+        Instant now = Instant.ofEpochMilli(ticker.wallMillis());
+        BackupFolder.Backup made = into.write(state, source.ensemble().get(), now);
+        newestMs = startMs;
+        hasMadeOne = true;
+        LOG.info("event=backup_made file={} zxid={} took_ms={}", made.file(), state.zxid(), tickerMs() - startMs);
+        into.keep(kept, made);
     }
 
     @Override

@@ -101,6 +101,27 @@ class MembersTest {
     }
 
     @Test
+    void aDeadVoterIsReplaced() throws Exception {
+        try (TestEnsemble ensemble = TestEnsemble.start(folder, 3)) {
+            String leader = ensemble.awaitLeader();
+            String dead = ensemble.awaitFollower();
+            ensemble.stopMember(dead);
+            ensemble.joinMember("n1", leader);
+            await().atMost(TestEnsemble.LONG)
+                    .until(() -> list(ensemble, leader).stream().anyMatch(line -> !line.getReachable()));
+
+            var unused = cluster(ensemble, leader)
+                    .replaceMember(ReplaceMemberRequest.newBuilder()
+                            .setId(dead)
+                            .setMember(Member.newBuilder().setPeerAddress(ensemble.peerAddress("n1")))
+                            .build());
+
+            assertThat(ids(ensemble, leader)).hasSize(3).contains("n1").doesNotContain(dead);
+            assertThat(list(ensemble, leader)).allMatch(line -> line.getMember().getVoter());
+        }
+    }
+
+    @Test
     void oneOfTwoIsReplaced() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.start(folder, 1)) {
             ensemble.joinMember("m2", "m1");
@@ -118,6 +139,22 @@ class MembersTest {
             ensemble.awaitEnd("m2");
             assertThat(ids(ensemble, "m1")).containsExactly("m1", "m3");
             create(ensemble, "m3", "/a");
+        }
+    }
+
+    /** The state after a leader has removed a member that lost its folder, and has crashed before it added it again. */
+    @Test
+    void anInterruptedReturnIsRepeated() throws Exception {
+        try (TestEnsemble ensemble = TestEnsemble.start(folder, 1)) {
+            ensemble.joinMember("m2", "m1");
+
+            var unused = cluster(ensemble, "m1")
+                    .replaceMember(ReplaceMemberRequest.newBuilder()
+                            .setId("m2")
+                            .setMember(Member.newBuilder().setPeerAddress(ensemble.peerAddress("m2")))
+                            .build());
+
+            assertThat(ids(ensemble, "m1")).containsExactly("m1", "m2");
         }
     }
 

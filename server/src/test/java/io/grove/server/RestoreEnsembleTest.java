@@ -20,12 +20,16 @@ import io.grove.api.v1.SessionServiceGrpc;
 import io.grove.api.v1.SetRequest;
 import io.grove.api.v1.TreeServiceGrpc;
 import io.grove.server.testing.TestEnsemble;
+import io.grove.server.time.SystemTicker;
+import io.grove.snapshot.SnapshotOrigin;
 import io.grpc.StatusRuntimeException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
+import java.util.UUID;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -68,6 +72,7 @@ class RestoreEnsembleTest {
 
     @Test
     void theNewEnsembleHasWhatTheBackupHasAndContinuesFromThere() throws Exception {
+        long startMicros = new SystemTicker().wallMillis() * 1_000;
         try (TestEnsemble restored = TestEnsemble.start(folder.resolve("new"), 3, "--restore.file=" + backup)) {
             TreeServiceGrpc.TreeServiceBlockingStub tree =
                     TreeServiceGrpc.newBlockingStub(restored.channel(restored.awaitFollower()));
@@ -79,7 +84,9 @@ class RestoreEnsembleTest {
             assertThat(kept.getData().toStringUtf8()).isEqualTo("1");
             assertThat(kept.getHeader().getZxid())
                     .as("a client of the old ensemble is not kept waiting, and sees nothing older")
-                    .isGreaterThan(lastZxidOfOld);
+                    .isGreaterThan(lastZxidOfOld)
+                    .as("above the zxids of any earlier restore")
+                    .isGreaterThanOrEqualTo(startMicros);
             assertThat(tree.exists(ExistsRequest.newBuilder().setPath("/lock").build())
                             .hasStat())
                     .as("ephemerals go with the old sessions")
@@ -96,7 +103,13 @@ class RestoreEnsembleTest {
             tree.create(create("/new", "3").build());
             Path again = folder.resolve("again");
             take(ClusterServiceGrpc.newBlockingStub(restored.channel("m2")), again);
-            assertThat(again).isNotEmptyFile();
+            assertThat(ensembleOf(again)).isNotEqualTo(ensembleOf(backup));
+        }
+    }
+
+    private static UUID ensembleOf(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return SnapshotOrigin.read(in).ensemble().orElseThrow();
         }
     }
 

@@ -11,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +25,7 @@ class ScheduledBackupsTest {
     private Path folder;
 
     private final SimClock clock = new SimClock(new SimTime(), 0);
+    private Optional<UUID> ensemble = Optional.of(new UUID(1, 2));
     private boolean isCurrent = true;
     private boolean leads;
 
@@ -55,6 +58,39 @@ class ScheduledBackupsTest {
     }
 
     @Test
+    void backupsFromTheFutureNeitherStopOthersNorHideTheirAge() throws Exception {
+        try (ScheduledBackups fast = member("m2")) {
+            for (int day = 365; day < 367; day++) {
+                clock.setWall(day * DAY_MS);
+                fast.check();
+            }
+        }
+        try (ScheduledBackups member = member("m1")) {
+            clock.setWall(0);
+            member.check();
+            member.check();
+            assertThat(folder).isDirectoryContaining("glob:**-m1.grove").isDirectoryContaining("glob:**-m2.grove");
+
+            Files.createDirectories(folder.resolve("grove-m1-" + ensemble.orElseThrow() + ".part/obstacle"));
+            clock.setWall(2 * DAY_MS);
+            member.check();
+            assertThat(member.ageMs()).isGreaterThanOrEqualTo(2 * DAY_MS);
+        }
+    }
+
+    @Test
+    void anotherLifeOfTheEnsembleMakesItsOwn() throws Exception {
+        for (int life = 1; life <= 3; life++) {
+            ensemble = Optional.of(new UUID(0, life));
+            clock.setWall(life * 1_000L);
+            try (ScheduledBackups member = member("m1")) {
+                member.check();
+            }
+            assertThat(count()).isEqualTo(life);
+        }
+    }
+
+    @Test
     void aMissingFolderHarmsNothing() throws Exception {
         try (ScheduledBackups member = member("m1")) {
             Files.delete(folder);
@@ -76,7 +112,7 @@ class ScheduledBackupsTest {
         return new ScheduledBackups(
                 ConfigLoader.load(flags).config(),
                 clock,
-                new ScheduledBackups.Source(States::rich, () -> isCurrent, () -> leads));
+                new ScheduledBackups.Source(States::rich, () -> ensemble, () -> isCurrent, () -> leads));
     }
 
     private long count() throws IOException {

@@ -104,20 +104,30 @@ final class Diagnosis {
 
     /** Members of several ensembles, which one list of servers should not contain. */
     private Optional<Finding> strangers() {
-        List<String> ensembles = answers.values().stream()
-                .map(status -> status.cluster() + " " + status.group())
-                .distinct()
-                .toList();
-        return ensembles.size() < 2
+        // A member without an id may be of the ensemble of any other.
+        long count = Math.max(
+                answers.values().stream()
+                        .map(status -> status.cluster() + " " + status.group())
+                        .distinct()
+                        .count(),
+                answers.values().stream()
+                        .map(MemberStatus::ensemble)
+                        .filter(id -> !id.isEmpty())
+                        .distinct()
+                        .count());
+        return count < 2
                 ? Optional.empty()
                 : defect(
                         "GroveStateDiffers",
-                        "these are members of " + ensembles.size() + " ensembles: "
+                        "these are members of " + count + " ensembles: "
                                 + and(answers.entrySet().stream()
                                         .map(answer -> answer.getValue().id() + " (" + answer.getKey() + ") of "
-                                                + answer.getValue().cluster() + " "
-                                                + answer.getValue().group())),
+                                                + ensemble(answer.getValue()))),
                         new Next("grove status --servers HOST:PORT,...", false));
+    }
+
+    private static String ensemble(MemberStatus status) {
+        return status.cluster() + " " + (status.ensemble().isEmpty() ? status.group() : status.ensemble());
     }
 
     private Optional<Finding> difference() {

@@ -133,7 +133,7 @@ final class MembersCommand {
     @Command(
             name = "replace",
             mixinStandardHelpOptions = true,
-            description = "Adds a member and, once it has caught up, replaces another one by it, in one step.")
+            description = "Adds a member and, once it has caught up, replaces another one by it.")
     static final class Replace extends Change {
         @Parameters(index = "0", paramLabel = "ID", description = "Id of the member to remove, running or not.")
         private String id = "";

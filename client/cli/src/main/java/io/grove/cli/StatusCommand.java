@@ -100,6 +100,7 @@ final class StatusCommand extends ConnectedCommand {
     private static JsonLine fields(MemberAddress address, Optional<MemberStatus> answer) {
         JsonLine line = new JsonLine().put("address", address.toString()).put("reachable", answer.isPresent());
         answer.ifPresent(status -> line.put("cluster", status.cluster())
+                .put("ensemble", status.ensemble())
                 .put("member", status.id())
                 .put("role", role(status))
                 .put("leader", status.raft().leader())

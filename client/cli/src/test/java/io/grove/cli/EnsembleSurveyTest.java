@@ -63,6 +63,38 @@ class EnsembleSurveyTest {
                         + " m3 (x:1) of grove two");
     }
 
+    @Test
+    void aNamesakeIsNamedAndAMemberWithoutAnIdIsNone() {
+        Map<MemberAddress, MemberStatus> answers = new LinkedHashMap<>();
+        answers.put(MemberAddress.parse("m1:1"), ofLife("m1", "later"));
+        answers.put(MemberAddress.parse("m2:1"), ofLife("m2", ""));
+        answers.put(MemberAddress.parse("m3:1"), ofLife("m3", "later"));
+        assertThat(new EnsembleSurvey(answers, Map.of()).defect()).isEmpty();
+
+        answers.put(MemberAddress.parse("m3:1"), ofLife("m3", "earlier"));
+
+        assertThat(new EnsembleSurvey(answers, Map.of()).defect())
+                .get()
+                .asString()
+                .contains("2 ensembles", "m3 (m3:1) of grove earlier");
+    }
+
+    private static MemberStatus ofLife(String id, String ensemble) {
+        MemberStatus plain = status(id, "one");
+        return new MemberStatus(
+                plain.cluster(),
+                plain.group(),
+                id,
+                plain.version(),
+                plain.raft(),
+                plain.state(),
+                plain.usage(),
+                plain.notReady(),
+                plain.openPorts(),
+                plain.health(),
+                ensemble);
+    }
+
     private static EnsembleSurvey survey(List<String> answering) {
         Map<MemberAddress, MemberStatus> answers = new LinkedHashMap<>();
         Map<MemberAddress, GroveException> failures = new LinkedHashMap<>();

@@ -176,7 +176,8 @@ final class ResponseMapping {
                 status.getOpenPortsList().stream()
                         .map(open -> new MemberStatus.OpenPort(open.getName(), open.getPort(), open.getProtection()))
                         .toList(),
-                health(status.getHealth()));
+                health(status.getHealth()),
+                status.getEnsemble());
     }
 
     private static MemberStatus.Health health(Health health) {

@@ -8,6 +8,7 @@ import io.grove.snapshot.SnapshotSummary;
 import io.grove.tree.TreeWalk;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Locale;
@@ -25,7 +26,7 @@ final class InspectCommand extends SnapshotFileCommand {
     private @Nullable String path;
 
     @Override
-    protected int run(MachineState state, long bytes) {
+    protected int run(MachineState state, long bytes) throws IOException {
         if (path == null) {
             summary(SnapshotSummary.of(state), bytes);
             return 0;
@@ -45,12 +46,14 @@ final class InspectCommand extends SnapshotFileCommand {
         return 0;
     }
 
-    private void summary(SnapshotSummary summary, long bytes) {
+    private void summary(SnapshotSummary summary, long bytes) throws IOException {
+        String ensemble = ensemble();
         String digest = HexFormat.of().toHexDigits(summary.digest());
         JsonLine fields = new JsonLine()
                 .put("file", file().toString())
                 .put("format_version", SnapshotFormat.VERSION)
                 .put("feature_level", summary.featureLevel())
+                .put("ensemble", ensemble)
                 .put("zxid", summary.zxid())
                 .put("time_ms", summary.timeMs())
                 .put("digest", digest)
@@ -64,6 +67,7 @@ final class InspectCommand extends SnapshotFileCommand {
                 .put("file_bytes", bytes);
         TextTable table = new TextTable("format version", String.valueOf(SnapshotFormat.VERSION))
                 .row("feature level", summary.featureLevel())
+                .row("ensemble", ensemble == null ? "not named" : ensemble)
                 .row("zxid", summary.zxid())
                 .row("time", Instant.ofEpochMilli(summary.timeMs()))
                 .row("digest", digest)

@@ -5,6 +5,7 @@ import io.grove.client.AuditOptions;
 import io.grove.client.AuditRecord;
 import io.grove.ratis.FolderRefusedException;
 import io.grove.ratis.StoppedMember;
+import io.grove.replication.EnsembleId;
 import io.grove.snapshot.SnapshotWriter;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -34,7 +35,10 @@ public final class ServerFolders implements DataFolders {
                 found.state().tree().znodeCount(),
                 found.damage(),
                 found.remarks(),
-                out -> SnapshotWriter.write(found.state(), new BufferedOutputStream(out, BUFFER_BYTES)));
+                out -> SnapshotWriter.write(
+                        found.state(),
+                        found.ensemble().map(EnsembleId::value),
+                        new BufferedOutputStream(out, BUFFER_BYTES)));
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.grove.cli.Output;
 import io.grove.cli.OutputOptions;
 import io.grove.codec.FormatException;
 import io.grove.machine.MachineState;
+import io.grove.snapshot.SnapshotOrigin;
 import io.grove.snapshot.SnapshotReader;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -12,7 +13,9 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -32,6 +35,13 @@ public abstract class SnapshotFileCommand implements Callable<Integer> {
     @Spec
     @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
+
+    /** The id of the ensemble that the file names; null if it names none. */
+    final @Nullable String ensemble() throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return SnapshotOrigin.read(in).ensemble().map(UUID::toString).orElse(null);
+        }
+    }
 
     /** Prints the content, and returns the exit code. */
     protected abstract int run(MachineState state, long bytes) throws IOException;

@@ -2,6 +2,7 @@ package io.grove.deploy.snapshot;
 
 import io.grove.cli.JsonLine;
 import io.grove.machine.MachineState;
+import java.io.IOException;
 import java.util.HexFormat;
 import picocli.CommandLine.Command;
 
@@ -14,14 +15,17 @@ import picocli.CommandLine.Command;
 final class VerifyCommand extends SnapshotFileCommand {
 
     @Override
-    protected int run(MachineState state, long bytes) {
+    protected int run(MachineState state, long bytes) throws IOException {
+        String ensemble = ensemble();
         String digest = HexFormat.of().toHexDigits(state.digest());
         JsonLine fields = new JsonLine()
                 .put("file", file().toString())
                 .put("ok", true)
                 .put("zxid", state.zxid())
-                .put("digest", digest);
-        String text = file() + ": complete and intact, zxid " + state.zxid() + ", digest " + digest;
+                .put("digest", digest)
+                .put("ensemble", ensemble);
+        String text = file() + ": complete and intact, zxid " + state.zxid() + ", digest " + digest
+                + (ensemble == null ? "" : ", ensemble " + ensemble);
         output().result(fields, state.zxid(), text);
         return 0;
     }

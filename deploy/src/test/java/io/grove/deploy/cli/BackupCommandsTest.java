@@ -81,10 +81,13 @@ class BackupCommandsTest {
         String taken = ok("backup", file, servers, "--json", ROOT);
         String digest = ensemble.status("m1").getDigest();
         assertThat(taken).contains("\"digest\":\"" + digest + "\"", "\"member\":\"m1\"");
-        assertThat(ok("snapshot", "verify", file)).contains("complete and intact", digest);
+        assertThat(ok("snapshot", "verify", file))
+                .contains("complete and intact", digest)
+                .containsPattern(", ensemble [0-9a-f-]{36}\\R");
         assertThat(ok("snapshot", "inspect", file))
                 .containsPattern("format version +1")
                 .containsPattern("feature level +1")
+                .containsPattern("ensemble +[0-9a-f-]{36}")
                 .containsPattern("data bytes +[0-9]+")
                 .contains(digest);
         assertThat(ok("snapshot", "inspect", file, "--json")).contains("\"digest\":\"" + digest + "\"");

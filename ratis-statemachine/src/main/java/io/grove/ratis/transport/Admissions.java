@@ -76,18 +76,29 @@ public final class Admissions {
                 .build();
     }
 
+    boolean isJoining() {
+        return own.getAsLong() == JOINING;
+    }
+
     /**
      * Refuses a vote of a member that is being added. While it receives the log, it passes member lists in which an
      * earlier member with its id had a vote, and Ratis would let it vote with a part of the log.
      */
     void requireVoter(RaftServer.Division division) throws IOException {
-        if (own.getAsLong() == JOINING) {
+        if (isJoining()) {
             throw new IOException("member " + division.getId() + " is being added, and has no vote");
         }
     }
 
-    /** Refuses a request that is for another member with this id, or from a member that was replaced. */
+    /**
+     * Refuses a request that is for another member, or from a member that was replaced. The {@link Handshake} does not
+     * suffice: earlier versions have none, and a connection may outlast a member list.
+     */
     void check(RaftServer.Division division, RaftRpcRequestProto head) throws IOException {
+        if (!head.getReplyId().equals(division.getId().toByteString())) {
+            throw new IOException("this is member " + division.getId() + ", not "
+                    + head.getReplyId().toStringUtf8());
+        }
         UnknownFieldSet fields = head.getUnknownFields();
         long self = own.getAsLong();
         if (fields.hasField(RECEIVER) && self >= 0 && number(fields, RECEIVER) != self) {

@@ -37,6 +37,7 @@ final class CallServer {
     private final Answers answers;
     private final TransportSettings settings;
     private final Entrance entrance;
+    private final Handshake handshake;
 
     /** Those of strangers so far, with the time when each was opened. They push out no member. */
     private final Map<Closeable, Timestamp> entering = new ConcurrentHashMap<>();
@@ -58,6 +59,7 @@ final class CallServer {
         this.answers = answers;
         this.settings = settings;
         this.entrance = new Entrance(settings.security());
+        this.handshake = new Handshake(settings.recognition());
     }
 
     void acceptStreams(MemberStreams.Acceptor newAcceptor) {
@@ -117,7 +119,7 @@ final class CallServer {
         }
         entering.put(connection, Timestamp.currentTime());
         try {
-            thread(SocketRpcType.RECEIVING_THREAD, () -> serve(connection));
+            thread("grove-raft-in", () -> serve(connection));
         } catch (OutOfMemoryError noThread) {
             LOG.warn("event=connection_refused reason=\"{}\"", noThread.getMessage());
             entering.remove(connection);
@@ -168,8 +170,14 @@ final class CallServer {
 
     private void serve(Link link) throws IOException {
         DataInputStream in = new DataInputStream(new BufferedInputStream(link.in(), BUFFER_BYTES));
-        while (true) {
-            Frame request = Frame.read(in, settings.messageBytesMax());
+        Frame request = Frame.read(in, settings.messageBytesMax());
+        if (!handshake.admits(request, link)) {
+            return;
+        }
+        if (request.code() == Handshake.GREETING) {
+            request = Frame.read(in, settings.messageBytesMax());
+        }
+        for (; ; request = Frame.read(in, settings.messageBytesMax())) {
             open.replace(link.channel(), Timestamp.currentTime());
             if (request.code() == SocketStream.OPEN) {
                 serveStream(request.body(), link);

@@ -9,6 +9,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
@@ -18,6 +20,7 @@ import org.apache.ratis.server.leader.LogAppenderBase;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.util.CollectionUtils;
 import org.apache.ratis.util.TimeDuration;
 import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +35,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The follower receives the commit index immediately. Plain Ratis lets an idle follower wait for the next heartbeat,
  * or writes a second, forced log entry for each commit; a client of a follower gets its answer from that follower's
- * apply, so it would wait as long. Only a follower without clients gets it later, see {@link Deferrals}.
+ * apply, so it would wait as long.
  */
 final class FollowerAppender extends LogAppenderBase {
     private static final Logger LOG = LoggerFactory.getLogger(FollowerAppender.class);
@@ -54,7 +57,6 @@ final class FollowerAppender extends LogAppenderBase {
     private final @Nullable SnapshotPartner partner;
     private final int electionTimeoutMinMs;
     private final AtomicLong callId = new AtomicLong();
-    private final Deferrals deferrals = new Deferrals(Timestamp::currentTimeNanos);
 
     /** The owner of this lock may send. Only the follower's own thread waits for it. */
     private final ReentrantLock turn = new ReentrantLock();
@@ -62,6 +64,7 @@ final class FollowerAppender extends LogAppenderBase {
     private volatile @Nullable EntryStream stream;
 
     // Used by the follower's own thread only.
+    private final UnreadableLog unreadable = new UnreadableLog(this);
     private int failures;
     private boolean isLogKept;
 
@@ -175,12 +178,16 @@ final class FollowerAppender extends LogAppenderBase {
         return due == null
                 && committed > announcedIndex
                 && committed > getFollower().getCommitIndex()
-                && !deferrals.holdsCommit()
                 && !hasAppendEntries();
     }
 
     @Override
     public void run() throws InterruptedException, IOException {
+        if (isRemoved()) {
+            // Ratis drops the appender, and makes another one only for a member of its list.
+            getLeaderState().restart(this);
+            return;
+        }
         LongConsumer questions = this::questionAsked;
         majority.add(questions);
         try {
@@ -193,6 +200,16 @@ final class FollowerAppender extends LogAppenderBase {
             disconnect();
             releaseLog();
         }
+    }
+
+    /**
+     * A leader that is elected during a removal keeps the removed member as a follower. That member could get the only
+     * log that can win, with a list in which it cannot stand; and its id could not be added again in this term.
+     */
+    private boolean isRemoved() {
+        return !getLeaderState().isFollowerBootstrapping(getFollower())
+                && getServer().getRaftConf().getPeer(getFollowerId(), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)
+                        == null;
     }
 
     /** Even the last few entries are purged when the newest snapshot contains them. */
@@ -217,7 +234,7 @@ final class FollowerAppender extends LogAppenderBase {
             } else if (shouldSendAppendEntries()) {
                 send(open);
             } else {
-                rest(open);
+                open.await(getHeartbeatWaitTimeMs());
             }
         } catch (RaftLogIOException e) {
             throw e;
@@ -227,15 +244,6 @@ final class FollowerAppender extends LogAppenderBase {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
-    }
-
-    private void rest(EntryStream open) throws IOException {
-        long leftMs = deferrals.leftMs();
-        if (leftMs == 0 && deferrals.hasMatch()) {
-            reportMatch();
-        }
-        long beatMs = getHeartbeatWaitTimeMs();
-        open.await(leftMs > 0 ? Math.min(leftMs, beatMs) : beatMs);
     }
 
     private void retryLater(IOException failure) throws InterruptedException {
@@ -280,7 +288,7 @@ final class FollowerAppender extends LogAppenderBase {
     private void send(EntryStream open) throws InterruptedException, IOException {
         turn.lockInterruptibly();
         try {
-            SnapshotInfo snapshot = due == null ? shouldInstallSnapshot() : null;
+            SnapshotInfo snapshot = due == null ? neededSnapshot() : null;
             if (snapshot != null) {
                 sendSnapshot(snapshot);
             } else if (due == null && shouldSendAppendEntries() && !hasSent(open)) {
@@ -290,6 +298,11 @@ final class FollowerAppender extends LogAppenderBase {
         } finally {
             turn.unlock();
         }
+    }
+
+    private @Nullable SnapshotInfo neededSnapshot() throws IOException {
+        SnapshotInfo snapshot = shouldInstallSnapshot();
+        return snapshot != null || isNearEnd() ? snapshot : unreadable.substitute();
     }
 
     /** Sends entries, a heartbeat or the commit index; returns false if the log no longer has the needed entries. */
@@ -321,8 +334,7 @@ final class FollowerAppender extends LogAppenderBase {
             return null;
         }
         RaftRpcRequestProto head = Admissions.addressed(getServer(), request.getServerRequest());
-        long provenCommit = Math.min(request.getLeaderCommit(), proven(request));
-        long commit = request.getEntriesCount() > 0 ? deferrals.commitWithEntries(provenCommit) : provenCommit;
+        long commit = Math.min(request.getLeaderCommit(), proven(request));
         return head.getUnknownFields().asMap().isEmpty() && commit == request.getLeaderCommit()
                 ? request
                 : request.toBuilder()
@@ -384,6 +396,7 @@ final class FollowerAppender extends LogAppenderBase {
     }
 
     private void answered(Sent sent, AppendEntriesReplyProto reply) throws IOException {
+        Handshake.requireFrom(getFollowerId(), reply.getServerReply());
         AppendEntriesRequestProto request = sent.request();
         FollowerInfo follower = getFollower();
         follower.updateLastRpcResponseTime();
@@ -395,7 +408,6 @@ final class FollowerAppender extends LogAppenderBase {
                 // Not through the leader's state, which would compute majorities for requests that Grove never makes.
                 follower.updateCommitIndex(reply.getFollowerCommit());
                 if (count > 0) {
-                    deferrals.acknowledged(Patience.isMarked(reply));
                     follower.updateNextIndex(reply.getMatchIndex() + 1);
                     matches(reply.getMatchIndex());
                 }
@@ -403,7 +415,11 @@ final class FollowerAppender extends LogAppenderBase {
             case NOT_LEADER -> throw newerTerm(reply.getTerm());
             case INCONSISTENCY -> {
                 long first = count > 0 ? request.getEntries(0).getIndex() : RaftLog.INVALID_LOG_INDEX;
-                follower.setNextIndex(getNextIndexForInconsistency(first, reply.getNextIndex()));
+                // A joining member empties its log when it restarts. Ratis would notice that only at the next write.
+                boolean isIdleListener =
+                        count == 0 && !Candidacy.isVoter(getServer().getRaftConf(), getFollowerId());
+                long next = reply.getNextIndex();
+                follower.setNextIndex(isIdleListener ? next : getNextIndexForInconsistency(first, next));
                 // The answer to entries that the follower has committed since may have been lost.
                 matches(reply.getFollowerCommit());
             }
@@ -416,30 +432,9 @@ final class FollowerAppender extends LogAppenderBase {
     }
 
     private void matches(long index) {
-        if (!getFollower().updateMatchIndex(index)) {
-            return;
+        if (getFollower().updateMatchIndex(index)) {
+            getLeaderState().onFollowerSuccessAppendEntries(getFollower());
         }
-        // Ratis has to see each step of a member that is being added.
-        if (mayCommit(index) || getServer().getRaftConf().getPeer(getFollowerId()) == null) {
-            reportMatch();
-        } else {
-            deferrals.setMatchDeferred(true);
-        }
-    }
-
-    /**
-     * Whether Ratis may commit more when it counts again. It commits only what the leader has forced, and counts by
-     * itself after each force. So this is exact if the follower's index was set before.
-     */
-    private boolean mayCommit(long index) {
-        RaftLog log = getRaftLog();
-        return Math.min(index, log.getFlushIndex()) > log.getLastCommittedIndex();
-    }
-
-    /** Requests a count of the majority. A transfer of leadership waits for this, too, so it is never left out. */
-    private void reportMatch() {
-        deferrals.setMatchDeferred(false);
-        getLeaderState().onFollowerSuccessAppendEntries(getFollower());
     }
 
     /**
@@ -458,6 +453,13 @@ final class FollowerAppender extends LogAppenderBase {
             return request.getEntries(count - 1).getIndex();
         }
         return request.hasPreviousLog() ? request.getPreviousLog().getIndex() : RaftLog.INVALID_LOG_INDEX;
+    }
+
+    @Override
+    public Iterable<InstallSnapshotRequestProto> newInstallSnapshotRequests(String requestId, SnapshotInfo snapshot) {
+        return CollectionUtils.as(
+                super.newInstallSnapshotRequests(requestId, snapshot),
+                part -> SnapshotList.committed(getServer(), part));
     }
 
     private void sendSnapshot(SnapshotInfo snapshot) throws IOException {

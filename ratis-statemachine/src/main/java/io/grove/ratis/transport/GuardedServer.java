@@ -2,9 +2,7 @@ package io.grove.ratis.transport;
 
 import java.io.File;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -22,7 +20,7 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
-import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 import org.apache.ratis.server.protocol.RaftServerProtocol;
@@ -49,25 +47,25 @@ import org.apache.ratis.util.ProtoUtils;
  *   <li><b>Snapshot.</b> Installed in one step. A snapshot that ends before this member's log is not installed: Ratis
  *       would forget the later entries that are not on the disk yet. When the last step fails, the state machine
  *       resumes.
- *   <li><b>Lead.</b> Ratis counts the votes under the lock, releases it, and then begins to lead. The state machine
+ *   <li><b>Lead.</b> Ratis counts the votes without the lock, and then begins to lead under it. The state machine
  *       checks that no other term has begun.
  *   <li><b>Commit.</b> A leader counts under the lock, only for entries of its own term. A follower commits the entries
  *       that the request has proven to be equal in both logs, which no later leader can overwrite.
- *   <li><b>Change of members.</b> Applied with its entry, in one step. A listener that becomes a voter would wait under
- *       the lock for a thread that may need the lock, so that thread is stopped before.
+ *   <li><b>Change of members.</b> A member list takes effect with its entry or its snapshot, in one step with the role
+ *       that it gives this member: see {@link Candidacy}, {@link Votes} and {@link SnapshotList}.
  *   <li><b>Shutdown.</b> A closed log refuses entries; earlier ones are acknowledged only when forced.
  * </ul>
  *
- * <p>Thread-safe.
+ * <p>This works only while Ratis appends on the calling thread, which depends on its version and on one of its
+ * properties; {@code FollowerAppendTest} checks it. Thread-safe.
  */
 final class GuardedServer implements RaftServerProtocol, RaftServerAsynchronousProtocol, RaftAnswers.Confirmation {
     /** Prefix of the folders in which Ratis gathers a snapshot. */
     private static final String PART = "snapshot-";
 
-    private static final int THREADS_BEGUN_MAX = 32;
-
     private final RaftServer server;
     private final Admissions admissions;
+    private final Votes votes = new Votes();
 
     /** Whether a cut is complete but its record still exists. Guarded by the division's lock. */
     private boolean isCutNoted;
@@ -96,6 +94,8 @@ final class GuardedServer implements RaftServerProtocol, RaftServerAsynchronousP
     RequestVoteRequestProto own(RequestVoteRequestProto request) throws IOException {
         RaftRpcRequestProto head = request.getServerRequest();
         admissions.requireVoter(division(head));
+        // The list may be one that this member has written as a leader.
+        candidacy(division(head)).update();
         forceVote(request);
         return request.toBuilder()
                 .setServerRequest(admissions.signed(division(head), head))
@@ -106,92 +106,154 @@ final class GuardedServer implements RaftServerProtocol, RaftServerAsynchronousP
     public CompletableFuture<AppendEntriesReplyProto> appendEntriesAsync(AppendEntriesRequestProto request)
             throws IOException {
         RaftServer.Division division = asked(request.getServerRequest());
+        votes.leaderHeard(division, request.getLeaderTerm());
         RaftServerAsynchronousProtocol ratis = (RaftServerAsynchronousProtocol) division;
         if (request.getEntriesCount() == 0) {
             return ratis.appendEntriesAsync(request);
         }
-        if (division.getInfo().isListener()
-                && request.getEntriesList().stream().anyMatch(LogEntryProto::hasConfigurationEntry)) {
-            endElectionTimer(division);
-        }
         while (true) {
             synchronized (division) {
-                if (isFollowing(division)) {
+                if (Candidacy.isFollowing(division)) {
                     if (isReceiving) {
                         isReceiving = false;
                         removeParts(division, "");
                     }
-                    return append(division, request);
+                    return appendAndAdapt(division, request);
                 }
             }
-            // Makes a candidate, or a leader of an older term, a follower. Ratis waits for the thread of the old role,
-            // which needs the lock.
-            AppendEntriesReplyProto reply =
-                    ratis.appendEntriesAsync(withoutEntries(request)).join();
+            AppendEntriesReplyProto reply = follow(division, request.getServerRequest(), request.getLeaderTerm());
             if (reply.getResult() == AppendResult.NOT_LEADER) {
                 return CompletableFuture.completedFuture(reply);
             }
         }
     }
 
-    /** Whether Ratis accepts entries without ending another role first. */
-    private static boolean isFollowing(RaftServer.Division division) {
-        DivisionInfo info = division.getInfo();
-        return info.isFollower() || info.isListener();
-    }
-
     /**
-     * When a listener becomes a voter, Ratis waits under its lock for the thread of the election timer, which may wait
-     * for the same lock. A listener does not need that thread; as a voter it gets a new one.
+     * Makes a candidate, or a leader of an older term, a follower. Must be called without the division's lock: Ratis
+     * waits for the thread of the old role, which needs it.
      */
-    private static void endElectionTimer(RaftServer.Division division) throws IOException {
-        String name = division.getMemberId() + "-FollowerState";
-        Thread[] threads = new Thread[division.getThreadGroup().activeCount() + THREADS_BEGUN_MAX];
-        int count = division.getThreadGroup().enumerate(threads);
-        try {
-            for (int i = 0; i < count; i++) {
-                if (threads[i].getName().equals(name)) {
-                    threads[i].interrupt();
-                    threads[i].join();
-                }
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException(e);
-        }
+    private static AppendEntriesReplyProto follow(RaftServer.Division division, RaftRpcRequestProto head, long term)
+            throws IOException {
+        return ((RaftServerProtocol) division)
+                .appendEntries(AppendEntriesRequestProto.newBuilder()
+                        .setServerRequest(head)
+                        .setLeaderTerm(term)
+                        .setLeaderCommit(RaftLog.INVALID_LOG_INDEX)
+                        .build());
     }
 
-    private static AppendEntriesRequestProto withoutEntries(AppendEntriesRequestProto request) {
-        return request.toBuilder()
-                .clearEntries()
-                .clearPreviousLog()
-                .setLeaderCommit(RaftLog.INVALID_LOG_INDEX)
-                .build();
+    private Candidacy candidacy(RaftServer.Division division) {
+        return new Candidacy(division, admissions::isJoining);
     }
 
     /** Must be called with the division's lock. */
+    private CompletableFuture<AppendEntriesReplyProto> appendAndAdapt(
+            RaftServer.Division division, AppendEntriesRequestProto request) throws IOException {
+        RaftConfiguration before = division.getRaftConf();
+        if (division.getInfo().isListener()
+                && request.getEntriesList().stream().anyMatch(LogEntryProto::hasConfigurationEntry)) {
+            // Ratis starts a listener with a timer, for which it would wait in a promotion.
+            candidacy(division).update();
+        }
+        try {
+            return append(division, request);
+        } finally {
+            if (division.getRaftConf() != before) {
+                candidacy(division).update();
+            }
+        }
+    }
+
     private CompletableFuture<AppendEntriesReplyProto> append(
             RaftServer.Division division, AppendEntriesRequestProto request) throws IOException {
-        Path logFolder =
-                division.getRaftStorage().getStorageDir().getCurrentDir().toPath();
         if (isCutNoted) {
-            LogCut.end(logFolder);
+            LogCut.end(LogCut.folderOf(division));
             isCutNoted = false;
         }
         RaftServerAsynchronousProtocol ratis = (RaftServerAsynchronousProtocol) division;
-        long cut = cutBy(division.getRaftLog(), request);
-        if (cut == RaftLog.INVALID_LOG_INDEX) {
-            return ratis.appendEntriesAsync(request);
+        // The entries of a deposed leader may contradict committed ones. Ratis refuses them, so they cut nothing.
+        boolean isDeposed = request.getLeaderTerm() < division.getInfo().getCurrentTerm();
+        long cut = isDeposed ? RaftLog.INVALID_LOG_INDEX : cutBy(division.getRaftLog(), request);
+        if (cut != RaftLog.INVALID_LOG_INDEX) {
+            return appendWithCut(division, request, cut);
         }
+        return isBeforeList(division, request) ? acknowledge(ratis, request) : ratis.appendEntriesAsync(request);
+    }
+
+    private CompletableFuture<AppendEntriesReplyProto> appendWithCut(
+            RaftServer.Division division, AppendEntriesRequestProto request, long cut) throws IOException {
+        RaftServerAsynchronousProtocol ratis = (RaftServerAsynchronousProtocol) division;
+        Path logFolder = LogCut.folderOf(division);
+        RaftLog log = division.getRaftLog();
+        TermIndex firstRemoved = log.getTermIndex(cut);
         LogCut.begin(logFolder, cut);
-        CompletableFuture<AppendEntriesReplyProto> reply = ratis.appendEntriesAsync(request);
+        CompletableFuture<AppendEntriesReplyProto> reply;
+        try {
+            reply = ratis.appendEntriesAsync(request.toBuilder()
+                    .setLeaderCommit(RaftLog.INVALID_LOG_INDEX)
+                    .build());
+        } catch (IOException e) {
+            // A refused request has cut nothing, and the member continues with these entries.
+            if (log.isOpened() && log.contains(firstRemoved)) {
+                LogCut.end(logFolder);
+            }
+            throw e;
+        }
         // If this fails, the log has failed and the member stops: the cut may be incomplete, so the record stays.
         isCutNoted = reply.handle((done, failure) -> failure == null).join();
-        if (isCutNoted) {
-            LogCut.end(logFolder);
-            isCutNoted = false;
+        if (!isCutNoted) {
+            return reply;
         }
+        // The rest of a refused request could be accepted, and would cut the log without these precautions.
+        if (reply.join().getResult() == AppendResult.SUCCESS) {
+            // With the lists that it cuts off, Ratis forgets those of the request. The second time there is no cut.
+            reply = ratis.appendEntriesAsync(from(cut, request));
+        }
+        LogCut.end(logFolder);
+        isCutNoted = false;
         return reply;
+    }
+
+    /** The request without its entries before an index, which may have been committed meanwhile. */
+    private static AppendEntriesRequestProto from(long index, AppendEntriesRequestProto request) {
+        int first = (int) (index - request.getEntries(0).getIndex());
+        if (first == 0) {
+            return request;
+        }
+        return request.toBuilder()
+                .setPreviousLog(TermIndex.valueOf(request.getEntries(first - 1)).toProto())
+                .clearEntries()
+                .addAllEntries(request.getEntriesList().subList(first, request.getEntriesCount()))
+                .build();
+    }
+
+    /** Whether the log already has all these entries, and a member list behind them, which Ratis would forget. */
+    private static boolean isBeforeList(RaftServer.Division division, AppendEntriesRequestProto request) {
+        TermIndex last = lastOf(request);
+        return last.getIndex() < division.getRaftConf().getLogEntryIndex()
+                && division.getRaftLog().contains(last);
+    }
+
+    private static TermIndex lastOf(AppendEntriesRequestProto request) {
+        return TermIndex.valueOf(request.getEntries(request.getEntriesCount() - 1));
+    }
+
+    /** Answers entries that the log already has; Ratis gets only a heartbeat. */
+    private static CompletableFuture<AppendEntriesReplyProto> acknowledge(
+            RaftServerAsynchronousProtocol ratis, AppendEntriesRequestProto request) throws IOException {
+        TermIndex last = lastOf(request);
+        AppendEntriesRequestProto heartbeat = request.toBuilder()
+                .clearEntries()
+                .setPreviousLog(last.toProto())
+                .build();
+        return ratis.appendEntriesAsync(heartbeat)
+                .thenApply(reply -> reply.getResult() != AppendResult.SUCCESS
+                        ? reply
+                        : reply.toBuilder()
+                                .setIsHearbeat(false)
+                                .setMatchIndex(last.getIndex())
+                                .setNextIndex(last.getIndex() + 1)
+                                .build());
     }
 
     /** Index of the first log entry that one of these entries replaces; INVALID_LOG_INDEX when there is none. */
@@ -224,14 +286,10 @@ final class GuardedServer implements RaftServerProtocol, RaftServerAsynchronousP
             if (request.getEntriesCount() > 0 && division.getRaftLog().getFlushIndex() < reply.getMatchIndex()) {
                 throw new IOException("entry " + reply.getMatchIndex() + " is not on the disk yet");
             }
-            return request.getEntriesCount() > 0 && !isCommitAwaited(division) ? Patience.marked(reply) : reply;
+            return reply;
         } catch (IOException e) {
             throw new CompletionException(e);
         }
-    }
-
-    private static boolean isCommitAwaited(RaftServer.Division division) {
-        return !(division.getStateMachine() instanceof CommitDemand demand) || demand.isCommitAwaited();
     }
 
     private static AppendEntriesReplyProto notLeader(AppendEntriesReplyProto reply, long term) {
@@ -245,8 +303,9 @@ final class GuardedServer implements RaftServerProtocol, RaftServerAsynchronousP
 
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
-        admissions.requireVoter(asked(request.getServerRequest()));
-        RequestVoteReplyProto reply = server.requestVote(request);
+        RaftServer.Division division = asked(request.getServerRequest());
+        admissions.requireVoter(division);
+        RequestVoteReplyProto reply = votes.answer(division, candidacy(division), request);
         if (reply.getServerReply().getSuccess()) {
             forceVote(request);
         }
@@ -256,17 +315,14 @@ final class GuardedServer implements RaftServerProtocol, RaftServerAsynchronousP
     /** Forces the vote for a request to disk, whether this or another member has sent the request. */
     private void forceVote(RequestVoteRequestProto request) throws IOException {
         if (!request.getPreVote()) {
-            RaftServer.Division division = division(request.getServerRequest());
-            try (FileChannel folder = FileChannel.open(
-                    division.getRaftStorage().getStorageDir().getCurrentDir().toPath(), StandardOpenOption.READ)) {
-                folder.force(true);
-            }
+            LogCut.force(LogCut.folderOf(division(request.getServerRequest())));
         }
     }
 
     @Override
     public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) throws IOException {
         RaftServer.Division division = asked(request.getServerRequest());
+        votes.leaderHeard(division, request.getLeaderTerm());
         TermIndex last = TermIndex.valueOf(request.getSnapshotChunk().getTermIndex());
         if (division.getStateMachine().getLifeCycleState() == LifeCycle.State.PAUSED) {
             throw new IOException("the snapshot before is still being loaded");
@@ -280,7 +336,7 @@ final class GuardedServer implements RaftServerProtocol, RaftServerAsynchronousP
         }
         isReceiving = true;
         try {
-            return server.installSnapshot(request);
+            return part.getDone() ? complete(division, request) : server.installSnapshot(SnapshotList.without(request));
         } catch (IOException | RuntimeException e) {
             if (part.getDone() && division.getStateMachine() instanceof SnapshotPartner partner) {
                 synchronized (division) {
@@ -288,6 +344,26 @@ final class GuardedServer implements RaftServerProtocol, RaftServerAsynchronousP
                 }
             }
             throw e;
+        }
+    }
+
+    /** Installs the last part of a snapshot, and with it the member list. */
+    private InstallSnapshotReplyProto complete(RaftServer.Division division, InstallSnapshotRequestProto request)
+            throws IOException {
+        while (true) {
+            synchronized (division) {
+                if (Candidacy.isFollowing(division)) {
+                    Candidacy candidacy = candidacy(division);
+                    candidacy.update();
+                    InstallSnapshotReplyProto reply = server.installSnapshot(SnapshotList.prepare(division, request));
+                    candidacy.update();
+                    return reply;
+                }
+            }
+            AppendEntriesReplyProto reply = follow(division, request.getServerRequest(), request.getLeaderTerm());
+            if (reply.getResult() == AppendResult.NOT_LEADER) {
+                return server.installSnapshot(SnapshotList.without(request));
+            }
         }
     }
 

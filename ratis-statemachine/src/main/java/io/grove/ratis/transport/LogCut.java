@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.OptionalLong;
+import org.apache.ratis.server.RaftServer;
 
 /**
  * A file beside the log that exists while entries that a new leader does not have are removed from its end. Ratis 3.3.0
@@ -19,10 +20,20 @@ public final class LogCut {
 
     private LogCut() {}
 
+    /** The file beside the log in this folder, whether or not it exists. */
+    public static Path file(Path logFolder) {
+        return logFolder.resolve(FILE);
+    }
+
+    /** The folder of a division's log, and of its term, vote and member list. */
+    static Path folderOf(RaftServer.Division division) {
+        return division.getRaftStorage().getStorageDir().getCurrentDir().toPath();
+    }
+
     /** Records that all entries from this index on are going to be removed. */
     static void begin(Path logFolder, long index) throws IOException {
         try (FileChannel file = FileChannel.open(
-                logFolder.resolve(FILE),
+                file(logFolder),
                 StandardOpenOption.CREATE,
                 StandardOpenOption.TRUNCATE_EXISTING,
                 StandardOpenOption.WRITE)) {
@@ -34,13 +45,13 @@ public final class LogCut {
 
     /** Records that they are removed. This must be on the disk before any entry that replaces them is acknowledged. */
     public static void end(Path logFolder) throws IOException {
-        Files.deleteIfExists(logFolder.resolve(FILE));
+        Files.deleteIfExists(file(logFolder));
         force(logFolder);
     }
 
     /** The first entry that was to be removed when the member stopped; empty if no cut was interrupted. */
     public static OptionalLong interrupted(Path logFolder) throws IOException {
-        Path file = logFolder.resolve(FILE);
+        Path file = file(logFolder);
         if (!Files.exists(file)) {
             return OptionalLong.empty();
         }
@@ -49,7 +60,7 @@ public final class LogCut {
         return text.matches("\\d{1,18}\n") ? OptionalLong.of(Long.parseLong(text.strip())) : OptionalLong.empty();
     }
 
-    private static void force(Path folder) throws IOException {
+    static void force(Path folder) throws IOException {
         try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
             channel.force(true);
         }

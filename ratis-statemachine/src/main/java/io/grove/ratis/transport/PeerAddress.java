@@ -1,70 +1,95 @@
 package io.grove.ratis.transport;
 
 import io.grove.replication.HostPort;
+import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * The address of a member. A name look-up may take long, above all when the network has trouble, so callers wait only
- * for the first one, unless they ask for another. Thread-safe.
+ * The address of a member, whose name is looked up for each connection. A look-up may take long, above all when the
+ * network has trouble, so a caller waits only a moment for it, and otherwise gets the last address. Thread-safe.
  */
 final class PeerAddress {
-    private static final Logger LOG = LoggerFactory.getLogger(PeerAddress.class);
+    /** A small part of an election's time. */
+    private static final long LOOK_UP_WAIT_MS = 100;
 
-    private final String name;
-    private final AtomicBoolean isBeingResolved = new AtomicBoolean();
+    /** Such a host needs no name server, and so no thread. */
+    private static final Pattern IP_ADDRESS = Pattern.compile("\\d+(\\.\\d+){3}|.*:.*");
+
+    private final HostPort name;
+    private final Resolver resolver;
     private volatile @Nullable InetSocketAddress known;
+    private @Nullable CompletableFuture<InetSocketAddress> lookUp;
 
-    /** With a host and a port. */
-    PeerAddress(String name) {
+    /** Looks a name up, which may take long. */
+    interface Resolver {
+        InetSocketAddress resolve(HostPort name) throws UnknownHostException;
+    }
+
+    PeerAddress(HostPort name, Resolver resolver) {
         this.name = name;
+        this.resolver = resolver;
     }
 
     /** The host as the list of members gives it. */
     String host() {
-        return HostPort.parse(name).host();
+        return name.host();
     }
 
-    /** The last known address. */
-    InetSocketAddress get() throws UnknownHostException {
-        InetSocketAddress address = known;
-        return address == null ? lookUp() : address;
-    }
-
-    /** Looks the name up now, for a caller that may wait. The last address stays if the name is not found. */
-    void refresh() {
+    /** The address for a new connection; only the first one may take up to this time. */
+    InetSocketAddress get(long timeoutMs) throws IOException {
+        // A look-up that has not ended since an earlier call is slow, and is not worth another wait.
+        long waitMs = known == null ? timeoutMs : isBeingLookedUp() ? 0 : LOOK_UP_WAIT_MS;
         try {
-            lookUp();
-        } catch (UnknownHostException e) {
-            LOG.debug("event=peer_address_kept", e);
+            return refresh().get(waitMs, TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException notFound) {
+            InetSocketAddress last = known;
+            if (last == null) {
+                throw new UnknownHostException("the host " + name.host() + " is not known");
+            }
+            return last;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the host " + name.host() + " is not known yet");
         }
     }
 
-    private InetSocketAddress lookUp() throws UnknownHostException {
-        InetSocketAddress found = HostPort.parse(name).firstAddress();
-        known = found;
+    private synchronized boolean isBeingLookedUp() {
+        return lookUp != null && !lookUp.isDone();
+    }
+
+    /** Looks the name up in the background, one look-up at a time. The last address stays if it is not found. */
+    synchronized CompletableFuture<InetSocketAddress> refresh() {
+        CompletableFuture<InetSocketAddress> running = lookUp;
+        if (running != null && !running.isDone()) {
+            return running;
+        }
+        CompletableFuture<InetSocketAddress> found = new CompletableFuture<>();
+        if (IP_ADDRESS.matcher(name.host()).matches()) {
+            resolve(found);
+        } else {
+            Thread thread = new Thread(() -> resolve(found), "grove-raft-name");
+            thread.setDaemon(true);
+            thread.start();
+        }
+        lookUp = found;
         return found;
     }
 
-    /**
-     * No member answered at the address: it may have moved, so its name is looked up again in the background, one
-     * look-up at a time.
-     */
-    void failed() {
-        if (!isBeingResolved.compareAndSet(false, true)) {
-            return;
+    private void resolve(CompletableFuture<InetSocketAddress> found) {
+        try {
+            InetSocketAddress address = resolver.resolve(name);
+            known = address;
+            found.complete(address);
+        } catch (UnknownHostException | RuntimeException e) {
+            found.completeExceptionally(e);
         }
-        CompletableFuture<?> unused = CompletableFuture.runAsync(() -> {
-            try {
-                refresh();
-            } finally {
-                isBeingResolved.set(false);
-            }
-        });
     }
 }

@@ -14,9 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Makes Ratis use this transport. Public because Ratis creates it by name. */
 public final class SocketRpcType implements RpcType {
-    /** The name of the threads that receive the requests of other members. */
-    public static final String RECEIVING_THREAD = "grove-raft-in";
-
     /** Called by Ratis. */
     public SocketRpcType() {}
 

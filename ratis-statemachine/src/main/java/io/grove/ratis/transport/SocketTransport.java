@@ -37,7 +37,8 @@ final class SocketTransport implements RaftServerRpc, MemberStreams {
     private final GuardedServer server;
     private final CallServer calls;
     private final Dialer dialer;
-    private final Map<RaftPeerId, PeerAddress> addresses = new ConcurrentHashMap<>();
+    private final Handshake handshake;
+    private final PeerAddresses addresses;
     private final Map<RaftPeerId, Set<Closeable>> connections = new ConcurrentHashMap<>();
     private final SpareLinks spares;
 
@@ -56,6 +57,8 @@ final class SocketTransport implements RaftServerRpc, MemberStreams {
         this.server = server;
         this.calls = new CallServer(answers, settings);
         this.dialer = new Dialer(settings.security(), settings.requestTimeoutMs());
+        this.handshake = new Handshake(settings.recognition());
+        this.addresses = new PeerAddresses(settings.recognition()::membership);
         // Until the next election has begun, for the limit of a request is no shorter than an election timeout.
         this.spares = new SpareLinks(2L * settings.requestTimeoutMs());
     }
@@ -68,6 +71,7 @@ final class SocketTransport implements RaftServerRpc, MemberStreams {
     @Override
     public void start() throws IOException {
         calls.start();
+        addresses.start();
     }
 
     @Override
@@ -75,10 +79,9 @@ final class SocketTransport implements RaftServerRpc, MemberStreams {
         return calls.address();
     }
 
-    /** The first address of each member counts; later ones are ignored. */
     @Override
     public void addRaftPeers(Collection<RaftPeer> peers) {
-        peers.forEach(peer -> addresses.computeIfAbsent(peer.getId(), id -> new PeerAddress(peer.getAddress())));
+        addresses.add(peers);
     }
 
     int requestTimeoutMs() {
@@ -107,8 +110,6 @@ final class SocketTransport implements RaftServerRpc, MemberStreams {
     @Override
     public MemberStream open(MemberId member, byte[] greeting) throws IOException {
         RaftPeerId peer = RaftPeerId.valueOf(member.value());
-        // A follower seldom connects, so the member may have moved since it last did.
-        addressOf(peer).refresh();
         Link link = dial(peer);
         try {
             // The other member sends nothing more before the first message, so no data stays in this one's buffer.
@@ -135,20 +136,14 @@ final class SocketTransport implements RaftServerRpc, MemberStreams {
         return spare == null ? dial(peer) : spare;
     }
 
-    private PeerAddress addressOf(RaftPeerId peer) throws IOException {
-        PeerAddress address = addresses.get(peer);
-        if (address == null) {
-            throw new IOException("the address of " + peer + " is not known");
-        }
-        return address;
-    }
-
     private Link dial(RaftPeerId peer) throws IOException {
-        PeerAddress address = addressOf(peer);
+        PeerAddress address = addresses.of(peer);
+        Link link = dialer.open(address.host(), address.get(settings.requestTimeoutMs()));
         try {
-            return dialer.open(address.host(), address.get());
-        } catch (IOException e) {
-            address.failed();
+            handshake.greet(link, new MemberId(peer.toString()), settings.requestTimeoutMs());
+            return link;
+        } catch (IOException | RuntimeException e) {
+            link.close();
             throw e;
         }
     }
@@ -220,6 +215,7 @@ final class SocketTransport implements RaftServerRpc, MemberStreams {
     public void close() {
         calls.close();
         spares.close();
+        addresses.close();
         connections.forEach((peer, open) -> open.forEach(connection -> disconnect(peer, connection)));
     }
 }

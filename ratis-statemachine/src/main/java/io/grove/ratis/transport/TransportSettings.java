@@ -1,6 +1,7 @@
 package io.grove.ratis.transport;
 
 import io.grove.replication.PeerTls;
+import io.grove.replication.Recognition;
 import java.util.function.LongSupplier;
 import org.apache.ratis.conf.Parameters;
 
@@ -14,6 +15,7 @@ import org.apache.ratis.conf.Parameters;
  * @param appendReceived runs at each append request, heartbeats included
  * @param security how connections are secured
  * @param admission supplies this member's admission number, or {@link Admissions#UNKNOWN}
+ * @param recognition decides about the other side of each connection
  * @param majority receives the answers of followers
  */
 public record TransportSettings(
@@ -24,12 +26,18 @@ public record TransportSettings(
         Runnable appendReceived,
         PeerTls security,
         LongSupplier admission,
+        Recognition recognition,
         Majority majority) {
     private static final String KEY = "grove.transport";
 
     /** For a member in plain text, without an admission number. */
     public TransportSettings(
-            String host, int port, int requestTimeoutMs, int messageBytesMax, Runnable appendReceived) {
+            String host,
+            int port,
+            int requestTimeoutMs,
+            int messageBytesMax,
+            Runnable appendReceived,
+            Recognition recognition) {
         this(
                 host,
                 port,
@@ -38,25 +46,50 @@ public record TransportSettings(
                 appendReceived,
                 PeerTls.OFF,
                 () -> Admissions.UNKNOWN,
+                recognition,
                 new Majority());
     }
 
     /** These settings with an admission number. */
     public TransportSettings with(LongSupplier newAdmission) {
         return new TransportSettings(
-                host, port, requestTimeoutMs, messageBytesMax, appendReceived, security, newAdmission, majority);
+                host,
+                port,
+                requestTimeoutMs,
+                messageBytesMax,
+                appendReceived,
+                security,
+                newAdmission,
+                recognition,
+                majority);
     }
 
     /** These settings with other connections. */
     public TransportSettings with(PeerTls newSecurity) {
         return new TransportSettings(
-                host, port, requestTimeoutMs, messageBytesMax, appendReceived, newSecurity, admission, majority);
+                host,
+                port,
+                requestTimeoutMs,
+                messageBytesMax,
+                appendReceived,
+                newSecurity,
+                admission,
+                recognition,
+                majority);
     }
 
     /** These settings with another receiver of the followers' answers. */
     public TransportSettings with(Majority newMajority) {
         return new TransportSettings(
-                host, port, requestTimeoutMs, messageBytesMax, appendReceived, security, admission, newMajority);
+                host,
+                port,
+                requestTimeoutMs,
+                messageBytesMax,
+                appendReceived,
+                security,
+                admission,
+                recognition,
+                newMajority);
     }
 
     /** The parameters for {@link SocketRpcType}. */

@@ -1,5 +1,7 @@
 package io.grove.ratis.transport;
 
+import io.grove.replication.MemberId;
+import io.grove.replication.Recognition;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -17,9 +19,16 @@ public final class PeerLine implements AutoCloseable {
     private final PeerConnection connection;
 
     public PeerLine(int port) throws IOException {
-        connection = new PeerConnection(
-                PeerConnection.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), TIMEOUT_MS),
-                64 << 20);
+        this(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+    }
+
+    public PeerLine(InetSocketAddress address) throws IOException {
+        connection = new PeerConnection(PeerConnection.open(address, TIMEOUT_MS), 64 << 20);
+    }
+
+    /** Greets as the member with this recognition does. Without it, the test plays a member of an earlier version. */
+    public void greet(Recognition sender, MemberId receiver) throws IOException {
+        new Handshake(sender).greet(connection.link(), receiver, TIMEOUT_MS);
     }
 
     public AppendEntriesReplyProto append(AppendEntriesRequestProto request) throws IOException {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.grove.replication.FixedSelf;
 import io.grove.replication.MemberStream;
 import io.grove.replication.PeerTls;
 import java.io.IOException;
@@ -50,7 +51,9 @@ class TransportTest {
     /** A server that answers votes, for a client with other settings. */
     final CallServer start(PeerTls security) throws IOException {
         CallServer started = new CallServer(
-                this::answer, new TransportSettings("127.0.0.1", 0, TIMEOUT_MS, BYTES_MAX, () -> {}).with(security));
+                this::answer,
+                new TransportSettings("127.0.0.1", 0, TIMEOUT_MS, BYTES_MAX, () -> {}, FixedSelf.anyOf("n1"))
+                        .with(security));
         started.start();
         return started;
     }

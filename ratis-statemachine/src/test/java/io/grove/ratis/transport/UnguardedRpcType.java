@@ -32,7 +32,7 @@ public final class UnguardedRpcType implements RpcType {
         public RaftServerRpc newRaftServerRpc(RaftServer server) {
             return new SocketTransport(
                     rpcType,
-                    new GuardedServer(server, new Admissions(() -> Admissions.UNKNOWN)),
+                    new GuardedServer(server, new Admissions(settings.admission())),
                     new RaftAnswers(server, server, settings.appendReceived()),
                     settings);
         }

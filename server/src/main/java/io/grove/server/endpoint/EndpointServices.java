@@ -12,6 +12,8 @@ import io.grove.server.time.Scheduler;
 import io.grove.server.time.Ticker;
 import io.grove.server.tracing.Spans;
 import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param openPorts the ports that anyone who reaches them can use
  * @param digests the comparison of states between members
  * @param members the membership, and changes of it
+ * @param ensemble the id of the ensemble, if it has one
  * @param meters records the requests
  * @param audit records who did what
  * @param spans begins the spans of requests; null when tracing is off
@@ -41,6 +44,7 @@ public record EndpointServices(
         Supplier<List<OpenPort>> openPorts,
         DigestExchange digests,
         MemberAdministration members,
+        Supplier<Optional<UUID>> ensemble,
         ServerMeters meters,
         AuditedRequests audit,
         @Nullable Spans spans,

@@ -1,5 +1,6 @@
 package io.grove.server.members;
 
+import io.grove.replication.Identity;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
 import io.grove.replication.Membership;
@@ -14,8 +15,8 @@ import java.util.UUID;
 /**
  * How a member describes itself and the membership.
  *
- * @param self the member, with its configured addresses
- * @param groupId id of its Raft group
+ * @param identity the member, with its configured addresses
+ * @param greets whether its program names its ensemble; the identity of an earlier one is computed from the rest
  * @param isAdmitted whether it has been admitted to the ensemble
  * @param leader the leader, as far as it knows
  * @param membership the membership, as far as it knows
@@ -25,8 +26,8 @@ import java.util.UUID;
  * @param committed how far the others have had the log, see {@link MembershipLog#committed}
  */
 public record Description(
-        Member self,
-        UUID groupId,
+        Identity identity,
+        boolean greets,
         boolean isAdmitted,
         Optional<MemberId> leader,
         Membership membership,
@@ -42,14 +43,44 @@ public record Description(
         committed = Map.copyOf(committed);
     }
 
+    /** The member. */
+    public Member self() {
+        return identity.member();
+    }
+
+    /** Id of its Raft group. */
+    public UUID groupId() {
+        return identity.groupId();
+    }
+
+    /** Whether this member is of the same ensemble as the one with this log, as far as both can tell. */
+    public boolean isWith(MembershipLog log) {
+        return isWith(log.identity(), log.admissions());
+    }
+
+    boolean isWith(Description other) {
+        return other.isWith(identity, admissions);
+    }
+
+    private boolean isWith(Identity own, Map<MemberId, Long> listed) {
+        boolean isKnown = greets || identity.affiliation().ensemble().isPresent();
+        return groupId().equals(own.groupId())
+                && !disowns(own)
+                && !(isKnown && own.disowns(identity, listed.getOrDefault(self().id(), 0L)));
+    }
+
+    boolean disowns(Identity other) {
+        return identity.disowns(other, admissions.getOrDefault(other.member().id(), 0L));
+    }
+
     /** Whether this member's data folder is empty: it has never voted, and waits for its first start. */
     public boolean isEmpty() {
-        return !isAdmitted && folders.containsKey(self.id());
+        return !isAdmitted && folders.containsKey(self().id());
     }
 
     /** Whether this member leads. */
     public boolean leads() {
-        return leader.filter(self.id()::equals).isPresent();
+        return leader.filter(self().id()::equals).isPresent();
     }
 
     /** How far a member has followed, if this is the leader's description. */

@@ -1,5 +1,6 @@
 package io.grove.server.members;
 
+import io.grove.ratis.Introduction;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
 import io.grove.replication.Membership;
@@ -64,7 +65,7 @@ final class FirstStart {
         record Begin(Map<MemberId, Long> folders) implements Step {}
 
         /** Joins the ensemble, and waits to be added. */
-        record Join(UUID groupId, Membership membership) implements Step {}
+        record Join(Introduction introduction) implements Step {}
 
         /**
          * Waits, and asks again.
@@ -135,11 +136,15 @@ final class FirstStart {
     private static Step existing(Self self, List<Description> admitted) {
         List<UUID> groups =
                 admitted.stream().map(Description::groupId).distinct().toList();
-        if (groups.size() > 1) {
+        long ids = admitted.stream()
+                .flatMap(other -> other.identity().affiliation().ensemble().stream())
+                .distinct()
+                .count();
+        if (groups.size() > 1 || ids > 1) {
             return new Step.Wait(
-                    "the members that answer are of " + groups.size() + " ensembles: "
+                    "the members that answer are of " + Math.max(groups.size(), ids) + " ensembles: "
                             + admitted.stream()
-                                    .map(other -> other.self().id() + " of " + other.groupId())
+                                    .map(other -> other.identity().toString())
                                     .collect(Collectors.joining(", ")),
                     self.groupId());
         }
@@ -148,7 +153,10 @@ final class FirstStart {
         Optional<Description> begun = admitted.stream()
                 .filter(other -> other.groupId().equals(self.groupId()) && self.isIn(other.folders()))
                 .findFirst();
-        if (begun.isPresent() && isStillFounder(self.member().id(), newest)) {
+        // A copy of the folder from before the first start has the right number, too.
+        boolean hasHadLog = admitted.stream()
+                .anyMatch(other -> other.committed().getOrDefault(self.member().id(), -1L) > 0);
+        if (begun.isPresent() && !hasHadLog && isStillFounder(self.member().id(), newest)) {
             return new Step.Begin(begun.get().folders());
         }
         return newest(admitted.stream().filter(Description::leads))
@@ -187,7 +195,8 @@ final class FirstStart {
             return new Step.Wait("a change of members is under way", leader.groupId());
         }
         if (listed.isEmpty() || (self.folders().isEmpty() && !list.hasVoter(own.id()))) {
-            return new Step.Join(leader.groupId(), list);
+            return new Step.Join(new Introduction(
+                    leader.groupId(), leader.identity().affiliation().ensemble(), list));
         }
         if (!listed.get().peerAddress().equals(own.peerAddress())) {
             return new Step.Refuse("the ensemble has a member '" + own.id() + "' already, at "

@@ -69,8 +69,7 @@ public final class KnownHosts implements MemberTls.Hosts {
     }
 
     private synchronized void hear(Description description) {
-        if (description.groupId().equals(log.groupId())
-                && description.membership().index() > heardIndex) {
+        if (description.isWith(log) && description.membership().index() > heardIndex) {
             heardIndex = description.membership().index();
             heard = description.membership().all().toList();
         }

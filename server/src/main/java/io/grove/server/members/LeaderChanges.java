@@ -88,7 +88,7 @@ final class LeaderChanges {
                     RefusalReason.MEMBER_NOT_READY,
                     "at " + applicant.peerAddress() + " answers another member than the one named: " + found.self());
         }
-        if (found.isAdmitted() || !found.groupId().equals(members.groupId())) {
+        if (found.isAdmitted() || !found.isWith(members)) {
             throw new ChangeRefusedException(
                     RefusalReason.MEMBER_NOT_READY,
                     "member " + found.self().id() + " at " + applicant.peerAddress()
@@ -192,36 +192,65 @@ final class LeaderChanges {
         if (voter.isPresent() && !before.contains(replace.id())) {
             return Optional.of(before);
         }
+        Optional<Member> listener =
+                before.listeners().stream().filter(replace.applicant()::matches).findFirst();
+        if (listener.isPresent() && !before.contains(replace.id()) && !hasOddVoters(before)) {
+            // The removal of a dead voter leaves this state.
+            return Optional.of(promote(listener.get().id(), order));
+        }
         Member old = find(before, replace.id());
         if (voter.isPresent()) {
             return remove(old.id(), order);
         }
+        boolean leavesFirst = before.hasVoter(old.id()) && hasOddVoters(before) && isDead(old);
         Member added = add(replace.applicant(), order);
         Membership now = steps.settled();
         if (!now.hasVoter(old.id())) {
             return Optional.of(steps.commit(now, with(now, now.voters(), without(now.listeners(), old.id()))));
         }
-        if (now.voters().size() <= 2) {
-            // Ratis refuses to replace half of the voters in one step, because a member with all entries must remain.
-            promote(added.id(), order);
-            return remove(old.id(), order);
+        // Ratis is safe only with one voter at a time. Beside a dead voter, the new one would raise the majority of an
+        // odd number, and its own failure could stop the ensemble.
+        if (leavesFirst) {
+            requireReady(added, order);
+            Optional<Membership> unused = remove(old.id(), order);
+            return Optional.of(promote(added.id(), order));
         }
-        requireReady(added, order);
-        Membership wanted =
-                with(now, add(without(now.voters(), old.id()), added), without(now.listeners(), added.id()));
-        steps.requireQuorum(wanted, order.isForced());
-        if (handedOver(old.id())) {
-            return Optional.empty();
+        promote(added.id(), order);
+        return remove(old.id(), order);
+    }
+
+    private static boolean hasOddVoters(Membership list) {
+        return list.voters().size() % 2 == 1;
+    }
+
+    /** Whether a member neither follows nor says that it has its data. One that is only slow is not dead. */
+    private boolean isDead(Member member) {
+        if (steps.living().contains(member.id())) {
+            return false;
         }
-        return Optional.of(steps.commit(now, wanted));
+        try {
+            Description found = describe(member.peerAddress());
+            return !found.isAdmitted() || !found.self().id().equals(member.id());
+        } catch (ChangeRefusedException e) {
+            return true;
+        }
     }
 
     /** Whether a member is replaced by itself, because its data folder was lost. */
-    private static boolean isReturn(MemberChange.Replace replace, Membership before) {
-        return replace.applicant().id().equals(replace.id().value())
-                || before.find(replace.id())
-                        .filter(replace.applicant()::matches)
-                        .isPresent();
+    private boolean isReturn(MemberChange.Replace replace, Membership before) {
+        MemberChange.Applicant applicant = replace.applicant();
+        if (!applicant.id().isEmpty()) {
+            return applicant.id().equals(replace.id().value());
+        }
+        if (before.contains(replace.id())) {
+            return before.find(replace.id()).filter(applicant::matches).isPresent();
+        }
+        // An interrupted return may have removed the member already. Then only the member itself knows its id.
+        try {
+            return describe(applicant.peerAddress()).self().id().equals(replace.id());
+        } catch (ChangeRefusedException e) {
+            return false;
+        }
     }
 
     /**

@@ -154,7 +154,8 @@ final class LeaderSteps {
         }
     }
 
-    private Set<MemberId> living() {
+    /** This member, and those that have answered it recently. */
+    Set<MemberId> living() {
         Set<MemberId> living = new HashSet<>();
         living.add(self);
         members.progress().stream()

@@ -72,8 +72,8 @@ public final class MemberAdministration {
     /** This member's own description. */
     public Description describe() {
         return new Description(
-                self,
-                members.groupId(),
+                members.identity(),
+                true,
                 members.isAdmitted(),
                 log.leadership().leader(),
                 members.membership(),
@@ -90,7 +90,9 @@ public final class MemberAdministration {
         if (leader.isEmpty()) {
             return CompletableFuture.completedFuture(own);
         }
-        return calls.describe(leader.get().peerAddress()).exceptionally(noAnswer -> own);
+        return calls.describe(leader.get().peerAddress())
+                .thenApply(found -> found.self().id().equals(leader.get().id()) && own.isWith(found) ? found : own)
+                .exceptionally(noAnswer -> own);
     }
 
     /**

@@ -1,9 +1,10 @@
 package io.grove.server.members;
 
-import io.grove.ratis.Introduction;
+import io.grove.ratis.MemberFolder;
 import io.grove.ratis.RatisNode;
 import io.grove.ratis.StartRefusedException;
 import io.grove.ratis.StartRefusedException.Reason;
+import io.grove.replication.HostPort;
 import io.grove.replication.Member;
 import io.grove.server.members.FirstStart.Answer;
 import io.grove.server.members.FirstStart.Step;
@@ -13,12 +14,15 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +44,9 @@ public final class Newcomer implements AutoCloseable {
 
     private static final long LINE_MAX_MS = 600_000;
     private static final long JOIN_MS = 30_000;
+    /** An ensemble calls a member that it misses every second. */
+    private static final long LISTEN_MS = 3_000;
+
     private static final long CLOSE_MS = 10_000;
     /** Time limit for the leader to send everything to this member. */
     private static final long FILL_MS = 600_000;
@@ -50,9 +57,9 @@ public final class Newcomer implements AutoCloseable {
     private static final long REQUEST_MAX_MS = 60_000;
 
     private final Member self;
-    private final List<Member> named;
     private final Rules rules;
     private final RatisNode log;
+    private final MemberFolder folder;
     private final MemberCalls calls;
     private final Ticker ticker;
     private final Consumer<String> failed;
@@ -62,6 +69,7 @@ public final class Newcomer implements AutoCloseable {
     private final CompletableFuture<Void> settled = new CompletableFuture<>();
 
     private volatile String waitsFor = "";
+    private volatile OptionalLong openedNanos = OptionalLong.empty();
     private List<Member> listed = List.of();
     /** The last request to the leader to let this member in again. */
     private CompletableFuture<?> request = CompletableFuture.completedFuture(null);
@@ -78,8 +86,10 @@ public final class Newcomer implements AutoCloseable {
      * @param entry what the member may do
      * @param returnsAlone whether it requests to be let in again when its folder was lost; otherwise an administrator
      *     has to do that
+     * @param named the other members in the settings
+     * @param restores whether the settings name a backup, so that a new ensemble is intended
      */
-    public record Rules(Entry entry, boolean returnsAlone) {}
+    public record Rules(Entry entry, boolean returnsAlone, List<Member> named, boolean restores) {}
 
     /** What a member with an empty folder may do. */
     public enum Entry {
@@ -94,21 +104,14 @@ public final class Newcomer implements AutoCloseable {
     /**
      * Creates it; nothing runs yet.
      *
-     * @param named the other members in the settings
      * @param failed receives the reason when the member cannot start after {@link #start} has returned
      */
     public Newcomer(
-            Member self,
-            List<Member> named,
-            Rules rules,
-            RatisNode log,
-            MemberCalls calls,
-            Ticker ticker,
-            Consumer<String> failed) {
+            Member self, Rules rules, RatisNode log, MemberCalls calls, Ticker ticker, Consumer<String> failed) {
         this.self = self;
-        this.named = List.copyOf(named);
         this.rules = rules;
         this.log = log;
+        this.folder = log.folder();
         this.calls = calls;
         this.ticker = ticker;
         this.failed = failed;
@@ -117,15 +120,17 @@ public final class Newcomer implements AutoCloseable {
 
     /**
      * Starts to ask. Returns at once, because the other members have to reach this one, too; but a member that joins
-     * waits until it has found the ensemble, and one without others begins.
+     * waits until it has found the ensemble, and one that no other can know begins.
      *
      * @throws StartRefusedException when the member cannot start
      */
     public void start() throws StartRefusedException {
-        if (log.isOutdated()) {
-            listed = log.lastMembers();
+        if (folder.isOutdated()) {
+            listed = folder.lastMembers().stream()
+                    .filter(member -> !member.id().equals(self.id()))
+                    .toList();
         }
-        if (named.isEmpty() && listed.isEmpty()) {
+        if (noted().isEmpty() && rules.named().isEmpty() && listed.isEmpty() && !listensFirst()) {
             log.start();
             return;
         }
@@ -146,9 +151,38 @@ public final class Newcomer implements AutoCloseable {
         }
     }
 
+    /** The members that an earlier data folder of this member knew, and that the settings do not name. */
+    private List<Member> noted() throws StartRefusedException {
+        return rules.restores() ? List.of() : folder.note().read();
+    }
+
+    private List<Member> callers() {
+        return rules.restores() ? List.of() : log.recognition().callers();
+    }
+
+    /** Other members can call this one from now on. */
+    public void portOpened() {
+        openedNanos = OptionalLong.of(ticker.nanos());
+    }
+
+    private boolean hasListened() {
+        return openedNanos.stream().anyMatch(at -> TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - at) >= LISTEN_MS);
+    }
+
+    /**
+     * Whether this member, which would begin an ensemble alone, first waits for calls of members on other hosts. Its
+     * note may have been lost with its folder.
+     */
+    private boolean listensFirst() {
+        return rules.entry() == Entry.BEGIN
+                && rules.named().isEmpty()
+                && !rules.restores()
+                && !HostPort.parse(self.peerAddress()).isLoopback();
+    }
+
     /** Continues, after a restart, to request the vote that this member had before its folder was lost. */
     public void resume() {
-        if (rules.returnsAlone() && log.hadVote()) {
+        if (rules.returnsAlone() && folder.hadVote()) {
             settled.complete(null);
             asking.start();
         }
@@ -167,7 +201,7 @@ public final class Newcomer implements AutoCloseable {
                 enter();
                 settled.complete(null);
             }
-            while (rules.returnsAlone() && log.hadVote()) {
+            while (rules.returnsAlone() && folder.hadVote()) {
                 requestVote();
                 pause(PAUSE_MAX_MS);
             }
@@ -187,11 +221,14 @@ public final class Newcomer implements AutoCloseable {
         while (true) {
             List<Answer> answers = ask();
             Step step = FirstStart.decide(
-                    new FirstStart.Self(self, own, log.folders(), rules.entry() != Entry.JOIN, log.isOutdated()),
+                    new FirstStart.Self(self, own, log.folders(), rules.entry() != Entry.JOIN, folder.isOutdated()),
                     answers);
             boolean isAnswerOfNewMembers = learn(answers);
             if (step instanceof Step.Begin begin) {
-                if (begin.equals(before)) {
+                if (listensFirst() && !hasListened()) {
+                    waitsFor = "its data folder is empty, and it listens for members that count on it";
+                    pause(PAUSE_MIN_MS);
+                } else if (begin.equals(before)) {
                     begin(begin, answers);
                     return;
                 }
@@ -202,7 +239,7 @@ public final class Newcomer implements AutoCloseable {
                 throw new StartRefusedException(Reason.OTHER_MEMBER, refusal.reason());
             } else if (step instanceof Step.Return lost) {
                 if (lost.leader().membership().hasVoter(self.id())) {
-                    log.missVote();
+                    folder.missVote();
                 }
                 if (rules.returnsAlone()) {
                     requestReturn(lost.leader());
@@ -231,7 +268,7 @@ public final class Newcomer implements AutoCloseable {
 
     private void join(Step.Join join) throws StartRefusedException {
         waitsFor = "waits to be added: grove members add " + self.peerAddress();
-        log.join(new Introduction(join.groupId(), join.membership()));
+        log.join(join.introduction());
         LOG.info("grove member {} {}", self.id(), waitsFor);
     }
 
@@ -273,16 +310,28 @@ public final class Newcomer implements AutoCloseable {
                         new CompletableFuture<>().completeOnTimeout(members, pauseMs, TimeUnit.MILLISECONDS));
     }
 
-    /** Asks all members at once: those in the settings, and those that the ensemble had when it last answered. */
+    /**
+     * Asks all members at once: those in the settings, those that the ensemble had when it last answered, and those
+     * that may have data of an earlier folder of this member.
+     */
     private List<Answer> ask() throws InterruptedException, StartRefusedException {
         Map<String, Member> asked = new LinkedHashMap<>();
         listed.forEach(member -> asked.put(member.id().value(), member));
-        named.forEach(member -> asked.put(member.id().value(), member));
+        rules.named().forEach(member -> asked.put(member.id().value(), member));
+        Set<Member> expected = Set.copyOf(asked.values());
+        Stream.concat(noted().stream(), callers().stream())
+                .filter(member -> !member.id().equals(self.id()))
+                .forEach(member -> asked.putIfAbsent(member.id().value(), member));
         Map<Member, CompletableFuture<Description>> questions = new LinkedHashMap<>();
         asked.values().forEach(member -> questions.put(member, calls.describe(member.peerAddress())));
         List<Answer> answers = new ArrayList<>();
         for (Map.Entry<Member, CompletableFuture<Description>> question : questions.entrySet()) {
-            answers.add(new Answer(question.getKey(), answer(question.getValue())));
+            Description found = answer(question.getValue());
+            // An old copy is discarded only for its own ensemble.
+            boolean isForeign = found != null && found.isAdmitted() && folder.isOutdated() && !found.isWith(log);
+            if (found == null || found.isAdmitted() || expected.contains(question.getKey())) {
+                answers.add(new Answer(question.getKey(), isForeign ? null : found));
+            }
         }
         return answers;
     }
@@ -323,7 +372,7 @@ public final class Newcomer implements AutoCloseable {
         long now = ticker.nanos();
         long waitedMs = TimeUnit.NANOSECONDS.toMillis(now - begunNanos);
         boolean isKnown = !listed.isEmpty();
-        log.seek(step.groupId());
+        folder.seek(step.groupId());
         if (isKnown) {
             settled.complete(null);
         } else if (rules.entry() == Entry.JOIN && waitedMs > JOIN_MS) {
@@ -332,8 +381,12 @@ public final class Newcomer implements AutoCloseable {
                     "this member is to join, but found no ensemble: " + step.reason()
                             + "; members has to name this member and some that run");
         }
-        if (!step.reason().equals(waitsFor)) {
-            waitsFor = step.reason();
+        String reason = isKnown || noted().isEmpty()
+                ? step.reason()
+                : step.reason() + "; to begin a new ensemble without the members in file "
+                        + folder.note().file() + ", delete it";
+        if (!reason.equals(waitsFor)) {
+            waitsFor = reason;
             lineMs = Math.min(lineMs, LINE_NEWS_MS);
         }
         if (TimeUnit.NANOSECONDS.toMillis(now - lineNanos) >= lineMs) {

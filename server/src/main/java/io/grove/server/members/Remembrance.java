@@ -6,6 +6,7 @@ import io.grove.ratis.StartRefusedException.Reason;
 import io.grove.replication.HostPort;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
+import io.grove.replication.Membership;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.LinkedHashMap;
@@ -19,10 +20,10 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * Asks the other members how far this one once had the log, because the data folder may be an old copy, and whether the
- * original runs elsewhere. The start must not wait for members that cannot answer, because most folders are sound, and
- * an ensemble may have to start with few of its members. Whether a member runs shows at once, even on a busy machine:
- * then its answer is worth some seconds.
+ * Asks the other members how far this one once had the log, because the data folder may be an old copy, whether the
+ * original runs elsewhere, and whether the folder is of their ensemble at all. The start must not wait for members that
+ * cannot answer, because most folders are sound, and an ensemble may have to start with few of its members. Whether a
+ * member runs shows at once, even on a busy machine: then its answer is worth some seconds.
  */
 public final class Remembrance {
     private static final int CONNECT_MS = 500;
@@ -46,18 +47,22 @@ public final class Remembrance {
      * Asks all members at once.
      *
      * @return waits for the answers, and supplies the last log entry that this member is known to have had; -1 if no
-     *     member remembers one. When this member runs already, it throws an exception with a
-     *     {@link StartRefusedException} as its cause
+     *     member remembers one. When this member runs already, or the folder is of another ensemble, it throws an
+     *     exception with a {@link StartRefusedException} as its cause
      */
     public LongSupplier ask() {
         Map<MemberId, Member> asked = new LinkedHashMap<>();
-        log.lastMembers().forEach(member -> asked.put(member.id(), member));
+        List<Member> last = log.folder().lastMembers();
+        noted().forEach(member -> asked.put(member.id(), member));
+        last.forEach(member -> asked.put(member.id(), member));
         named.forEach(member -> asked.put(member.id(), member));
+        asked.remove(self.id());
         List<CompletableFuture<Optional<Description>>> questions =
                 asked.values().stream().map(this::describe).toList();
         return () -> {
-            List<Description> answers = answers(questions);
-            requireAlone(answers);
+            requireOurs(last, answers(questions));
+            List<Description> answers = fellows(questions);
+            requireAlone(last, answers);
             return answers.stream()
                     .mapToLong(description -> description.committed().getOrDefault(self.id(), -1L))
                     .max()
@@ -65,19 +70,45 @@ public final class Remembrance {
         };
     }
 
+    /** A copy of the folder may be from before these members were added. */
+    private List<Member> noted() {
+        try {
+            return log.folder().note().read();
+        } catch (StartRefusedException damaged) {
+            // The member writes the note again when it runs.
+            return List.of();
+        }
+    }
+
+    private void requireOurs(List<Member> last, List<Description> answers) {
+        Description own = new Description(
+                log.identity(),
+                true,
+                true,
+                Optional.empty(),
+                new Membership(-1, false, last, List.of()),
+                List.of(),
+                Map.of(),
+                Map.of(),
+                Map.of());
+        Belonging.refusal(own, answers).ifPresent(reason -> {
+            throw new CompletionException(new StartRefusedException(Reason.OTHER_CLUSTER, reason));
+        });
+    }
+
     /**
      * Two processes with copies of one folder could vote twice in an election, and so elect two leaders. The other one
      * is where the folder or other members have this member, if that is not where the settings have it now.
      */
-    private void requireAlone(List<Description> others) {
+    private void requireAlone(List<Member> last, List<Description> others) {
         List<CompletableFuture<Optional<Description>>> questions = Stream.concat(
-                        log.lastSelf().stream(),
+                        last.stream().filter(member -> member.id().equals(self.id())),
                         others.stream().flatMap(other -> other.membership().find(self.id()).stream()))
                 .filter(known -> !known.peerAddress().equals(self.peerAddress()))
                 .distinct()
                 .map(this::describe)
                 .toList();
-        answers(questions).stream()
+        fellows(questions).stream()
                 // This process may be reached at its old address, too, but has no member list yet.
                 .filter(other -> other.self().id().equals(self.id())
                         && !other.membership().voters().isEmpty())
@@ -91,11 +122,14 @@ public final class Remembrance {
                 });
     }
 
-    private List<Description> answers(List<CompletableFuture<Optional<Description>>> questions) {
+    private List<Description> fellows(List<CompletableFuture<Optional<Description>>> questions) {
+        return answers(questions).stream().filter(other -> other.isWith(log)).toList();
+    }
+
+    private static List<Description> answers(List<CompletableFuture<Optional<Description>>> questions) {
         return questions.stream()
                 .map(CompletableFuture::join)
                 .flatMap(Optional::stream)
-                .filter(description -> description.groupId().equals(log.groupId()))
                 .toList();
     }
 

@@ -106,7 +106,7 @@ public final class RemovalWatch {
 
     private void received(Membership own, Description description) {
         if (members.isAdmitted()
-                && description.groupId().equals(members.groupId())
+                && description.isWith(members)
                 && (isWithoutThis(own, description.membership()) || isReplacedIn(description))
                 && isRemoved.compareAndSet(false, true)) {
             members.markRemoved();

@@ -105,6 +105,14 @@ public enum ServerMeter {
             "grove.member.leader.silence",
             "seconds",
             "Time since this member heard from a leader; 0 on the leader, -1 if it never has."),
+    /** Connections to or from a wrong member. */
+    MISMATCHES(
+            "grove.member.mismatches",
+            Kind.COUNTER,
+            "",
+            "",
+            "Connections and calls between members that were refused, because the other side is not the member that it"
+                    + " should be. The log has `event=member_mismatch`."),
     /** Apply lag. */
     APPLY_LAG("grove.member.apply.lag.entries", "", "Committed log entries that this member has not applied yet."),
     /** Certificates. */

@@ -35,6 +35,7 @@ final class LeaderLoss implements AutoCloseable {
     private final Succession succession;
     private final PeerChannels channels;
     private final Workers thread = new Workers("grove-leader-loss", 1);
+    private volatile boolean isClosed;
 
     LeaderLoss(GroveConfig.Ensemble ensemble, Succession succession, PeerChannels channels) {
         this.ensemble = ensemble;
@@ -44,8 +45,16 @@ final class LeaderLoss implements AutoCloseable {
 
     /** The stream to this leader broke. */
     void suspect(MemberId leader) {
-        // What this throws is logged: the election timeout remains.
-        thread.execute(() -> takeOver(leader));
+        thread.execute(() -> {
+            try {
+                takeOver(leader);
+            } catch (RuntimeException e) {
+                // A member that stops has closed its connections. Otherwise the election timeout remains.
+                if (!isClosed) {
+                    throw e;
+                }
+            }
+        });
     }
 
     /** Stands for election if this member finds that it should; waits for the answers of the others. */
@@ -86,7 +95,8 @@ final class LeaderLoss implements AutoCloseable {
         AskAboutLeaderRequest question = AskAboutLeaderRequest.newBuilder()
                 .setHello(Hello.newBuilder()
                         .setCluster(ensemble.cluster())
-                        .setMember(ensemble.self().value()))
+                        .setMember(ensemble.self().value())
+                        .setGreets(true))
                 .setLeader(leader.value())
                 .build();
         Map<MemberId, Future<AskAboutLeaderResponse>> questions = succession.voters().stream()
@@ -118,6 +128,7 @@ final class LeaderLoss implements AutoCloseable {
 
     @Override
     public void close() {
+        isClosed = true;
         thread.close();
     }
 }

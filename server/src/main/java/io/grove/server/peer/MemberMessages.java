@@ -8,6 +8,10 @@ import io.grove.peer.v1.Peer;
 import io.grove.peer.v1.PeerProgress;
 import io.grove.peer.v1.RefusedChange;
 import io.grove.peer.v1.ReplacePeer;
+import io.grove.replication.Affiliation;
+import io.grove.replication.EnsembleId;
+import io.grove.replication.Greeting;
+import io.grove.replication.Identity;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
 import io.grove.replication.Membership;
@@ -34,6 +38,7 @@ final class MemberMessages {
         DescribeMembersResponse.Builder message = DescribeMembersResponse.newBuilder()
                 .setSelf(message(description.self()))
                 .setGroup(description.groupId().toString())
+                .setGreeting(new Greeting(description.identity(), Optional.empty()).encode())
                 .setAdmitted(description.isAdmitted())
                 .setLeader(description.leader().map(MemberId::value).orElse(""))
                 .setMembership(message(description.membership(), description.admissions()));
@@ -49,10 +54,11 @@ final class MemberMessages {
     }
 
     /** Throws {@link IllegalArgumentException} for a message that no member would send. */
-    static Description description(DescribeMembersResponse message) {
+    static Description description(String cluster, DescribeMembersResponse message) {
+        boolean greets = !message.getGreeting().isEmpty();
         return new Description(
-                member(message.getSelf()),
-                UUID.fromString(message.getGroup()),
+                greets ? Greeting.parse(message.getGreeting()).sender() : ofEarlierVersion(cluster, message),
+                greets,
                 message.getAdmitted(),
                 message.getLeader().isEmpty() ? Optional.empty() : Optional.of(new MemberId(message.getLeader())),
                 membership(message.getMembership()),
@@ -63,6 +69,20 @@ final class MemberMessages {
                 admissions(message.getMembership()),
                 numbers(message.getFoldersMap()),
                 numbers(message.getCommittedMap()));
+    }
+
+    /** A founder names the folders from which the id follows. */
+    private static Identity ofEarlierVersion(String cluster, DescribeMembersResponse message) {
+        UUID group = UUID.fromString(message.getGroup());
+        Member self = member(message.getSelf());
+        if (!message.getAdmitted()) {
+            return new Identity(cluster, group, Affiliation.NONE, self, Identity.WAITING);
+        }
+        Affiliation affiliation = message.getFoldersCount() == 0
+                ? Affiliation.NONE
+                : Affiliation.to(EnsembleId.of(group, numbers(message.getFoldersMap())));
+        long admission = admissions(message.getMembership()).getOrDefault(self.id(), 0L);
+        return new Identity(cluster, group, affiliation, self, admission);
     }
 
     private static Map<MemberId, Long> numbers(Map<String, Long> message) {

@@ -1,6 +1,5 @@
 package io.grove.server.peer;
 
-import io.grove.peer.v1.PeerServiceGrpc;
 import io.grove.replication.PeerTls;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
@@ -15,12 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses calls of those whose certificate is not that of a member, although a trusted authority has signed it. They
- * may only ask who the members are: so does a member that is to join, and one that was removed.
+ * may make only the call that {@link PeerGreeter#isOpen is open}.
  */
 final class MembersOnly implements ServerInterceptor {
-    private static final String OPEN =
-            PeerServiceGrpc.getDescribeMembersMethod().getFullMethodName();
-
     private final PeerTls tls;
 
     MembersOnly(PeerTls tls) {
@@ -41,8 +37,6 @@ final class MembersOnly implements ServerInterceptor {
     private @Nullable String refusal(ServerCall<?, ?> call) {
         SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
         SocketAddress from = Objects.requireNonNull(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
-        return session == null || call.getMethodDescriptor().getFullMethodName().equals(OPEN)
-                ? null
-                : tls.refusal(from, session);
+        return session == null || PeerGreeter.isOpen(call.getMethodDescriptor()) ? null : tls.refusal(from, session);
     }
 }

@@ -11,7 +11,6 @@ import io.grove.peer.v1.DescribeMembersRequest;
 import io.grove.peer.v1.DescribeMembersResponse;
 import io.grove.peer.v1.PeerServiceGrpc;
 import io.grove.replication.Membership;
-import io.grove.replication.PeerTls;
 import io.grove.replication.TlsFailure;
 import io.grove.server.members.ChangeOrder;
 import io.grove.server.members.ChangeRefusedException;
@@ -44,13 +43,13 @@ public final class PeerCalls implements MemberCalls, AutoCloseable {
     private static final long CHANGE_EXTRA_MS = 30_000;
 
     private final String cluster;
-    private final PeerTls tls;
+    private final PeerDialer dialer;
     private final Map<String, ManagedChannel> channels = new HashMap<>();
 
     /** For members of this ensemble. */
-    public PeerCalls(String cluster, PeerTls tls) {
+    public PeerCalls(String cluster, PeerDialer dialer) {
         this.cluster = cluster;
-        this.tls = tls;
+        this.dialer = dialer;
     }
 
     @Override
@@ -59,12 +58,12 @@ public final class PeerCalls implements MemberCalls, AutoCloseable {
                 DescribeMembersRequest.newBuilder().setCluster(cluster).build();
         return this.<DescribeMembersResponse>call(
                         peerAddress, DESCRIBE_MS, (stub, observer) -> stub.describeMembers(request, observer))
-                .thenCompose(orRefused(PeerCalls::description));
+                .thenCompose(orRefused(this::description));
     }
 
-    private static Description description(DescribeMembersResponse answer) throws ChangeRefusedException {
+    private Description description(DescribeMembersResponse answer) throws ChangeRefusedException {
         try {
-            return MemberMessages.description(answer);
+            return MemberMessages.description(cluster, answer);
         } catch (IllegalArgumentException e) {
             throw new ChangeRefusedException(
                     RefusalReason.MEMBER_NOT_READY, "the answer is not that of a member: " + e.getMessage());
@@ -174,10 +173,8 @@ public final class PeerCalls implements MemberCalls, AutoCloseable {
         }
         return channels.computeIfAbsent(
                 peerAddress,
-                address -> PeerResolver.connectionTo(address, tls)
-                        .directExecutor()
-                        .idleTimeout(IDLE_SECONDS, TimeUnit.SECONDS)
-                        .build());
+                address -> dialer.open(
+                        address, options -> options.directExecutor().idleTimeout(IDLE_SECONDS, TimeUnit.SECONDS)));
     }
 
     /**

@@ -2,7 +2,6 @@ package io.grove.server.peer;
 
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
-import io.grove.replication.PeerTls;
 import io.grpc.ManagedChannel;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,14 +15,14 @@ import java.util.function.Function;
 final class PeerChannels {
     private final long keepAliveMs;
     private final Function<MemberId, Member> directory;
-    private final PeerTls tls;
+    private final PeerDialer dialer;
     private final PeerLoop loop;
     private final Map<Member, ManagedChannel> channels = new ConcurrentHashMap<>();
 
-    PeerChannels(long keepAliveMs, Function<MemberId, Member> directory, PeerTls tls, PeerLoop loop) {
+    PeerChannels(long keepAliveMs, Function<MemberId, Member> directory, PeerDialer dialer, PeerLoop loop) {
         this.keepAliveMs = keepAliveMs;
         this.directory = directory;
-        this.tls = tls;
+        this.dialer = dialer;
         this.loop = loop;
     }
 
@@ -38,10 +37,11 @@ final class PeerChannels {
     }
 
     private ManagedChannel open(Member member) {
-        return loop.serve(PeerResolver.connectionTo(member.peerAddress(), tls))
-                .keepAliveTime(keepAliveMs, TimeUnit.MILLISECONDS)
-                .keepAliveTimeout(keepAliveMs, TimeUnit.MILLISECONDS)
-                .build();
+        return dialer.open(
+                member.peerAddress(),
+                options -> loop.serve(options)
+                        .keepAliveTime(keepAliveMs, TimeUnit.MILLISECONDS)
+                        .keepAliveTimeout(keepAliveMs, TimeUnit.MILLISECONDS));
     }
 
     /** Closes the connections after the tasks that wait for their thread, and then ends that thread. */

@@ -7,7 +7,6 @@ import io.grove.peer.v1.DigestServiceGrpc;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
 import io.grove.replication.MembershipLog;
-import io.grove.replication.PeerTls;
 import io.grove.server.state.DigestExchange;
 import io.grove.server.time.Workers;
 import io.grpc.ManagedChannel;
@@ -31,16 +30,16 @@ public final class PeerDigests implements DigestExchange.Peers, AutoCloseable {
     private static final long ANSWER_MS = 2_000;
 
     private final MembershipLog log;
-    private final PeerTls tls;
+    private final PeerDialer dialer;
     private final Workers executor = new Workers("grove-peer-digests", 1);
     private final Map<String, ManagedChannel> channels = new HashMap<>();
     private final Set<MemberId> strangers = ConcurrentHashMap.newKeySet();
     private boolean isClosed;
 
     /** Asks the members in the log. */
-    public PeerDigests(MembershipLog log, PeerTls tls) {
+    public PeerDigests(MembershipLog log, PeerDialer dialer) {
         this.log = log;
-        this.tls = tls;
+        this.dialer = dialer;
     }
 
     @Override
@@ -52,6 +51,8 @@ public final class PeerDigests implements DigestExchange.Peers, AutoCloseable {
             answer.completeExceptionally(new IllegalStateException("no member " + member));
             return answer;
         }
+        // A member that starts with an empty folder listens only some seconds for this call.
+        channel.resetConnectBackoff();
         DigestServiceGrpc.newStub(channel)
                 .withDeadlineAfter(ANSWER_MS, TimeUnit.MILLISECONDS)
                 .compareDigests(
@@ -112,7 +113,7 @@ public final class PeerDigests implements DigestExchange.Peers, AutoCloseable {
     }
 
     private ManagedChannel open(String address) {
-        return PeerResolver.connectionTo(address, tls).executor(executor).build();
+        return dialer.open(address, options -> options.executor(executor));
     }
 
     @Override

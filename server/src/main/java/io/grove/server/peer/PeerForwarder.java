@@ -6,7 +6,6 @@ import io.grove.replication.Member;
 import io.grove.replication.MemberId;
 import io.grove.replication.MemberStream;
 import io.grove.replication.MemberStreams;
-import io.grove.replication.PeerTls;
 import io.grove.replication.Succession;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
@@ -66,15 +65,20 @@ public final class PeerForwarder implements PeerLink, PeerStream.Listener, AutoC
      * @param directory finds members; throws an exception for one that is not part of the ensemble
      */
     public PeerForwarder(
-            GroveConfig config, Function<MemberId, Member> directory, PeerTls tls, Scheduler scheduler, Ticker ticker) {
+            GroveConfig config,
+            Function<MemberId, Member> directory,
+            PeerDialer dialer,
+            Scheduler scheduler,
+            Ticker ticker) {
         this.config = config;
         this.scheduler = scheduler;
         this.ticker = ticker;
         this.hello = Hello.newBuilder()
                 .setCluster(config.ensemble().cluster())
                 .setMember(config.ensemble().self().value())
+                .setGreets(true)
                 .build();
-        this.channels = new PeerChannels(config.get(Settings.KEEP_ALIVE), directory, tls, executor);
+        this.channels = new PeerChannels(config.get(Settings.KEEP_ALIVE), directory, dialer, executor);
         this.backoff = new Backoff(ticker);
     }
 

@@ -14,6 +14,7 @@ import io.grove.peer.v1.PeerServiceGrpc;
 import io.grove.replication.LogEnd;
 import io.grove.replication.MemberId;
 import io.grove.replication.MemberStreams;
+import io.grove.replication.Recognition;
 import io.grove.replication.ReplicatedLog;
 import io.grove.replication.Succession;
 import io.grove.server.config.GroveConfig;
@@ -39,6 +40,7 @@ public final class PeerGrpcService extends PeerServiceGrpc.PeerServiceImplBase i
     private final ForwardedFrames frames;
     private final Succession succession;
     private final MemberAdministration members;
+    private final Recognition recognition;
     /** Checking a leader's port takes as long as a connection. */
     private final Workers looking = new Workers("grove-leader-look", 1);
 
@@ -48,11 +50,13 @@ public final class PeerGrpcService extends PeerServiceGrpc.PeerServiceImplBase i
             PeerInbox inbox,
             ReplicatedLog log,
             Succession succession,
-            MemberAdministration members) {
+            MemberAdministration members,
+            Recognition recognition) {
         this.ensemble = ensemble;
         this.frames = new ForwardedFrames(inbox, log);
         this.succession = succession;
         this.members = members;
+        this.recognition = recognition;
     }
 
     @Override
@@ -76,10 +80,11 @@ public final class PeerGrpcService extends PeerServiceGrpc.PeerServiceImplBase i
 
     private boolean isKnown(Hello hello) {
         return hello.getCluster().equals(ensemble.cluster())
-                && members.describe()
-                        .membership()
+                && members.membership()
                         .all()
-                        .anyMatch(member -> member.id().value().equals(hello.getMember()));
+                        .anyMatch(member -> member.id().value().equals(hello.getMember()))
+                && (hello.getGreets()
+                        || recognition.refusalWithoutGreeting(hello.getMember()).isEmpty());
     }
 
     private Status stranger(Hello hello) {

@@ -1,6 +1,7 @@
 package io.grove.server.peer;
 
 import io.grove.replication.PeerTls;
+import io.grove.replication.Recognition;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
 import io.grpc.BindableService;
@@ -19,7 +20,7 @@ public final class PeerServer implements AutoCloseable {
     private final Server server;
 
     /** Creates the server; no port is bound yet. */
-    public PeerServer(GroveConfig config, PeerTls tls, BindableService... services) {
+    public PeerServer(GroveConfig config, PeerTls tls, Recognition recognition, BindableService... services) {
         long keepAliveMs = config.get(Settings.KEEP_ALIVE);
         InetSocketAddress address = new InetSocketAddress(
                 config.get(Settings.LISTEN_HOST),
@@ -27,6 +28,8 @@ public final class PeerServer implements AutoCloseable {
         this.server = NettyServerBuilder.forAddress(address, PeerEntrance.credentials(tls))
                 .directExecutor()
                 .intercept(new MembersOnly(tls))
+                // This one runs first: a member with an empty folder learns of callers whose hosts it does not know.
+                .intercept(new PeerGreeter(recognition))
                 .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
                 .maxInboundMessageSize(MESSAGE_BYTES_MAX)
                 .keepAliveTime(keepAliveMs, TimeUnit.MILLISECONDS)

@@ -146,7 +146,7 @@ public final class MemberCore {
                 clock, ZNODES_PER_SWEEP, config.get(Settings.CONTAINER_EMPTY_MAX), this::proposeForEnsemble);
         softQuotas = new SoftQuotas(ports.ticker());
         publisher = new ConfigPublisher(members, this::proposeForEnsemble);
-        pipeline = newPipeline();
+        pipeline = new RequestPipeline(parts());
         state.observe(new ApplyFanout(writes, registry, List.of(internal, sessionless), expirer, reaper, clock));
     }
 
@@ -162,12 +162,6 @@ public final class MemberCore {
                                 sink, ports.lifeScheduler(), ports.ticker(), this::ownSessions, contact::confirmed),
                         times,
                         probeMs));
-    }
-
-    private RequestPipeline newPipeline() {
-        Audience audience = new Audience(registry, watches, ports.ticker());
-        state.awaitedIf(audience::isPresent);
-        return new RequestPipeline(parts(), audience);
     }
 
     private PipelineParts parts() {

@@ -72,19 +72,12 @@ public final class RequestPipeline {
 
     private final PipelineParts parts;
     private final UnaryCalls unaryCalls;
-    private final Audience audience;
     /** Guarded by the state lock. */
     private final Set<WatchStream> watchStreams = new LinkedHashSet<>();
 
-    RequestPipeline(PipelineParts parts, Audience audience) {
+    RequestPipeline(PipelineParts parts) {
         this.parts = parts;
         this.unaryCalls = new UnaryCalls(parts);
-        this.audience = audience;
-    }
-
-    private UnaryCalls unary() {
-        audience.called();
-        return unaryCalls;
     }
 
     /**
@@ -109,7 +102,6 @@ public final class RequestPipeline {
 
     private SessionStream connect(
             Caller caller, Numbering numbering, Executor executor, Runnable drain, AnswerEncoder encoder) {
-        audience.called();
         SessionOutbox outbox = new SessionOutbox(outboxLimits(numbering), parts.outboxes(), executor, drain, encoder);
         return new SessionStream(parts, caller, numbering, outbox);
     }
@@ -122,34 +114,34 @@ public final class RequestPipeline {
      * @param timeoutMs how long the client waits
      */
     public CompletableFuture<Answer> submitUnary(Request request, Caller caller, long timeoutMs) {
-        return unary().submit(request, caller, timeoutMs);
+        return unaryCalls.submit(request, caller, timeoutMs);
     }
 
     /** Opens a session outside of session streams: answers {@link Reply.SessionOpened}. Completes as above. */
     public CompletableFuture<Answer> openSession(OpenSessionParams params, Caller caller, long timeoutMs) {
-        return unary().openSession(params, caller, timeoutMs);
+        return unaryCalls.openSession(params, caller, timeoutMs);
     }
 
     /**
      * Closes any session of a client, for an administrator: answers {@link Reply.SessionClosed}. Completes as above.
      */
     public CompletableFuture<Answer> killSession(SessionId sessionId, Caller caller, long timeoutMs) {
-        return unary().killSession(sessionId, caller, timeoutMs);
+        return unaryCalls.killSession(sessionId, caller, timeoutMs);
     }
 
     /** Raises the feature level, for an administrator: answers {@link Reply.Synced}. Completes as above. */
     public CompletableFuture<Answer> raiseFeatureLevel(int level, Caller caller, long timeoutMs) {
-        return unary().raiseFeatureLevel(level, caller, timeoutMs);
+        return unaryCalls.raiseFeatureLevel(level, caller, timeoutMs);
     }
 
     /** Processes a heartbeat: answers {@link Reply.KeptAlive} when a leader has confirmed it. Completes as above. */
     public CompletableFuture<Answer> keepAlive(Credential credential, long timeoutMs) {
-        return unary().keepAlive(credential, timeoutMs);
+        return unaryCalls.keepAlive(credential, timeoutMs);
     }
 
     /** Closes a session outside of session streams: answers {@link Reply.SessionClosed}. Completes as above. */
     public CompletableFuture<Answer> closeSession(Credential credential, Caller caller, long timeoutMs) {
-        return unary().closeSession(credential, caller, timeoutMs);
+        return unaryCalls.closeSession(credential, caller, timeoutMs);
     }
 
     /**

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -60,7 +59,6 @@ import java.util.function.Supplier;
 public final class LocalState implements AppliedListener {
     private final ReentrantLock lock = new ReentrantLock();
     private volatile MachineState current = MachineState.EMPTY;
-    private volatile BooleanSupplier hasClients = () -> true;
 
     // The lock guards the following fields.
     private final WatchTable watches;
@@ -84,16 +82,6 @@ public final class LocalState implements AppliedListener {
     /** Adds an observer, which is called after the earlier ones. */
     public void observe(AppliedObserver observer) {
         locked(() -> observers.add(observer));
-    }
-
-    /** Sets the source that says, without a lock, whether this member has clients; without one, it has. */
-    public void awaitedIf(BooleanSupplier source) {
-        hasClients = source;
-    }
-
-    @Override
-    public boolean isAwaited() {
-        return hasClients.getAsBoolean();
     }
 
     /** The state after the last applied command. Lock-free. */

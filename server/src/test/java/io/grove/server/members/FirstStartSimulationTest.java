@@ -2,6 +2,8 @@ package io.grove.server.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grove.replication.Affiliation;
+import io.grove.replication.Identity;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
 import io.grove.replication.Membership;
@@ -158,8 +160,9 @@ class FirstStartSimulationTest {
             List<Member> voters =
                     hasBegun ? members.stream().map(member -> member.self).toList() : List.of();
             Membership list = new Membership(log, hasBegun, voters, List.of());
+            Identity identity = new Identity("test", GROUP, Affiliation.NONE, self, hasBegun ? 0 : Identity.WAITING);
             return new Description(
-                    self, GROUP, hasBegun, Optional.empty(), list, List.of(), Map.of(), folders, Map.of());
+                    identity, true, hasBegun, Optional.empty(), list, List.of(), Map.of(), folders, Map.of());
         }
     }
 }

@@ -2,6 +2,8 @@ package io.grove.server.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grove.replication.Affiliation;
+import io.grove.replication.Identity;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
 import io.grove.replication.Membership;
@@ -140,7 +142,9 @@ class FirstStartTest {
     private static Description describe(
             String id, UUID group, boolean isAdmitted, Membership list, Map<MemberId, Long> folders, String state) {
         Optional<MemberId> leader = state.startsWith("leads") ? Optional.of(new MemberId(id)) : Optional.empty();
-        return new Description(member(id), group, isAdmitted, leader, list, List.of(), Map.of(), folders, Map.of());
+        Identity identity =
+                new Identity("test", group, Affiliation.NONE, member(id), isAdmitted ? 0 : Identity.WAITING);
+        return new Description(identity, true, isAdmitted, leader, list, List.of(), Map.of(), folders, Map.of());
     }
 
     private static Membership none() {

@@ -2,6 +2,7 @@ package io.grove.server.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grove.replication.FixedSelf;
 import io.grove.replication.Leadership;
 import io.grove.replication.LogEnd;
 import io.grove.replication.MemberId;
@@ -37,13 +38,15 @@ class LeaderLossTest {
         otherServer = new PeerServer(
                 otherConfig,
                 PeerTls.OFF,
+                FixedSelf.anyOf("m3"),
                 new PeerGrpcService(
                         otherConfig.ensemble(),
                         new PeerStreamTest.Inbox(),
                         new SilentLog(Leadership.UNKNOWN),
                         other,
                         PeerStreamTest.knowing(
-                                config("m1", "test").ensemble().selfAddress().member())));
+                                config("m1", "test").ensemble().selfAddress().member()),
+                        FixedSelf.anyOf("m3")));
         otherServer.start();
         use("test");
         own.seesGone = true;
@@ -55,7 +58,7 @@ class LeaderLossTest {
         channels = new PeerChannels(
                 config.get(Settings.KEEP_ALIVE),
                 id -> config.ensemble().address(id).member(),
-                PeerTls.OFF,
+                new PeerDialer(PeerTls.OFF, () -> FixedSelf.anyOf("m1")),
                 new PeerLoop());
         loss = new LeaderLoss(config.ensemble(), own, channels);
     }

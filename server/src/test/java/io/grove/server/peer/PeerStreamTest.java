@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
+import io.grove.replication.FixedSelf;
 import io.grove.replication.Leadership;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
@@ -56,7 +57,7 @@ class PeerStreamTest {
         forwarder = new PeerForwarder(
                 config("m1", "test"),
                 id -> config("m1", "test").ensemble().address(id).member(),
-                PeerTls.OFF,
+                new PeerDialer(PeerTls.OFF, () -> FixedSelf.anyOf("m1")),
                 scheduler,
                 new SystemTicker());
         forwarder.onLoss(senderInbox);
@@ -159,7 +160,8 @@ class PeerStreamTest {
                         leaderInbox,
                         new SilentLog(Leadership.UNKNOWN),
                         new KnownSuccession(),
-                        knowing(sender)));
+                        knowing(sender),
+                        FixedSelf.anyOf("m2")));
     }
 
     void stopServer() {
@@ -167,7 +169,7 @@ class PeerStreamTest {
     }
 
     void serve(GroveConfig config, PeerGrpcService service) throws Exception {
-        server = new PeerServer(config, PeerTls.OFF, service);
+        server = new PeerServer(config, PeerTls.OFF, FixedSelf.anyOf("m2"), service);
         await().atMost(TestEnsemble.LONG).ignoreException(IOException.class).until(() -> {
             server.start();
             return true;

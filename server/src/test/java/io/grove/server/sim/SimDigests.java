@@ -55,7 +55,7 @@ final class SimDigests {
     private DigestExchange.Ensemble ensemble() {
         Set<MemberId> all = new HashSet<>(lives.keySet());
         Optional<MemberId> leader = all.stream().filter(log::leads).findFirst();
-        return new DigestExchange.Ensemble(all, all, leader);
+        return new DigestExchange.Ensemble(all, all, leader, false);
     }
 
     private CompletableFuture<DigestExchange.Answer> ask(

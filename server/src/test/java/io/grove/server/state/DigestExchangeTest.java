@@ -23,6 +23,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which member is found to differ, and that no other is. */
@@ -57,6 +58,20 @@ class DigestExchangeTest {
         assertThat(members.get(M2).wrong.get(0)).contains("m2", "m1", "m3", "zxid 1001", "majority");
         assertThat(members.get(M1).exchange.differingCount()).isEqualTo(1);
         assertThat(members.get(M1).exchange.doubt()).isEmpty();
+    }
+
+    @Test
+    void anIdleLeaderCallsAMemberThatItMissesInEachRound() {
+        writeAndApply(1);
+        round();
+        round();
+        away.add(M3);
+
+        for (int i = 0; i < ROUNDS; i++) {
+            asked = 0;
+            members.get(M1).exchange.tick();
+            assertThat(asked).isEqualTo(2);
+        }
     }
 
     @Test
@@ -120,6 +135,21 @@ class DigestExchangeTest {
 
         assertThat(wrong()).containsExactly(M3);
         assertThat(members.get(M3).wrong.get(0)).contains("zxid 512");
+    }
+
+    /** The others never reach its zxids, because it has applied commands that are not in their log. */
+    @ParameterizedTest
+    @CsvSource({"5, 1", "100, 5000", "300, 20000"})
+    void oneWhoseZxidRunsAheadIsComparedWhereTheOthersAre(int zxid, int ahead) {
+        members.get(M1).corrupt();
+        writeAndApply(zxid);
+        write(ahead);
+        members.get(M1).apply(ahead);
+
+        round();
+        round();
+
+        assertThat(wrong()).containsExactly(M1);
     }
 
     @Test
@@ -253,7 +283,11 @@ class DigestExchangeTest {
         }
 
         private DigestExchange.Ensemble ensemble() {
-            return new DigestExchange.Ensemble(members.keySet(), members.keySet(), Optional.ofNullable(leader));
+            return new DigestExchange.Ensemble(
+                    members.keySet(),
+                    members.keySet(),
+                    Optional.ofNullable(leader),
+                    id.equals(leader) && !away.isEmpty());
         }
 
         private CompletableFuture<DigestExchange.Answer> ask(MemberId member, List<Long> zxids) {

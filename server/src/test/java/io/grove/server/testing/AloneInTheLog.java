@@ -1,5 +1,7 @@
 package io.grove.server.testing;
 
+import io.grove.replication.Affiliation;
+import io.grove.replication.Identity;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
 import io.grove.replication.Membership;
@@ -15,6 +17,11 @@ public record AloneInTheLog(Member self) implements MembershipLog {
     @Override
     public UUID groupId() {
         return new UUID(0, 1);
+    }
+
+    @Override
+    public Identity identity() {
+        return new Identity("grove", groupId(), Affiliation.NONE, self, 0);
     }
 
     @Override

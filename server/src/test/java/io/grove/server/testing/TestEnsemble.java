@@ -168,9 +168,12 @@ public final class TestEnsemble implements AutoCloseable {
         return ends.get(id);
     }
 
-    /** Starts a member that does not run. */
+    /** Starts a member that does not run; the given flags replace its usual ones. */
     public void startMember(String id, String... moreFlags) throws ServerStartException {
         List<String> flags = new ArrayList<>(flags(id));
+        for (String flag : moreFlags) {
+            flags.removeIf(usual -> usual.startsWith(flag.replaceFirst("=.*", "=")));
+        }
         flags.addAll(List.of(moreFlags));
         start(id, flags);
     }

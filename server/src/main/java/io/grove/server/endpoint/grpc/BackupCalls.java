@@ -85,7 +85,7 @@ final class BackupCalls {
     private void write(BackupStream stream, ServerCallStreamObserver<BackupResponse> call, long start) {
         MachineState state = services.core().state();
         try {
-            stream.send(headers.at(state.zxid()), state);
+            stream.send(headers.at(state.zxid()), state, services.ensemble().get());
             LOG.info("event=backup zxid={} bytes={}", state.zxid(), stream.bytes());
             ended(ServerMeters.OK, start);
         } catch (IOException e) {

@@ -12,6 +12,8 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.util.HexFormat;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -58,10 +60,10 @@ final class BackupStream {
      *
      * @throws IOException when the client has disconnected, or does not read
      */
-    void send(ResponseHeader header, MachineState state) throws IOException {
+    void send(ResponseHeader header, MachineState state, Optional<UUID> ensemble) throws IOException {
         put(BackupResponse.newBuilder().setHeader(header));
         OutputStream parts = new BufferedOutputStream(new Parts(), PART_BYTES);
-        SnapshotWriter.write(state, parts);
+        SnapshotWriter.write(state, ensemble, parts);
         parts.flush();
         put(BackupResponse.newBuilder()
                 .setSummary(BackupSummary.newBuilder()

@@ -146,6 +146,7 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                     .setProtection(open.protection().text()));
         }
         return status.setGroup(members.groupId().toString())
+                .setEnsemble(members.identity().affiliation().ensembleText())
                 .addAllMembers(MemberMapping.members(members.membership()))
                 .build();
     }

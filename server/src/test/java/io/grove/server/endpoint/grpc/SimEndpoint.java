@@ -90,6 +90,7 @@ final class SimEndpoint {
                 List::of,
                 noPeers(),
                 alone(member.log(), member.time(), member.time()),
+                Optional::empty,
                 METERS,
                 audit(CONFIG, member.core(), member.time()),
                 null,
@@ -128,7 +129,8 @@ final class SimEndpoint {
 
     static DigestExchange noPeers() {
         MemberId self = CONFIG.ensemble().self();
-        DigestExchange.Ensemble alone = new DigestExchange.Ensemble(Set.of(self), Set.of(self), Optional.empty());
+        DigestExchange.Ensemble alone =
+                new DigestExchange.Ensemble(Set.of(self), Set.of(self), Optional.empty(), false);
         return new DigestExchange(
                 self,
                 new DigestMarks(),

@@ -15,6 +15,7 @@ import io.grpc.stub.StreamObserver;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The service of session streams of a simulated member, in its present life. */
 public final class SimSessionEndpoint {
@@ -36,6 +37,7 @@ public final class SimSessionEndpoint {
                 List::of,
                 SimEndpoint.noPeers(),
                 SimEndpoint.alone(node.log(), clock, clock),
+                Optional::empty,
                 METERS,
                 SimEndpoint.audit(CONFIG, node.core(), clock),
                 null,

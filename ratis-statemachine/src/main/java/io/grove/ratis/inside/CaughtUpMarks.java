@@ -1,0 +1,49 @@
+package io.grove.ratis.inside;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LogAppender;
+
+/**
+ * Marks every member of a leader's list as caught up. Ratis marks only those that it adds as voters, and takes the mark
+ * away when a follower's thread fails. Every later addition waits for a member without the mark, even a dead one; its
+ * answers commit nothing meanwhile; and the leader ignores its later term.
+ */
+public final class CaughtUpMarks {
+    private static final RatisMethod GET_ROLE = new RatisMethod("RaftServerImpl", "getRole");
+    private static final RatisMethod GET_LEADER = new RatisMethod("RoleInfo", "getLeaderState");
+    private static final RatisMethod GET_APPENDERS = new RatisMethod("LeaderStateImpl", "getLogAppenders");
+    private static final RatisMethod MARK = new RatisMethod("FollowerInfoImpl", "catchUp");
+
+    private CaughtUpMarks() {}
+
+    /** Sets the missing marks. It takes the division's lock only if there are any. */
+    public static void set(RaftServer.Division division) {
+        if (!unmarked(division).isEmpty()) {
+            // Ratis asserts that no mark appears while it checks the members without one.
+            synchronized (division) {
+                unmarked(division).forEach(MARK::call);
+            }
+        }
+    }
+
+    private static List<FollowerInfo> unmarked(RaftServer.Division division) {
+        Optional<?> leader = (Optional<?>) GET_LEADER.get(GET_ROLE.get(division));
+        if (leader.isEmpty()) {
+            return List.of();
+        }
+        Stream<?> appenders = (Stream<?>) GET_APPENDERS.get(leader.get());
+        return appenders
+                .map(LogAppender.class::cast)
+                .filter(appender -> appender.getLeaderState().isFollowerBootstrapping(appender.getFollower()))
+                .map(LogAppender::getFollower)
+                .filter(follower ->
+                        division.getRaftConf().getPeer(follower.getId(), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)
+                                != null)
+                .toList();
+    }
+}

@@ -1,0 +1,126 @@
+package io.grove.ratis.inside;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.OpenOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Set;
+import org.apache.ratis.server.RaftServer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gives Ratis's writer of the log a {@link DirectLogFile} in place of each file that it opens. Half of the time of a
+ * lone write is its way to the disk, and that through the page cache is longer. Used by the writer's thread alone.
+ */
+public final class DirectWrites {
+    private static final Logger LOG = LoggerFactory.getLogger(DirectWrites.class);
+
+    /** Others may accept direct, synchronous writes without making them durable, or be no faster with them. */
+    private static final Set<String> FILE_SYSTEMS = Set.of("ext4", "xfs");
+
+    /** Beyond this length the page cache is no detour worth mentioning. */
+    private static final int WRITE_BYTES_MAX = 256 << 10;
+
+    private static final String CHANNEL = "fileChannel";
+
+    private final RaftServer.Division division;
+    private @Nullable ByteBuffer blocks;
+    private @Nullable FileChannel current;
+    private boolean isPossible = true;
+
+    /** For the log of this division. */
+    public DirectWrites(RaftServer.Division division) {
+        this.division = division;
+    }
+
+    /** Must be called before Ratis writes its buffer to the open file. */
+    public void beforeFlush() {
+        if (isPossible && (current == null || !current.isOpen())) {
+            try {
+                replaceChannel();
+            } catch (IOException e) {
+                // Such as too many open files: the next file gets another try. Ratis notices when the disk fails.
+                LOG.warn("event=log_writes direct=false reason=\"{}\"", e.toString());
+            } catch (UnsupportedOperationException e) {
+                LOG.info("event=log_writes direct=false reason=\"{}\"", e.getMessage());
+                isPossible = false;
+            }
+        }
+    }
+
+    /** Found by its name: newer compilers warn of the class, and that warning cannot be suppressed. */
+    private static OpenOption directOption() {
+        try {
+            return (OpenOption) Class.forName("com.sun.nio.file.ExtendedOpenOption")
+                    .getField("DIRECT")
+                    .get(null);
+        } catch (ReflectiveOperationException e) {
+            throw new UnsupportedOperationException("this Java has no direct writes", e);
+        }
+    }
+
+    private void replaceChannel() throws IOException {
+        Object writer = writerOf(division);
+        if (writer == null
+                || !(RatisFields.read(writer, CHANNEL) instanceof FileChannel cached)
+                || !(RatisFields.read(writer, "name") instanceof String name)) {
+            throw inaccessible();
+        }
+        current = cached;
+        if (!cached.isOpen()) {
+            return; // A write has failed.
+        }
+        Path folder = division.getRaftStorage().getStorageDir().getCurrentDir().toPath();
+        ByteBuffer memory = blocks(folder);
+        // The name of the file may be followed by a remark.
+        FileChannel direct = FileChannel.open(
+                folder.resolve(name.split(" ", 2)[0]),
+                StandardOpenOption.WRITE,
+                StandardOpenOption.DSYNC,
+                directOption());
+        try {
+            FileChannel file = new DirectLogFile(cached, direct, memory);
+            if (!RatisFields.replace(writer, CHANNEL, file)) {
+                throw inaccessible();
+            }
+            current = file;
+        } catch (IOException | RuntimeException e) {
+            direct.close();
+            throw e;
+        }
+    }
+
+    /** Ratis's buffer in front of the open file. */
+    private static @Nullable Object writerOf(RaftServer.Division division) {
+        Object worker = RatisFields.read(division.getRaftLog(), "fileLogWorker");
+        return RatisFields.read(RatisFields.read(worker, "out"), "out");
+    }
+
+    private static UnsupportedOperationException inaccessible() {
+        return new UnsupportedOperationException("the open file of Ratis's log is not accessible");
+    }
+
+    private ByteBuffer blocks(Path folder) throws IOException {
+        if (blocks == null) {
+            FileStore store = Files.getFileStore(folder);
+            if (!isSuitable(store)) {
+                throw new UnsupportedOperationException(
+                        "the file system is " + store.type() + ", not ext4 or xfs with blocks of at most 4 KiB");
+            }
+            blocks = DirectLogFile.newBlocks(WRITE_BYTES_MAX);
+            LOG.info("event=log_writes direct=true");
+        }
+        return blocks;
+    }
+
+    /** Whether the log is written directly on this file system. */
+    public static boolean isSuitable(FileStore store) throws IOException {
+        return FILE_SYSTEMS.contains(store.type()) && DirectLogFile.BLOCK_BYTES % store.getBlockSize() == 0;
+    }
+}

@@ -1,0 +1,116 @@
+package io.grove.ratis.inside;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.ServerImplUtils;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.util.LifeCycle;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The private state by which a Ratis server takes part in elections: its role, its election timer, its vote, and the
+ * member list in memory. This class decides nothing. Methods that change the state need the division's lock.
+ */
+public final class ElectionState {
+    private static final String SERVER = "RaftServerImpl";
+    private static final String ROLE = "RoleInfo";
+    private static final String STATE = "ServerState";
+    private static final String REASON = "the member list";
+
+    private static final RatisMethod GET_ROLE = new RatisMethod(SERVER, "getRole");
+    private static final RatisMethod GET_STATE = new RatisMethod(SERVER, "getState");
+    private static final RatisMethod SET_ROLE = new RatisMethod(SERVER, "setRole", RaftPeerRole.class, Object.class);
+    private static final RatisMethod FOLLOW =
+            new RatisMethod(SERVER, "changeToFollowerAndPersistMetadata", long.class, boolean.class, Object.class);
+    private static final RatisMethod GET_TIMER = new RatisMethod(ROLE, "getFollowerState");
+    private static final RatisMethod STOP_TIMER = new RatisMethod(ROLE, "shutdownFollowerState");
+    private static final RatisMethod START_TIMER =
+            new RatisMethod(ROLE, "startFollowerState", RatisMethod.type(SERVER), Object.class);
+    private static final RatisMethod GET_LAST_ENTRY = new RatisMethod(STATE, "getLastEntry");
+    private static final RatisMethod GET_VOTE = new RatisMethod(STATE, "getVotedFor");
+    private static final RatisMethod SET_VOTE = new RatisMethod(STATE, "grantVote", RaftPeerId.class);
+    private static final RatisMethod PERSIST = new RatisMethod(STATE, "persistMetadata");
+    private static final RatisMethod DROP_LISTS = new RatisMethod(STATE, "truncate", long.class);
+    private static final RatisMethod ADD_LIST = new RatisMethod(STATE, "setRaftConf", RaftConfiguration.class);
+
+    private final RaftServer.Division division;
+    private final Object role;
+    private final Object state;
+
+    /** For any division; its log is needed only for votes. */
+    public ElectionState(RaftServer.Division division) {
+        this.division = division;
+        this.role = GET_ROLE.get(division);
+        this.state = GET_STATE.get(division);
+    }
+
+    /** Ends the state STARTING, in which Ratis neither votes nor stands for election. */
+    public void finishStart() {
+        ((LifeCycle) field(division, "lifeCycle"))
+                .compareAndTransition(LifeCycle.State.STARTING, LifeCycle.State.RUNNING);
+    }
+
+    /** Makes a follower a listener, or a listener a follower. */
+    public void setRole(RaftPeerRole newRole) {
+        SET_ROLE.call(division, newRole, REASON);
+    }
+
+    /** Whether the election timer runs. */
+    public boolean hasTimer() {
+        return ((Optional<?>) GET_TIMER.get(role)).isPresent();
+    }
+
+    /** Starts the election timer, which must not run. */
+    public void startTimer() {
+        START_TIMER.call(role, division, REASON);
+    }
+
+    /** Stops the election timer, if it runs, and does not wait for its thread. */
+    public void stopTimer() {
+        STOP_TIMER.call(role);
+    }
+
+    /** Replaces the newest member list in memory by a joint one without old listeners. The log keeps the original. */
+    public void replaceList(List<RaftPeer> oldVoters, List<RaftPeer> voters, List<RaftPeer> listeners) {
+        long index = division.getRaftConf().getLogEntryIndex();
+        RaftConfiguration list = ServerImplUtils.newRaftConfiguration(voters, listeners, index, oldVoters, List.of());
+        // Readers take this monitor, so they never see the list before.
+        synchronized (field(state, "configurationManager")) {
+            DROP_LISTS.call(state, index);
+            ADD_LIST.call(state, list);
+        }
+    }
+
+    /** The last entry of the log or the snapshot; null if there is none. */
+    public @Nullable TermIndex lastEntry() {
+        return (TermIndex) GET_LAST_ENTRY.call(state);
+    }
+
+    /** The member that has this member's vote in the current term; null if none has. */
+    public @Nullable RaftPeerId votedFor() {
+        return (RaftPeerId) GET_VOTE.call(state);
+    }
+
+    /** Enters a term, ends a candidacy, and writes a vote. The member must not lead. */
+    public void vote(RaftPeerId candidate, long term) throws IOException {
+        try {
+            FOLLOW.call(division, term, true, "candidate:" + candidate);
+            SET_VOTE.call(state, candidate);
+            PERSIST.call(state);
+        } catch (UncheckedIOException e) {
+            throw new IOException("the vote could not be written", e);
+        }
+    }
+
+    private static Object field(Object owner, String name) {
+        return Objects.requireNonNull(RatisFields.read(owner, name), name);
+    }
+}

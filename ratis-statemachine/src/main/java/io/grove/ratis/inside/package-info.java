@@ -1,0 +1,8 @@
+/**
+ * Everything that touches private parts of Ratis: its fields, and methods that are not public. {@code docs/ratis.md}
+ * lists each place. This package uses no other package of Grove.
+ */
+@NullMarked
+package io.grove.ratis.inside;
+
+import org.jspecify.annotations.NullMarked;

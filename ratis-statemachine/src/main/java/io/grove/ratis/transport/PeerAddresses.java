@@ -1,0 +1,76 @@
+package io.grove.ratis.transport;
+
+import io.grove.replication.HostPort;
+import io.grove.replication.Member;
+import io.grove.replication.MemberId;
+import io.grove.replication.Membership;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+
+/**
+ * Where the other members are. Their names are looked up every few seconds, also by a follower, which seldom connects:
+ * it may have to lead just when the name server is slow. Thread-safe.
+ */
+final class PeerAddresses {
+    private static final long REFRESH_MS = 5_000;
+
+    private final Supplier<Membership> list;
+    /** For members that the list does not have yet, or no longer. */
+    private final Map<RaftPeerId, RaftPeer> told = new ConcurrentHashMap<>();
+
+    private final Map<String, PeerAddress> byName = new ConcurrentHashMap<>();
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(work -> {
+        Thread thread = new Thread(work, "grove-raft-names");
+        thread.setDaemon(true);
+        return thread;
+    });
+
+    /** With the member list, in which the addresses of the settings take precedence. */
+    PeerAddresses(Supplier<Membership> list) {
+        this.list = list;
+    }
+
+    void start() {
+        ScheduledFuture<?> unused = timer.scheduleWithFixedDelay(this::refresh, 0, REFRESH_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private void refresh() {
+        list.get().all().forEach(member -> {
+            CompletableFuture<?> unused = named(member.raftAddress()).refresh();
+        });
+    }
+
+    /** The first address of a member counts, until a later member gets its id. */
+    void add(Collection<RaftPeer> peers) {
+        peers.forEach(peer -> told.merge(
+                peer.getId(), peer, (first, later) -> Admissions.of(later) > Admissions.of(first) ? later : first));
+    }
+
+    PeerAddress of(RaftPeerId peer) throws IOException {
+        return list.get()
+                .find(new MemberId(peer.toString()))
+                .map(Member::raftAddress)
+                .or(() -> Optional.ofNullable(told.get(peer)).map(RaftPeer::getAddress))
+                .map(this::named)
+                .orElseThrow(() -> new IOException("the address of " + peer + " is not known"));
+    }
+
+    private PeerAddress named(String name) {
+        return byName.computeIfAbsent(name, text -> new PeerAddress(HostPort.parse(text), HostPort::firstAddress));
+    }
+
+    void close() {
+        timer.shutdownNow();
+    }
+}

@@ -1,0 +1,92 @@
+package io.grove.ratis.transport;
+
+import java.io.IOException;
+import java.util.Objects;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.LogProtoUtils;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.storage.RaftStorageImpl;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The member list that travels with a snapshot. In Raft it is the list at the end of the snapshot, and takes effect
+ * with the snapshot. A Ratis leader sends its newest list, committed or not. The follower takes it from every part,
+ * even from one that it refuses; and if the list is from behind the snapshot, the next entries remove it again, so that
+ * the list from before the snapshot returns.
+ *
+ * <p>Ratis does not keep the list at the end of a snapshot. A later one is as safe if it is committed: a majority of
+ * its voters has that entry, and does not elect a member that lacks it.
+ */
+final class SnapshotList {
+    private SnapshotList() {}
+
+    /** A leader's part with the last list that the leader has applied. */
+    static InstallSnapshotRequestProto committed(RaftServer.Division leader, InstallSnapshotRequestProto part) {
+        RaftConfiguration list =
+                Objects.requireNonNullElseGet(storage(leader).readRaftConfiguration(), leader::getRaftConf);
+        return part.toBuilder()
+                .setLastRaftConfigurationLogEntryProto(
+                        LogProtoUtils.toLogEntryProto(list, null, list.getLogEntryIndex()))
+                .build();
+    }
+
+    /** A part that leaves the follower's list as it is. */
+    static InstallSnapshotRequestProto without(InstallSnapshotRequestProto part) {
+        return part.toBuilder().clearLastRaftConfigurationLogEntryProto().build();
+    }
+
+    /**
+     * Prepares a follower for the last part of a snapshot, and returns the part to install. Must be called with the
+     * division's lock.
+     */
+    static InstallSnapshotRequestProto prepare(RaftServer.Division follower, InstallSnapshotRequestProto part)
+            throws IOException {
+        TermIndex last = TermIndex.valueOf(part.getSnapshotChunk().getTermIndex());
+        if (!part.hasLastRaftConfigurationLogEntryProto()
+                || part.getLeaderTerm() < follower.getInfo().getCurrentTerm()
+                || last.getIndex() <= follower.getRaftLog().getLastCommittedIndex()) {
+            return without(part);
+        }
+        LogEntryProto sent = part.getLastRaftConfigurationLogEntryProto();
+        LogEntryProto list = sent.toBuilder()
+                .setIndex(Math.min(sent.getIndex(), last.getIndex()))
+                .build();
+        removeOverruled(follower, list.getIndex(), last);
+        // Before the snapshot, so that no crash leaves the new state with the old list.
+        storage(follower).writeRaftConfiguration(list);
+        LogCut.force(LogCut.folderOf(follower));
+        return part.toBuilder().setLastRaftConfigurationLogEntryProto(list).build();
+    }
+
+    /**
+     * Ratis may keep the end of a log that the snapshot contradicts, and would take a list in it for the newest one at
+     * the next start. Every term begins with a list, so all entries from the snapshot's list to its end have its term.
+     */
+    private static void removeOverruled(RaftServer.Division follower, long listIndex, TermIndex last)
+            throws IOException {
+        RaftLog log = follower.getRaftLog();
+        long first = Math.max(listIndex, log.getLastCommittedIndex() + 1);
+        long end = Math.min(log.getNextIndex(), last.getIndex() + 1);
+        long cut = end;
+        while (cut > first && isOfOtherTerm(log.getTermIndex(cut - 1), last)) {
+            cut--;
+        }
+        if (cut < end) {
+            LogCut.begin(LogCut.folderOf(follower), cut);
+            log.truncate(cut).join();
+            LogCut.end(LogCut.folderOf(follower));
+        }
+    }
+
+    private static boolean isOfOtherTerm(@Nullable TermIndex entry, TermIndex last) {
+        return entry != null && entry.getTerm() != last.getTerm();
+    }
+
+    private static RaftStorageImpl storage(RaftServer.Division division) {
+        return (RaftStorageImpl) division.getRaftStorage();
+    }
+}

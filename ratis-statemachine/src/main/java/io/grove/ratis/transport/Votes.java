@@ -1,0 +1,102 @@
+package io.grove.ratis.transport;
+
+import io.grove.ratis.inside.ElectionState;
+import java.io.IOException;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.RaftServerProtocol;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.util.LifeCycle;
+import org.apache.ratis.util.Timestamp;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Answers requests for a vote. In Raft a member votes by terms and logs alone, because its member list may be old: the
+ * candidate may have been added, or this member promoted, while it was away. Ratis votes only if both are voters of its
+ * own list. It decides those requests, and this class decides the others. Thread-safe.
+ */
+final class Votes {
+    private static final Logger LOG = LoggerFactory.getLogger(Votes.class);
+
+    private volatile long leaderHeardNanos = Timestamp.currentTimeNanos();
+
+    /** Must be called at each request of a leader. */
+    void leaderHeard(RaftServer.Division division, long term) {
+        if (term >= division.getInfo().getCurrentTerm()) {
+            leaderHeardNanos = Timestamp.currentTimeNanos();
+        }
+    }
+
+    /** The answer; a vote is written, but its folder is not forced yet. */
+    RequestVoteReplyProto answer(RaftServer.Division division, Candidacy candidacy, RequestVoteRequestProto request)
+            throws IOException {
+        RaftPeerId candidate = RaftPeerId.valueOf(request.getServerRequest().getRequestorId());
+        candidacy.update();
+        synchronized (division) {
+            if (!division.getInfo().isAlive()
+                    || division.getStateMachine().getLifeCycleState() != LifeCycle.State.RUNNING) {
+                // While a snapshot is loaded, Ratis reports the end of the snapshot before as the end of its log.
+                throw new IOException("member " + division.getId() + " stops, or loads a snapshot");
+            }
+            RaftConfiguration list = division.getRaftConf();
+            boolean areVoters = Candidacy.isVoter(list, candidate) && Candidacy.isVoter(list, division.getId());
+            if (!areVoters && !division.getInfo().isLeader()) {
+                RequestVoteReplyProto reply = decide(division, candidacy, candidate, request);
+                candidacy.update();
+                return reply;
+            }
+        }
+        // A leader would tell a candidate outside its voters to shut down, even a listener whose promotion was lost.
+        return ((RaftServerProtocol) division)
+                .requestVote(request).toBuilder().clearShouldShutdown().build();
+    }
+
+    /** A refused candidate does not change the term, so a removed member cannot disturb the others. */
+    private RequestVoteReplyProto decide(
+            RaftServer.Division division, Candidacy candidacy, RaftPeerId candidate, RequestVoteRequestProto request)
+            throws IOException {
+        ElectionState state = new ElectionState(division);
+        TermIndex last = Objects.requireNonNullElse(state.lastEntry(), TermIndex.INITIAL_VALUE);
+        long term = division.getInfo().getCurrentTerm();
+        RaftPeerId votedFor = state.votedFor();
+        boolean isFree = request.getCandidateTerm() > term
+                || (request.getCandidateTerm() == term && (votedFor == null || votedFor.equals(candidate)));
+        int order = TermIndex.valueOf(request.getCandidateLastEntry()).compareTo(last);
+        boolean isGranted = (request.getPreVote() || isFree)
+                && !hasOtherLeader(division, candidate)
+                && (order > 0 || (order == 0 && !candidacy.comesBefore(candidate)));
+        if (isGranted && !request.getPreVote()) {
+            state.vote(candidate, request.getCandidateTerm());
+            // A vote restarts the timer.
+            state.stopTimer();
+            LOG.info("event=vote_beyond_member_list candidate={} term={}", candidate, request.getCandidateTerm());
+        }
+        RaftRpcRequestProto head = request.getServerRequest();
+        return RequestVoteReplyProto.newBuilder()
+                .setServerReply(RaftRpcReplyProto.newBuilder()
+                        .setRequestorId(head.getRequestorId())
+                        .setReplyId(division.getId().toByteString())
+                        .setRaftGroupId(head.getRaftGroupId())
+                        .setCallId(head.getCallId())
+                        .setSuccess(isGranted))
+                .setTerm(division.getInfo().getCurrentTerm())
+                .setLastEntry(last.toProto())
+                .build();
+    }
+
+    private boolean hasOtherLeader(RaftServer.Division division, RaftPeerId candidate) {
+        RaftPeerId leader = division.getInfo().getLeaderId();
+        long silentMs = TimeUnit.NANOSECONDS.toMillis(Timestamp.currentTimeNanos() - leaderHeardNanos);
+        return leader != null
+                && !leader.equals(candidate)
+                && silentMs < division.properties().minRpcTimeoutMs();
+    }
+}

@@ -1,0 +1,46 @@
+package io.grove.replication;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/**
+ * The random id of one life of an ensemble. An ensemble that begins again, empty or from a backup, gets another one,
+ * whatever its name, members and addresses are.
+ *
+ * @param value the id
+ */
+public record EnsembleId(UUID value) implements Comparable<EnsembleId> {
+    /**
+     * The id of an ensemble that began with these data folders. Their numbers are random and known to all founders
+     * before the first vote, so that the founders need no further agreement. Data folders depend on this computation.
+     */
+    public static EnsembleId of(UUID group, Map<MemberId, Long> folders) {
+        String numbers = folders.entrySet().stream()
+                .map(folder -> folder.getKey() + "=" + folder.getValue())
+                .sorted()
+                .collect(Collectors.joining(","));
+        return new EnsembleId(UUID.nameUUIDFromBytes((group + "/" + numbers).getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /** A new id. */
+    public static EnsembleId random() {
+        return new EnsembleId(UUID.randomUUID());
+    }
+
+    /** Reads what {@link #toString} gives; refuses anything else with {@link IllegalArgumentException}. */
+    public static EnsembleId parse(String text) {
+        return new EnsembleId(UUID.fromString(text));
+    }
+
+    @Override
+    public int compareTo(EnsembleId other) {
+        return value.compareTo(other.value);
+    }
+
+    @Override
+    public String toString() {
+        return value.toString();
+    }
+}

@@ -1,0 +1,218 @@
+package io.grove.replication;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides, for both ports, whether the other side of a connection is the member that it should be, and reports each
+ * mismatch. Both sides decide, each by its own data folder and member list.
+ *
+ * <p>Members of earlier versions do not greet. A caller without a greeting is refused only if the member for which it
+ * speaks answered with a greeting when this one last connected to it. Thread-safe; its lock is a leaf.
+ */
+public final class Recognition {
+    private static final Logger LOG = LoggerFactory.getLogger(Recognition.class);
+    private static final long LOG_AGAIN_NS = TimeUnit.MINUTES.toNanos(1);
+    /** Members that miss another one call it each second. */
+    private static final long RECENT_NS = TimeUnit.SECONDS.toNanos(10);
+
+    private static final int KEPT_MAX = 64;
+    private static final int GREETING_CHARS_MAX = 4 << 10;
+
+    private final Self self;
+    private final LongSupplier nanos;
+    private final Set<MemberId> greeters = ConcurrentHashMap.newKeySet();
+
+    private final Map<String, Long> logged = new LinkedHashMap<>();
+    private final Map<Member, Long> callers = new LinkedHashMap<>();
+    private long mismatches;
+    private String lastMismatch = "";
+    private long lastMismatchNanos;
+
+    /** What this member knows now. */
+    public interface Self {
+        /** Who it is. */
+        Identity identity();
+
+        /** Its member list. */
+        Membership membership();
+
+        /** The admissions in that list; founders have none. */
+        Map<MemberId, Long> admissions();
+    }
+
+    /** With a monotonic clock. */
+    public Recognition(Self self, LongSupplier nanos) {
+        this.self = self;
+        this.nanos = nanos;
+    }
+
+    /** This member's list. */
+    public Membership membership() {
+        return self.membership();
+    }
+
+    /** The greeting for a member. */
+    public Greeting greeting(MemberId receiver) {
+        return new Greeting(
+                self.identity(),
+                Optional.of(new Greeting.Receiver(
+                        receiver, listed(receiver), self.membership().hasVoter(receiver))));
+    }
+
+    /** The answer to a greeting, and the greeting for an address whose owner is not known. */
+    public Greeting greeting() {
+        return new Greeting(self.identity(), Optional.empty());
+    }
+
+    private long listed(MemberId member) {
+        return self.admissions().getOrDefault(member, 0L);
+    }
+
+    /**
+     * Judges the greeting of a caller.
+     *
+     * @param from the caller's host
+     * @return why it is refused, in a sentence that names both sides; empty if it may come in
+     */
+    public Optional<String> refusalOfCaller(String text, String from) {
+        Identity own = self.identity();
+        Optional<Greeting> greeting = parse(text);
+        if (greeting.isEmpty()) {
+            return mismatch("a caller at " + from + " sent a greeting that " + own + " cannot read");
+        }
+        Identity caller = greeting.get().sender();
+        Optional<Greeting.Receiver> wanted = greeting.get().receiver();
+        if (wanted.isPresent() && wanted.get().id().equals(own.member().id()) && isNamesake(own, caller)) {
+            called(caller.member());
+        }
+        if (isExpected(greeting.get(), own) && isMember(own, caller)) {
+            return Optional.empty();
+        }
+        return mismatch(sentence(greeting.get(), "from " + from, own));
+    }
+
+    /** The group does not count: it follows from a backup and from founders that the settings may no longer name. */
+    private static boolean isNamesake(Identity own, Identity caller) {
+        return caller.admission() >= 0 && own.cluster().equals(caller.cluster());
+    }
+
+    /**
+     * Judges the answer to a greeting.
+     *
+     * @param text the other side's greeting; empty from an earlier version
+     * @return whether it is the member that was called
+     */
+    public boolean recognises(Greeting sent, Optional<String> text) {
+        Optional<MemberId> called = sent.receiver().map(Greeting.Receiver::id);
+        if (text.isEmpty()) {
+            called.ifPresent(greeters::remove);
+            return true;
+        }
+        boolean isRight = parse(text.get())
+                .filter(answer -> isExpected(sent, answer.sender()) && isMember(sent.sender(), answer.sender()))
+                .isPresent();
+        if (isRight) {
+            called.ifPresent(greeters::add);
+        }
+        return isRight;
+    }
+
+    /**
+     * Reports that a call has failed, because one side has not recognised the other.
+     *
+     * @param text the other side's greeting
+     * @return the reason, in a sentence that names both sides
+     */
+    public String callFailed(Greeting sent, String address, String text) {
+        String found = parse(text).map(answer -> answer.sender().toString()).orElse("a process that is no member");
+        return mismatch(sentence(sent, "at " + address, found)).orElseThrow();
+    }
+
+    /** Why a caller without a greeting may not speak for a member; empty if it may. */
+    public Optional<String> refusalWithoutGreeting(String member) {
+        if (greeters.stream().noneMatch(greeter -> greeter.value().equals(member))) {
+            return Optional.empty();
+        }
+        return mismatch("a program of an earlier version speaks as member " + member + " to " + self.identity()
+                + ", whose member " + member + " ran a later version at the last contact");
+    }
+
+    private static boolean isExpected(Greeting greeting, Identity found) {
+        return greeting.receiver().map(wanted -> wanted.is(found)).orElse(true);
+    }
+
+    /** A larger admission than the listed one belongs to a member that was added after this one's list. */
+    private boolean isMember(Identity own, Identity other) {
+        long listed = listed(other.member().id());
+        boolean wasReplaced = other.admission() >= 0 && other.admission() < listed;
+        return !wasReplaced && !own.disowns(other, listed);
+    }
+
+    private static Optional<Greeting> parse(String text) {
+        try {
+            return text.length() > GREETING_CHARS_MAX ? Optional.empty() : Optional.of(Greeting.parse(text));
+        } catch (IllegalArgumentException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    private static String sentence(Greeting greeting, String where, Object found) {
+        return greeting.sender() + " called "
+                + greeting.receiver().map(Object::toString).orElse("a member") + " " + where + " and reached " + found
+                + ": they do not belong together";
+    }
+
+    private synchronized Optional<String> mismatch(String sentence) {
+        long now = nanos.getAsLong();
+        mismatches++;
+        lastMismatch = sentence;
+        lastMismatchNanos = now;
+        logged.values().removeIf(at -> now - at > LOG_AGAIN_NS);
+        if (logged.size() < KEPT_MAX && logged.putIfAbsent(sentence, now) == null) {
+            LOG.warn("event=member_mismatch: {}", sentence);
+        }
+        return Optional.of(sentence);
+    }
+
+    private synchronized void called(Member caller) {
+        forgetOldCallers();
+        if (callers.size() < KEPT_MAX || callers.containsKey(caller)) {
+            callers.put(caller, nanos.getAsLong());
+        }
+    }
+
+    private void forgetOldCallers() {
+        long now = nanos.getAsLong();
+        callers.values().removeIf(at -> now - at > RECENT_NS);
+    }
+
+    /**
+     * The members that called this one by its id in the last seconds, and whose ensemble has the same name. They may
+     * know of data that this member has lost.
+     */
+    public synchronized List<Member> callers() {
+        forgetOldCallers();
+        return List.copyOf(callers.keySet());
+    }
+
+    /** The number of mismatches so far. */
+    public synchronized long mismatches() {
+        return mismatches;
+    }
+
+    /** The sentence of the last mismatch, if that was in the last seconds. */
+    public synchronized Optional<String> recentMismatch() {
+        return mismatches > 0 && nanos.getAsLong() - lastMismatchNanos <= RECENT_NS
+                ? Optional.of(lastMismatch)
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,56 @@
+package io.grove.snapshot;
+
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * The id of an ensemble in the first chunk of a backup. Earlier versions have to restore the backup, and refuse every
+ * field, item and byte that they do not know. But each inflater skips the five bits between the head of a stored block
+ * and its length (RFC 1951, 3.2.4). So the deflated bytes begin with 32 empty stored blocks, and these bits of each are
+ * a one and four bits of the id. The checksum of the chunk covers them.
+ */
+final class EnsembleLabel {
+    private static final int ZLIB_HEADER_BYTES = 2;
+    private static final int BLOCKS = 32;
+    private static final int BYTES = 5 * BLOCKS;
+    /** The highest bit of the head; the lowest three say that the block is stored, and not the last. */
+    private static final int MARK = 0x80;
+
+    private static final int ID_SHIFT = 3;
+    /** The length 0, and its complement. */
+    private static final int EMPTY = 0x0000ffff;
+
+    private EnsembleLabel() {}
+
+    /** Inserts the label into deflated bytes, which have room for it, and returns their new length. */
+    static int insert(UUID ensemble, byte[] deflated, int length) {
+        System.arraycopy(deflated, ZLIB_HEADER_BYTES, deflated, ZLIB_HEADER_BYTES + BYTES, length - ZLIB_HEADER_BYTES);
+        ByteBuffer blocks = ByteBuffer.wrap(deflated, ZLIB_HEADER_BYTES, BYTES);
+        for (long half : new long[] {ensemble.getMostSignificantBits(), ensemble.getLeastSignificantBits()}) {
+            for (int shift = Long.SIZE - 4; shift >= 0; shift -= 4) {
+                blocks.put((byte) (MARK | (((half >>> shift) & 0xf) << ID_SHIFT)))
+                        .putInt(EMPTY);
+            }
+        }
+        return length + BYTES;
+    }
+
+    /** The id in deflated bytes; empty if they have no label. */
+    static Optional<UUID> read(byte[] deflated, int length) {
+        if (length < ZLIB_HEADER_BYTES + BYTES) {
+            return Optional.empty();
+        }
+        ByteBuffer blocks = ByteBuffer.wrap(deflated, ZLIB_HEADER_BYTES, BYTES);
+        long[] halves = new long[2];
+        for (int block = 0; block < BLOCKS; block++) {
+            int head = blocks.get() & 0xff;
+            if ((head & ~(0xf << ID_SHIFT)) != MARK || blocks.getInt() != EMPTY) {
+                return Optional.empty();
+            }
+            int half = block / (BLOCKS / 2);
+            halves[half] = (halves[half] << 4) | ((head >> ID_SHIFT) & 0xf);
+        }
+        return Optional.of(new UUID(halves[0], halves[1]));
+    }
+}

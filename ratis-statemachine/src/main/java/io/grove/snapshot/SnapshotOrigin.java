@@ -1,0 +1,34 @@
+package io.grove.snapshot;
+
+import io.grove.codec.FormatException;
+import io.grove.codec.SnapshotCodec;
+import io.grove.codec.SnapshotItem;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * Where a snapshot comes from, as its first chunk says.
+ *
+ * @param ensemble id of the ensemble; empty in a member's own snapshots, in imports, and in backups of an ensemble that
+ *     had no id
+ * @param zxid zxid of the last command in the snapshot
+ */
+public record SnapshotOrigin(Optional<UUID> ensemble, long zxid) {
+    /**
+     * Reads and checks the first chunk only. The stream stays open.
+     *
+     * @throws FormatException if the bytes do not begin like an intact snapshot of a known version
+     */
+    public static SnapshotOrigin read(InputStream in) throws IOException {
+        SnapshotFormat.readPreamble(in);
+        try (ChunkInputStream chunks = new ChunkInputStream(in)) {
+            byte[] item = ItemReader.bytesOfNext(chunks);
+            if (item != null && SnapshotCodec.decode(item) instanceof SnapshotItem.Header header) {
+                return new SnapshotOrigin(chunks.ensemble(), header.zxid());
+            }
+            throw new FormatException("the snapshot does not begin with its header");
+        }
+    }
+}

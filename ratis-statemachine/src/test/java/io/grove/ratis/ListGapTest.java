@@ -1,0 +1,191 @@
+package io.grove.ratis;
+
+import static io.grove.ratis.ListEntries.entry;
+import static io.grove.ratis.PlayedPeers.N2;
+import static io.grove.ratis.PlayedPeers.N3;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.grove.machine.MachineState;
+import io.grove.ratis.transport.LogCut;
+import io.grove.ratis.transport.PeerLine;
+import io.grove.ratis.transport.SentParts;
+import io.grove.ratis.transport.SocketRpcType;
+import io.grove.ratis.transport.UnguardedRpcType;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.util.LifeCycle;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A member's list is the newest one in its log or snapshot. The rows "plain" show Ratis, where it is not. */
+@Timeout(60)
+class ListGapTest {
+    private static final TermIndex SECOND = TermIndex.valueOf(1, 1);
+
+    @TempDir
+    Path folder;
+
+    private PlayedPeers peers;
+    private PeerLine line;
+
+    /** n1 has the voters 1, 2 and 3, and two entries of the first term. */
+    private void start(String ratis) throws IOException {
+        peers = new PlayedPeers(
+                folder.resolve("n1"), ratis.equals("plain") ? new UnguardedRpcType() : new SocketRpcType());
+        line = new PeerLine(peers.port);
+        assertThat(line.append(peers.append(N2, 1, null, 2)).getResult()).isEqualTo(AppendResult.SUCCESS);
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        line.close();
+        peers.close();
+    }
+
+    private void append(RaftPeerId leader, long term, TermIndex previous, LogEntryProto... entries) throws IOException {
+        AppendEntriesReplyProto reply = line.append(peers.append(leader, term, previous, 0).toBuilder()
+                .addAllEntries(List.of(entries))
+                .build());
+        assertThat(reply.getResult()).isEqualTo(AppendResult.SUCCESS);
+        assertThat(reply.getMatchIndex()).isEqualTo(previous.getIndex() + entries.length);
+    }
+
+    private InstallSnapshotRequestProto snapshot(long term, TermIndex last, LogEntryProto list) throws IOException {
+        Path made = Files.createDirectory(folder.resolve("leader"));
+        Path file = SnapshotFiles.write(made, last, MachineState.EMPTY, () -> {})
+                .getFile()
+                .getPath();
+        return peers.install(N2, term, "a", last, file).toBuilder()
+                .setLastRaftConfigurationLogEntryProto(list)
+                .build();
+    }
+
+    private void install(InstallSnapshotRequestProto request) throws IOException {
+        assertThat(line.install(request).getResult()).isEqualTo(InstallSnapshotResult.SUCCESS);
+        await().atMost(TestGroup.LIMIT)
+                .until(() -> peers.division.getStateMachine().getLifeCycleState() == LifeCycle.State.RUNNING);
+    }
+
+    private String voters() {
+        return ListEntries.voters(peers.division.getRaftConf());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"guarded, 1 2 3 4", "plain, 1 2 3"})
+    void aListComesWithACutOfTheLog(String ratis, String expected) throws Exception {
+        start(ratis);
+
+        append(N3, 2, TermIndex.valueOf(1, 0), entry(2, 1, "1 2 3 4"));
+
+        assertThat(voters()).isEqualTo(expected);
+    }
+
+    /** Ratis refuses a request that begins with a committed entry, and the leader sends the rest again. */
+    @Test
+    void aRefusedRequestCutsNothing() throws Exception {
+        start("guarded");
+        TermIndex first = TermIndex.valueOf(1, 0);
+        line.append(peers.append(N2, 1, first, 0).toBuilder().setLeaderCommit(0).build());
+
+        var reply = line.append(peers.append(N3, 1, null, 1).toBuilder()
+                .setLeaderTerm(2)
+                .addEntries(entry(2, 1, "1 2 3 4"))
+                .build());
+
+        assertThat(reply.getResult()).isEqualTo(AppendResult.INCONSISTENCY);
+        assertThat(peers.division.getRaftLog().contains(SECOND)).isTrue();
+        Path logFolder =
+                peers.division.getRaftStorage().getStorageDir().getCurrentDir().toPath();
+        assertThat(LogCut.file(logFolder)).doesNotExist();
+        append(N3, 2, first, entry(2, 1, "1 2 3 4"));
+        assertThat(voters()).isEqualTo("1 2 3 4");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"guarded, 1 2 3 4", "plain, 1 2 3"})
+    void earlierEntriesComeAgain(String ratis, String expected) throws Exception {
+        start(ratis);
+        append(N2, 1, SECOND, entry(1, 2, "1 2 3 4"));
+
+        assertThat(line.append(peers.append(N2, 1, null, 2)).getMatchIndex()).isEqualTo(1);
+
+        assertThat(voters()).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"guarded, 1 2 3 4", "plain, 1 2"})
+    void aDeposedLeaderSendsASnapshot(String ratis, String expected) throws Exception {
+        start(ratis);
+        append(N3, 2, SECOND, entry(2, 2, "1 2 3 4"));
+
+        var reply = line.install(snapshot(1, TermIndex.valueOf(1, 100), entry(1, 1, "1 2")));
+
+        assertThat(reply.getResult()).isEqualTo(InstallSnapshotResult.NOT_LEADER);
+        assertThat(voters()).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"guarded, 1 2 3", "plain, 1 4 5"})
+    void aTransferEndsAfterItsFirstPart(String ratis, String expected) throws Exception {
+        start(ratis);
+        var whole = snapshot(1, TermIndex.valueOf(1, 100), entry(1, 50, "1 4 5"));
+
+        install(whole.toBuilder()
+                .setSnapshotChunk(whole.getSnapshotChunk().toBuilder().setDone(false))
+                .build());
+
+        assertThat(voters()).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"guarded, 1 4 5", "plain, 1 2 3"})
+    void theListOfASnapshotIsFromBehindItsEnd(String ratis, String expected) throws Exception {
+        start(ratis);
+        TermIndex last = TermIndex.valueOf(1, 100);
+        install(snapshot(1, last, entry(1, 200, "1 4 5")));
+
+        assertThat(line.append(peers.append(N2, 1, last, 102)).getResult()).isEqualTo(AppendResult.SUCCESS);
+
+        assertThat(voters()).isEqualTo(expected);
+    }
+
+    @Test
+    void aSnapshotIsSentWithACommittedList() throws Exception {
+        start("guarded");
+        append(N2, 1, SECOND, entry(1, 2, "1 2 3"), entry(1, 3, "1 2 3 > 1 2"));
+        line.append(peers.append(N2, 1, TermIndex.valueOf(1, 3), 0).toBuilder()
+                .setLeaderCommit(2)
+                .build());
+        await().atMost(TestGroup.LIMIT).until(() -> peers.division.getInfo().getLastAppliedIndex() == 2);
+
+        assertThat(SentParts.listIndex(peers.division)).isEqualTo(2);
+    }
+
+    /** At the next start, Ratis takes the last list in the log that is left. */
+    @ParameterizedTest
+    @CsvSource({"guarded, false", "plain, true"})
+    void aSnapshotContradictsAListInTheLog(String ratis, boolean isKept) throws Exception {
+        start(ratis);
+        append(N2, 1, SECOND, entry(1, 2, "1 2 3"), entry(1, 3, "1 2 3 > 1 2"), entry(1, 4, "1 2"));
+
+        install(snapshot(2, TermIndex.valueOf(2, 3), entry(2, 2, "1 2 3")));
+
+        assertThat(voters()).isEqualTo("1 2 3");
+        assertThat(peers.division.getRaftLog().contains(TermIndex.valueOf(1, 4)))
+                .isEqualTo(isKept);
+    }
+}

@@ -1,0 +1,63 @@
+package io.grove.ratis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grove.replication.Member;
+import java.io.File;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class OtherRatisTest {
+    @TempDir
+    Path folder;
+
+    @Test
+    @SuppressWarnings("unchecked")
+    void aMemberRefusesToStartBeforeItTouchesItsFolder() throws Exception {
+        Path other = folder.resolve("other");
+        Files.createDirectories(other.resolve("org/apache/ratis/client"));
+        Files.createFile(other.resolve("org/apache/ratis/client/RaftClient.class"));
+        Files.writeString(other.resolve("ratis-version.properties"), "version=3.4.0");
+        List<URL> classPath = new ArrayList<>(List.of(other.toUri().toURL()));
+        for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+            classPath.add(Path.of(entry).toUri().toURL());
+        }
+
+        try (URLClassLoader loader =
+                new URLClassLoader(classPath.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
+            Object start =
+                    loader.loadClass(Start.class.getName()).getConstructor().newInstance();
+
+            assertThat(((Function<Path, String>) start).apply(folder.resolve("data")))
+                    .startsWith("OTHER_RATIS: Grove runs only with Apache Ratis 3.3.0, but ratis-client 3.4.0")
+                    .hasLineCount(1);
+        }
+        assertThat(folder.resolve("data")).doesNotExist();
+    }
+
+    /** Starts a member in a folder, and returns what became of it. Public because another class loader makes it. */
+    public static final class Start implements Function<Path, String> {
+        @Override
+        public String apply(Path data) {
+            Member self = TestPeers.next("n1");
+            RatisSettings.Storage storage = RatisSettings.Storage.of(data, true);
+            TestMember member = new TestMember(new RatisSettings(
+                    "test", self.id(), List.of(self), "127.0.0.1", storage, RatisSettings.Timing.DEFAULT));
+            try {
+                member.node.start();
+                return "started";
+            } catch (StartRefusedException e) {
+                return e.reason() + ": " + e.getMessage();
+            } finally {
+                member.node.closeAbruptly();
+            }
+        }
+    }
+}

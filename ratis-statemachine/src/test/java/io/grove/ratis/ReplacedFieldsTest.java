@@ -1,0 +1,62 @@
+package io.grove.ratis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grove.ratis.inside.ApplySignal;
+import io.grove.ratis.inside.DirectWrites;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.assertj.core.util.introspection.FieldSupport;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A running member has the objects of Grove in the private fields of Ratis. */
+class ReplacedFieldsTest {
+    @TempDir
+    Path folder;
+
+    @Test
+    void eachLogFileIsWrittenDirectlyWhereThatIsPossibleAndIsReadAgain() throws Exception {
+        boolean isSuitable = DirectWrites.isSuitable(Files.getFileStore(folder));
+        try (TestGroup group = new TestGroup(folder, 1)) {
+            // The leader resigns after a pause of this process that is longer than the second time.
+            group.timing = RatisSettings.Timing.ofElections(60, 60_000);
+            group.start();
+            long zxid = 0;
+            // The second start continues a file that is open.
+            for (int start = 0; start < 2; start++) {
+                TestMember member = group.awaitLeader();
+                // More than one file, with entries that are too long for a direct write among short ones.
+                for (int dataBytes : new int[] {10, 5_000, 400_000, 1, 100_000, 400_000, 3, 200_000, 400_000, 7}) {
+                    member.node.propose(TestMember.setData(dataBytes, 1)).get(20, TimeUnit.SECONDS);
+                    zxid++;
+                    assertThat(openFile(member)).isEqualTo(isSuitable ? "DirectLogFile" : "FileChannelImpl");
+                }
+                group.kill("n1");
+                TestMember restarted = group.start("n1", false);
+                group.awaitEqual(zxid);
+                assertThat(restarted.state.digest()).isEqualTo(member.state.digest());
+            }
+        }
+    }
+
+    @Test
+    void theApplyThreadWaitsOnASignalThatIsNotLost() throws Exception {
+        try (TestGroup group = new TestGroup(folder, 1).start()) {
+            Supplier<?> updater = (Supplier<?>) field(group.member("n1").division(), "state.stateMachineUpdater");
+
+            assertThat(field(updater.get(), "awaitForSignal")).isInstanceOf(ApplySignal.class);
+        }
+    }
+
+    private static String openFile(TestMember member) {
+        Object file = field(member.division().getRaftLog(), "fileLogWorker.out.out.fileChannel");
+        return file.getClass().getSimpleName();
+    }
+
+    private static Object field(Object owner, String path) {
+        return FieldSupport.EXTRACTION.fieldValue(path, Object.class, owner);
+    }
+}

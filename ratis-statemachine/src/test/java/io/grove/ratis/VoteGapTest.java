@@ -1,0 +1,216 @@
+package io.grove.ratis;
+
+import static io.grove.ratis.PlayedPeers.N2;
+import static io.grove.ratis.PlayedPeers.N3;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.grove.ratis.inside.ElectionState;
+import io.grove.ratis.transport.Admissions;
+import io.grove.ratis.transport.PeerLine;
+import io.grove.ratis.transport.SocketRpcType;
+import io.grove.ratis.transport.UnguardedRpcType;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Elections with a member list that is old, or joint. n1 is real, and has received one list from n2. */
+@Timeout(60)
+class VoteGapTest {
+    private static final RaftPeerId N4 = RaftPeerId.valueOf("n4");
+    private static final TermIndex LIST = TermIndex.valueOf(1, 1);
+
+    @TempDir
+    Path folder;
+
+    private PlayedPeers peers;
+    private PeerLine line;
+    private DivisionInfo info;
+
+    private void start(RpcType transport, String list) throws IOException {
+        start(transport, list, Admissions.UNKNOWN);
+    }
+
+    private void start(RpcType transport, String list, long admission) throws IOException {
+        peers = new PlayedPeers(folder, transport);
+        peers.admission = admission;
+        line = new PeerLine(peers.port);
+        info = peers.division.getInfo();
+        var request = peers.append(N2, 1, null, 1).toBuilder().addEntries(ListEntries.entry(1, 1, list));
+        assertThat(line.append(request.build()).getResult()).isEqualTo(AppendResult.SUCCESS);
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        line.close();
+        peers.close();
+    }
+
+    private boolean gives(RaftPeerId candidate, long term, TermIndex last) throws IOException {
+        return line.vote(peers.vote(candidate, term, last)).getServerReply().getSuccess();
+    }
+
+    private boolean wouldGive(RaftPeerId candidate) throws IOException {
+        return line.vote(peers.vote(candidate, 1, LIST).toBuilder()
+                        .setPreVote(true)
+                        .build())
+                .getServerReply()
+                .getSuccess();
+    }
+
+    /** The candidate is unknown, or a listener; or n1 is a listener, or unknown. */
+    @ParameterizedTest
+    @ValueSource(strings = {"1 2 3", "1 2 3 +4", "2 3 4 +1", "2 3 4"})
+    void aMemberVotesWhateverItsListSays(String list) throws Exception {
+        start(new SocketRpcType(), list);
+
+        await().atMost(TestGroup.LIMIT).until(() -> wouldGive(N4));
+
+        assertThat(info.getCurrentTerm()).isEqualTo(1);
+        assertThat(gives(N4, 2, LIST)).isTrue();
+        assertThat(gives(N4, 2, LIST)).as("the same vote again").isTrue();
+        assertThat(gives(N3, 2, LIST)).as("a second vote in the term").isFalse();
+        assertThat(gives(N4, 1, LIST)).as("a vote in an earlier term").isFalse();
+        var written = peers.division.getRaftStorage().getMetadataFile().getMetadata();
+        assertThat(written.getTerm()).isEqualTo(2);
+        assertThat(written.getVotedFor()).isEqualTo(N4);
+    }
+
+    @Test
+    void plainRatisRefusesAnUnknownCandidate() throws Exception {
+        start(new UnguardedRpcType(), "1 2 3");
+
+        assertThat(gives(N4, 2, TermIndex.valueOf(1, 100))).isFalse();
+    }
+
+    @Test
+    void plainRatisGivesNoVoteAsAListener() throws Exception {
+        peers = new PlayedPeers(folder, new UnguardedRpcType(), RaftPeerRole.LISTENER);
+        line = new PeerLine(peers.port);
+
+        assertThat(wouldGive(N2)).isFalse();
+    }
+
+    @Test
+    void aRemovedMemberGetsNoVoteAndChangesNoTerm() throws Exception {
+        start(new SocketRpcType(), "1 2 3");
+        await().atMost(TestGroup.LIMIT).until(() -> wouldGive(N4));
+
+        assertThat(gives(N4, 9, TermIndex.valueOf(1, 0))).isFalse();
+
+        assertThat(info.getCurrentTerm()).isEqualTo(1);
+    }
+
+    @Test
+    void theVoterThatLeavesStands() throws Exception {
+        start(new SocketRpcType(), "1 2 3 > 2 3");
+
+        await().atMost(TestGroup.LIMIT).until(info::isCandidate);
+
+        assertThat(ListEntries.voters(peers.division.getRaftConf())).isEqualTo("1 2 3");
+    }
+
+    @Test
+    void theVoterThatLeavesGetsAVoteOnlyWithALongerLog() throws Exception {
+        start(new SocketRpcType(), "1 2 3 4 > 1 2 3");
+        await().atMost(TestGroup.LIMIT).until(info::isCandidate);
+
+        assertThat(wouldGive(N4)).isFalse();
+        assertThat(gives(N4, 2, LIST)).isFalse();
+        assertThat(gives(N4, 2, TermIndex.valueOf(1, 2))).isTrue();
+    }
+
+    @Test
+    void plainRatisShutsTheVoterDownThatLeaves() throws Exception {
+        start(new UnguardedRpcType(), "1 2 3 > 2 3");
+
+        await().atMost(TestGroup.LIMIT).until(() -> !peers.failures.isEmpty());
+
+        assertThat(peers.failures.get(0)).contains("Ratis shut itself down");
+    }
+
+    /** Ratis lets the only old voter win without votes, which is safe: it is in every majority. */
+    @Test
+    void aLeaderIsElectedDuringAPromotion() throws Exception {
+        start(new SocketRpcType(), "1 +2 > 1 2");
+
+        await().atMost(TestGroup.LIMIT).until(() -> peers.division.getRaftConf().getLogEntryIndex() > 1);
+
+        assertThat(peers.division.getRaftConf().getPreviousPeers()).isEmpty();
+    }
+
+    @Test
+    void plainRatisFailsToLeadDuringAPromotion() throws Exception {
+        // Grove corrects the list before it requests votes, which a joining member does not.
+        start(new UnguardedRpcType(), "1 +2 > 1 2", Admissions.JOINING);
+
+        await().atMost(TestGroup.LIMIT).until(info::isLeader);
+
+        // The member begins to lead under this lock.
+        synchronized (peers.division) {
+            assertThat(info.getRoleInfoProto().hasLeaderInfo()).isFalse();
+            assertThat(peers.division.getRaftLog().getNextIndex()).isEqualTo(2);
+        }
+    }
+
+    /** The reason why Grove changes one voter at a time: no other member has the joint list here. */
+    @Test
+    void plainRatisDropsTheOldHalfOfAJointListThatIsNotCommitted() throws Exception {
+        start(new UnguardedRpcType(), "1 > 1 2");
+
+        await().atMost(TestGroup.LIMIT).until(() -> peers.division.getRaftLog().getNextIndex() > 2);
+
+        assertThat(peers.division.getRaftLog().get(2).getConfigurationEntry().getOldPeersList())
+                .isEmpty();
+        assertThat(peers.division.getRaftLog().getLastCommittedIndex()).isNegative();
+    }
+
+    @Test
+    void aLeaderTellsNoListenerToShutDown() throws Exception {
+        assertThat(answerOfALeaderToAListener(new SocketRpcType()).getShouldShutdown())
+                .isFalse();
+    }
+
+    @Test
+    void plainRatisTellsAListenerToShutDown() throws Exception {
+        assertThat(answerOfALeaderToAListener(new UnguardedRpcType()).getShouldShutdown())
+                .isTrue();
+    }
+
+    private RequestVoteReplyProto answerOfALeaderToAListener(RpcType transport) throws IOException {
+        start(transport, "1 +3");
+        await().atMost(TestGroup.LIMIT).until(info::isLeaderReady);
+        return line.vote(peers.vote(N3, 1, LIST).toBuilder().setPreVote(true).build());
+    }
+
+    /** It has received only the beginning of the log, when an earlier n1 was the only voter. */
+    @Test
+    void aMemberThatIsBeingAddedNeitherStandsNorVotes() throws Exception {
+        start(new SocketRpcType(), "1", Admissions.JOINING);
+
+        assertThat(new ElectionState(peers.division).hasTimer()).isFalse();
+        assertThatThrownBy(() -> gives(N4, 2, LIST)).hasMessageContaining("has no vote");
+    }
+
+    @Test
+    void plainRatisElectsAMemberThatIsBeingAdded() throws Exception {
+        start(new UnguardedRpcType(), "1", Admissions.JOINING);
+
+        await().atMost(TestGroup.LIMIT).until(info::isLeaderReady);
+
+        assertThat(peers.division.getRaftLog().getLastCommittedIndex()).isEqualTo(2);
+    }
+}

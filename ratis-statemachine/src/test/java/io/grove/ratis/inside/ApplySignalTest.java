@@ -1,0 +1,30 @@
+package io.grove.ratis.inside;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.util.AwaitForSignal;
+import org.junit.jupiter.api.Test;
+
+class ApplySignalTest {
+    private final ApplySignal signal = new ApplySignal();
+
+    @Test
+    void signalsBeforeTheWaitEndItOnce() throws InterruptedException {
+        signal.signal();
+        signal.signal();
+
+        assertThat(signal.await(1, TimeUnit.MILLISECONDS)).isTrue();
+        assertThat(signal.await(1, TimeUnit.MILLISECONDS)).isFalse();
+    }
+
+    /** The apply thread looks at the commit index, and then waits: a commit in between is late by the whole wait. */
+    @Test
+    void plainRatisLosesASignalBeforeTheWait() throws InterruptedException {
+        AwaitForSignal plain = new AwaitForSignal("plain");
+
+        plain.signal();
+
+        assertThat(plain.await(1, TimeUnit.MILLISECONDS)).isFalse();
+    }
+}

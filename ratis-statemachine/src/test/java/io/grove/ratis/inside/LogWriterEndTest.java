@@ -1,0 +1,18 @@
+package io.grove.ratis.inside;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.concurrent.ExecutorService;
+import org.junit.jupiter.api.Test;
+
+class LogWriterEndTest {
+    /** Members stop a second later when another version of Ratis has other names for these. */
+    @Test
+    void ratisHasTheFieldsThatItReads() throws Exception {
+        Class<?> log = Class.forName("org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog");
+        Class<?> writer = log.getDeclaredField("fileLogWorker").getType();
+
+        assertThat(writer.getDeclaredField("running").getType()).isEqualTo(boolean.class);
+        assertThat(writer.getDeclaredField("workerThreadExecutor").getType()).isEqualTo(ExecutorService.class);
+    }
+}

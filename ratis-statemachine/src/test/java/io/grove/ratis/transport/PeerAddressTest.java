@@ -1,0 +1,46 @@
+package io.grove.ratis.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.grove.replication.HostPort;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A name whose answers the test gives. */
+@Timeout(30)
+class PeerAddressTest {
+    private static final InetSocketAddress OLD = InetSocketAddress.createUnresolved("old", 1);
+    private static final InetSocketAddress NEW = InetSocketAddress.createUnresolved("new", 1);
+
+    private final AtomicReference<CompletableFuture<InetSocketAddress>> answer =
+            new AtomicReference<>(CompletableFuture.completedFuture(OLD));
+    private final PeerAddress address =
+            new PeerAddress(new HostPort("member", 1), name -> answer.get().join());
+
+    @Test
+    void eachConnectionLooksTheNameUpAndASlowAnswerServesTheNextOne() throws Exception {
+        assertThat(address.get(20_000)).isEqualTo(OLD);
+        CompletableFuture<InetSocketAddress> slow = new CompletableFuture<>();
+        answer.set(slow);
+
+        assertThat(address.get(20_000)).isEqualTo(OLD);
+        assertThat(address.refresh()).isNotDone();
+        slow.complete(NEW);
+        address.refresh().join();
+
+        answer.set(CompletableFuture.failedFuture(new UnknownHostException()));
+        assertThat(address.get(20_000)).isEqualTo(NEW);
+    }
+
+    @Test
+    void aNameThatWasNeverFoundIsAnError() {
+        answer.set(CompletableFuture.failedFuture(new UnknownHostException()));
+
+        assertThatThrownBy(() -> address.get(20_000)).hasMessage("the host member is not known");
+    }
+}

@@ -1,0 +1,97 @@
+package io.grove.server;
+
+import io.grove.ratis.RatisNode;
+import io.grove.ratis.StartRefusedException;
+import io.grove.replication.Member;
+import io.grove.server.config.GroveConfig;
+import io.grove.server.config.Settings;
+import io.grove.server.members.BelongingWatch;
+import io.grove.server.members.MemberAdministration;
+import io.grove.server.members.MemberCalls;
+import io.grove.server.members.Newcomer;
+import io.grove.server.members.Remembrance;
+import io.grove.server.members.RemovalWatch;
+import io.grove.server.time.Scheduler;
+import io.grove.server.time.ThreadScheduler;
+import io.grove.server.time.Ticker;
+import io.grove.server.time.Workers;
+import java.util.function.Consumer;
+
+/** The parts by which a member enters its ensemble, changes it, and notices that it no longer belongs to it. */
+final class MembershipParts implements AutoCloseable {
+    private final RatisNode log;
+    private final Scheduler scheduler;
+    private final long tickMs;
+    private final Workers changing = new Workers("grove-members", 1);
+    private final ThreadScheduler watching = new ThreadScheduler("grove-belonging");
+    private final MemberAdministration administration;
+    private final Newcomer newcomer;
+    private final Remembrance remembrance;
+    private final RemovalWatch removal;
+    private final BelongingWatch belonging;
+
+    /**
+     * Creates them; nothing runs yet.
+     *
+     * @param failed receives the reason why this member cannot take part
+     * @param removed runs when this member was removed, after it has answered the change
+     */
+    MembershipParts(
+            GroveConfig config,
+            RatisNode log,
+            MemberCalls calls,
+            Ticker ticker,
+            Scheduler scheduler,
+            Consumer<String> failed,
+            Runnable removed) {
+        this.log = log;
+        this.scheduler = scheduler;
+        this.tickMs = config.get(Settings.TICK);
+        Member self = config.ensemble().selfAddress().member();
+        long silenceMsMax = CoreSettings.silenceMsMax(config);
+        Newcomer.Rules rules = CoreSettings.newcomer(config);
+        administration = new MemberAdministration(self, log, log, calls, ticker, scheduler, changing, silenceMsMax);
+        newcomer = new Newcomer(self, rules, log, calls, ticker, failed);
+        remembrance = new Remembrance(self, rules.named(), log, calls);
+        removal = new RemovalWatch(
+                self, log, log, calls, ticker, silenceMsMax, () -> administration.afterChange(removed));
+        belonging = new BelongingWatch(rules, administration::describe, log.folder(), log.recognition(), calls, failed);
+    }
+
+    MemberAdministration administration() {
+        return administration;
+    }
+
+    Newcomer newcomer() {
+        return newcomer;
+    }
+
+    RemovalWatch removal() {
+        return removal;
+    }
+
+    /** With an empty data folder, the log starts when the other members have answered. */
+    void startLog() throws StartRefusedException {
+        if (log.enter() && log.start(remembrance.ask())) {
+            newcomer.resume();
+        } else {
+            newcomer.start();
+        }
+    }
+
+    void startWatches() {
+        scheduler.repeat(removal::tick, tickMs);
+        watching.repeat(belonging::tick, BelongingWatch.PERIOD_MS);
+    }
+
+    /** The member neither enters an ensemble nor judges its folder from now on. */
+    void stopAsking() {
+        newcomer.close();
+        watching.close();
+    }
+
+    @Override
+    public void close() {
+        changing.close();
+    }
+}

@@ -1,0 +1,127 @@
+package io.grove.server.peer;
+
+import io.grove.replication.Greeting;
+import io.grove.replication.PeerTls;
+import io.grove.replication.Recognition;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
+import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Opens connections to peer ports. Each call begins with a {@link Greeting} for the member that the list has at the
+ * address. After a mismatch the next call looks the name up again, and uses a new connection. Thread-safe.
+ */
+public final class PeerDialer {
+    private final PeerTls tls;
+    private final Supplier<Recognition> recognition;
+
+    /** The recognition is needed from the first call on. */
+    public PeerDialer(PeerTls tls, Supplier<Recognition> recognition) {
+        this.tls = tls;
+        this.recognition = recognition;
+    }
+
+    /**
+     * A connection, which the caller has to close.
+     *
+     * @param address host and port; refused with {@link IllegalArgumentException} when it is anything else
+     */
+    ManagedChannel open(String address, UnaryOperator<NettyChannelBuilder> options) {
+        CompletableFuture<ManagedChannel> channel = new CompletableFuture<>();
+        Runnable reconnect = () -> channel.join().enterIdle();
+        channel.complete(options.apply(PeerResolver.connectionTo(address, tls))
+                .intercept(new ClientInterceptor() {
+                    @Override
+                    public <Q, A> ClientCall<Q, A> interceptCall(
+                            MethodDescriptor<Q, A> method, CallOptions given, Channel next) {
+                        return new Greeted<>(
+                                next.newCall(method, given), address, PeerGreeter.isOpen(method), reconnect);
+                    }
+                })
+                .build());
+        return channel.join();
+    }
+
+    private final class Greeted<Q, A> extends SimpleForwardingClientCall<Q, A> {
+        private final Recognition judge = recognition.get();
+        private final String address;
+        private final boolean isOpen;
+        private final Runnable reconnect;
+        private final Greeting sent;
+
+        Greeted(ClientCall<Q, A> call, String address, boolean isOpen, Runnable reconnect) {
+            super(call);
+            this.address = address;
+            this.isOpen = isOpen;
+            this.reconnect = reconnect;
+            this.sent = judge.membership()
+                    .all()
+                    .filter(member -> member.peerAddress().equals(address))
+                    .findFirst()
+                    .map(member -> judge.greeting(member.id()))
+                    .orElseGet(judge::greeting);
+        }
+
+        @Override
+        public void start(Listener<A> listener, Metadata headers) {
+            headers.put(PeerGreeter.GREETING, sent.encode());
+            super.start(new Answers(listener), headers);
+        }
+
+        private final class Answers extends SimpleForwardingClientCallListener<A> {
+            /** The greeting of a receiver whose answers do not count. */
+            private @Nullable String stranger;
+
+            Answers(Listener<A> listener) {
+                super(listener);
+            }
+
+            @Override
+            public void onHeaders(Metadata headers) {
+                String greeting = headers.get(PeerGreeter.GREETING);
+                if (judge.recognises(sent, Optional.ofNullable(greeting))) {
+                    super.onHeaders(headers);
+                } else if (isOpen) {
+                    reconnect.run();
+                    super.onHeaders(headers);
+                } else {
+                    stranger = greeting;
+                    cancel("another member answers", null);
+                }
+            }
+
+            @Override
+            public void onMessage(A message) {
+                if (stranger == null) {
+                    super.onMessage(message);
+                }
+            }
+
+            @Override
+            public void onClose(Status status, Metadata trailers) {
+                String greeting = stranger == null ? trailers.get(PeerGreeter.GREETING) : stranger;
+                if (greeting == null) {
+                    super.onClose(status, trailers);
+                    return;
+                }
+                reconnect.run();
+                super.onClose(
+                        Status.FAILED_PRECONDITION.withDescription(judge.callFailed(sent, address, greeting)),
+                        trailers);
+            }
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package io.grove.server.peer;
+
+import io.grove.peer.v1.PeerServiceGrpc;
+import io.grove.replication.Recognition;
+import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
+import io.grpc.Grpc;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.Status;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+
+/**
+ * Judges the greeting of each call at the peer port. This member's own greeting is in the headers of the answer, or in
+ * the trailers of a refusal.
+ */
+final class PeerGreeter implements ServerInterceptor {
+    static final Metadata.Key<String> GREETING = Metadata.Key.of("grove-greeting", Metadata.ASCII_STRING_MARSHALLER);
+
+    private final Recognition recognition;
+
+    PeerGreeter(Recognition recognition) {
+        this.recognition = recognition;
+    }
+
+    /**
+     * Whether strangers may make the call, too. They may ask who the members are: so does a member that is to join, one
+     * that was removed, and one with a wrong data folder.
+     */
+    static boolean isOpen(MethodDescriptor<?, ?> method) {
+        return method.getFullMethodName()
+                .equals(PeerServiceGrpc.getDescribeMembersMethod().getFullMethodName());
+    }
+
+    @Override
+    public <Q, A> ServerCall.Listener<Q> interceptCall(
+            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+        Optional<String> refusal = Optional.ofNullable(headers.get(GREETING))
+                .filter(greeting -> !isOpen(call.getMethodDescriptor()))
+                .flatMap(greeting -> recognition.refusalOfCaller(greeting, host(call)));
+        if (refusal.isPresent()) {
+            call.close(Status.FAILED_PRECONDITION.withDescription(refusal.get()), withGreeting(new Metadata()));
+            return new ServerCall.Listener<>() {};
+        }
+        return next.startCall(
+                new SimpleForwardingServerCall<>(call) {
+                    @Override
+                    public void sendHeaders(Metadata answer) {
+                        super.sendHeaders(withGreeting(answer));
+                    }
+                },
+                headers);
+    }
+
+    private Metadata withGreeting(Metadata metadata) {
+        metadata.put(GREETING, recognition.greeting().encode());
+        return metadata;
+    }
+
+    private static String host(ServerCall<?, ?> call) {
+        return call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) instanceof InetSocketAddress from
+                ? from.getHostString()
+                : "an unknown host";
+    }
+}

@@ -1,0 +1,183 @@
+package io.grove.server.members;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.grove.replication.Affiliation;
+import io.grove.replication.Identity;
+import io.grove.replication.Leadership;
+import io.grove.replication.Member;
+import io.grove.replication.MemberId;
+import io.grove.replication.Membership;
+import io.grove.replication.MembershipLog;
+import io.grove.replication.Progress;
+import io.grove.server.session.RefusalReason;
+import io.grove.server.sim.SimTime;
+import io.grove.server.testing.SilentLog;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The lists by which the leader A replaces X by N. Each letter is a member, and listeners follow a slash. */
+@Timeout(60)
+class LeaderChangesTest {
+    private static final long SILENCE_MS_MAX = 1_000;
+    private static final MemberId LEADER = new MemberId("A");
+
+    private final List<String> logged = new ArrayList<>();
+
+    @ParameterizedTest(name = "{0}, {1} silent, {2} unreachable: {3}")
+    @CsvSource({
+        "ABX/,   '', '', ABX/N ABNX/ ABN/",
+        // With four voters of which one is dead, the death of N would end the majority.
+        "ABX/,   X,  X,  ABX/N AB/N ABN/",
+        "ABCDX/, DX, DX, ABCDX/N ABCD/N ABCDN/",
+        "ABX/,   X,  '', ABX/N ABNX/ ABN/",
+        "ABX/,   '', X,  ABX/N ABNX/ ABN/",
+        "ABX/,   B,  B,  ABX/N ABNX/ ABN/",
+        "ABCX/,  X,  X,  ABCX/N ABCNX/ ABCN/",
+        "ABC/X,  X,  X,  ABC/NX ABC/N",
+        // After an interruption.
+        "ABX/N,  X,  X,  AB/N ABN/",
+        "AB/N,   X,  X,  ABN/",
+        "ABNX/,  X,  X,  ABN/",
+        "ABN/,   X,  X,  ''"
+    })
+    void aMemberIsReplaced(String list, String silent, String unreachable, String expected) throws Exception {
+        replace(new Played(list, silent, unreachable));
+
+        assertThat(String.join(" ", logged)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ABC/N, '', there is no member X", "AB/, '', there is no member X", "ABX/N, XN, has not caught up"})
+    void nothingChangesWithoutAReason(String list, String dead, String refusal) {
+        assertThatThrownBy(() -> replace(new Played(list, dead, dead)))
+                .isInstanceOf(ChangeRefusedException.class)
+                .hasMessageContaining(refusal);
+
+        assertThat(logged).isEmpty();
+    }
+
+    private static void replace(Played ensemble) throws ChangeRefusedException {
+        SimTime time = new SimTime();
+        SilentLog log = new SilentLog(new Leadership(1, Optional.of(LEADER), true));
+        LeaderSteps steps = new LeaderSteps(LEADER, log, ensemble, time, time, SILENCE_MS_MAX);
+        MemberChange change =
+                new MemberChange.Replace(new MemberId("X"), new MemberChange.Applicant("", "", "N:2", ""));
+
+        assertThat(new LeaderChanges(LEADER, ensemble, ensemble, steps).make(new ChangeOrder(change, false, 0)))
+                .contains(ensemble.membership());
+    }
+
+    private static Member member(String id) {
+        return new Member(new MemberId(id), id + ":1", id + ":2", id + ":3");
+    }
+
+    private static List<Member> members(String letters) {
+        return letters.chars().mapToObj(id -> member(Character.toString(id))).toList();
+    }
+
+    private static String letters(List<Member> members) {
+        return members.stream().map(member -> member.id().value()).collect(Collectors.joining());
+    }
+
+    /** Commits each list at once. */
+    private final class Played implements MembershipLog, MemberCalls {
+        private final String silent;
+        private final String unreachable;
+        private Membership list;
+
+        Played(String first, String silent, String unreachable) {
+            int slash = first.indexOf('/');
+            List<Member> voters = members(first.substring(0, slash));
+            this.list = new Membership(1, true, voters, members(first.substring(slash + 1)));
+            this.silent = silent;
+            this.unreachable = unreachable;
+        }
+
+        @Override
+        public UUID groupId() {
+            return new UUID(0, 1);
+        }
+
+        @Override
+        public Identity identity() {
+            return identity(member(LEADER.value()));
+        }
+
+        private Identity identity(Member member) {
+            return new Identity("test", groupId(), Affiliation.NONE, member, 0);
+        }
+
+        @Override
+        public Membership membership() {
+            return list;
+        }
+
+        @Override
+        public boolean isAdmitted() {
+            return true;
+        }
+
+        @Override
+        public List<Progress> progress() {
+            return list.all()
+                    .map(Member::id)
+                    .filter(id -> !id.equals(LEADER))
+                    .map(id -> new Progress(id, 0, silent.contains(id.value()) ? 2 * SILENCE_MS_MAX : 0))
+                    .toList();
+        }
+
+        @Override
+        public CompletableFuture<Void> change(Membership from, Membership to) {
+            list = new Membership(from.index() + 1, true, to.voters(), to.listeners());
+            logged.add(letters(to.voters()) + "/" + letters(to.listeners()));
+            return CompletableFuture.completedFuture(null);
+        }
+
+        @Override
+        public CompletableFuture<Membership> change(String peerAddress, ChangeOrder order) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public CompletableFuture<Description> describe(String peerAddress) {
+            String id = peerAddress.substring(0, 1);
+            if (unreachable.contains(id)) {
+                return CompletableFuture.failedFuture(
+                        new ChangeRefusedException(RefusalReason.MEMBER_NOT_READY, "no answer"));
+            }
+            return CompletableFuture.completedFuture(new Description(
+                    identity(member(id)),
+                    true,
+                    list.contains(new MemberId(id)),
+                    Optional.of(LEADER),
+                    list,
+                    List.of(),
+                    Map.of(),
+                    Map.of(),
+                    Map.of()));
+        }
+
+        @Override
+        public CompletableFuture<Void> transferLeadership(MemberId heir, long timeoutMs) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public CompletableFuture<Void> stepDown() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void markRemoved() {}
+    }
+}
