@@ -1,11 +1,22 @@
-# Takes a backup, reads it back, and deletes old ones: only those of this schedule, and only after the new one was read.
+# Takes a backup, reads it back, and deletes old ones: only those of this schedule and of this life of the ensemble, and
+# only after the new one was read. A file that is dated in the future does not count, and stays.
 cd "$BACKUP_FOLDER"
 find . -maxdepth 1 -name "$BACKUP_NAME-*.grove.part" -mmin +1440 -delete
 file="$BACKUP_NAME-$(date -u +%Y%m%dT%H%M%SZ).grove"
 grove backup "$file"
-if ! grove snapshot verify "$file"; then
+if ! verdict="$(grove snapshot verify "$file")"; then
   mv "$file" "$file.damaged"
   exit 1
 fi
-ls -1 "$BACKUP_NAME"-????????T??????Z.grove | sort -r | tail -n "+$((BACKUPS_KEPT + 1))" |
-  while read -r old; do rm -v "$old"; done
+echo "$verdict"
+ensemble() { sed -n 's/.*, ensemble //p' <<<"$1"; }
+own="$(ensemble "$verdict")"
+count=0
+for old in $(ls -1 "$BACKUP_NAME"-????????T??????Z.grove | sort -r); do
+  if [[ "$old" > "$file" ]] || ((++count <= BACKUPS_KEPT)); then
+    continue
+  fi
+  if verdict="$(grove snapshot verify "$old")" && [[ "$(ensemble "$verdict")" == "$own" ]]; then
+    rm -v "$old"
+  fi
+done
