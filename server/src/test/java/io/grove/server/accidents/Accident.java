@@ -1,0 +1,41 @@
+package io.grove.server.accidents;
+
+import java.util.function.Predicate;
+
+/** What happens in a history. Each one begins and ends with an ensemble that serves. */
+enum Accident {
+    ADD(6, history -> history.members().add()),
+    PROMOTE(4, history -> history.members().promote()),
+    REMOVE(8, history -> history.members().remove()),
+    REPLACE(5, history -> history.members().replace()),
+    OTHER_MAJORITY(4, history -> history.members().otherMajority()),
+    LATE_SNAPSHOT(1, history -> history.members().lateSnapshot()),
+    ADDRESSES_EXCHANGED(1, history -> history.addresses().exchanged()),
+    ADDRESS_REUSED(1, history -> history.addresses().reused()),
+    STRANGER(1, history -> history.addresses().stranger()),
+    FOLDERS_EXCHANGED(1, history -> history.folders().exchanged()),
+    FOLDER_EMPTIED(1, history -> history.folders().emptied()),
+    FOLDER_OLD(1, history -> history.folders().old()),
+    FOLDER_OF_NAMESAKE(1, history -> history.folders().ofNamesake()),
+    FOUNDER_EMPTIED(1, history -> history.folders().founderEmptied());
+
+    private final int weight;
+
+    @SuppressWarnings("ImmutableEnumChecker") // The lambdas have no state.
+    private final Predicate<History> action;
+
+    Accident(int weight, Predicate<History> action) {
+        this.weight = weight;
+        this.action = action;
+    }
+
+    /** How often it is drawn, compared with the others. */
+    int weight() {
+        return weight;
+    }
+
+    /** Returns false, and does nothing, if this ensemble is not promised to survive it, or has no member for it. */
+    boolean happensIn(History history) {
+        return action.test(history);
+    }
+}

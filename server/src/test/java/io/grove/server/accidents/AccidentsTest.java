@@ -1,0 +1,25 @@
+package io.grove.server.accidents;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The campaign; short, unless the system properties of {@link Campaign.Options} say otherwise. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "other systems have only one loopback address")
+class AccidentsTest {
+    @Test
+    void noAccidentBreaksAPromise(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws Exception {
+        CampaignRun run = CampaignRun.in(folder, Map.of(), line -> false);
+
+        assertThat(run.failures())
+                .as("failed histories; their folders and the log of all members are in %s", folder)
+                .isEmpty();
+        assertThat(run.exitCode()).as(String.join("\n", run.output())).isZero();
+    }
+}

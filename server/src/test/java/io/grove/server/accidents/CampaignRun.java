@@ -1,0 +1,64 @@
+package io.grove.server.accidents;
+
+import java.io.BufferedReader;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/**
+ * A {@link Campaign} that has run in a process of its own.
+ *
+ * @param exitCode 0 if it has run to its end, and no history has failed
+ * @param output its lines; the last one has the figures
+ */
+record CampaignRun(int exitCode, List<String> output) {
+    /**
+     * Runs a campaign, and prints its output.
+     *
+     * @param folder for its files; classes in its subfolder {@code classes} replace those of the product
+     * @param options system properties, without {@code accidents.}; those of this process take precedence
+     * @param isEnough whether a line of the output shall end the campaign
+     */
+    static CampaignRun in(Path folder, Map<String, String> options, Predicate<String> isEnough)
+            throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-ea",
+                "-Xmx2g",
+                "-Xmn512m",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-cp",
+                folder.resolve("classes") + File.pathSeparator + System.getProperty("java.class.path")));
+        options.forEach((key, value) -> command.add("-Daccidents." + key + "=" + value));
+        System.getProperties().stringPropertyNames().stream()
+                .filter(key -> key.startsWith("accidents."))
+                .forEach(key -> command.add("-D" + key + "=" + System.getProperty(key)));
+        command.addAll(List.of(Campaign.class.getName(), folder.toString()));
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
+            List<String> output = new ArrayList<>();
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                System.out.println(line);
+                output.add(line);
+                if (isEnough.test(line)) {
+                    process.destroyForcibly();
+                    break;
+                }
+            }
+            return new CampaignRun(process.waitFor(), output);
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    /** The first line of each failure: its seed, the accident, and the broken promise. */
+    List<String> failures() {
+        return output.stream().filter(line -> line.startsWith("FAILED ")).toList();
+    }
+}

@@ -1,0 +1,217 @@
+package io.grove.server.accidents;
+
+import static io.grove.server.accidents.Majorities.with;
+import static io.grove.server.accidents.Majorities.without;
+
+import io.grove.ratis.RatisNode;
+import io.grove.server.time.SystemTicker;
+import io.grove.server.time.Ticker;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Members start with wrong data folders, and the operator repairs that as docs/recovery.md says. The methods return
+ * whether the accident was possible.
+ *
+ * @param namesake the stopped machines of another ensemble with the same name and ids; none in some histories
+ */
+record FolderAccidents(Ensemble ensemble, Operator operator, Dice dice, Site namesake) {
+    /** Time for an election by members that have just started. */
+    private static final Duration ELECTION = Duration.ofSeconds(2);
+
+    /** The time for which a lone founder waits for calls before it begins an ensemble. */
+    private static final Duration LISTENING = Duration.ofSeconds(3);
+
+    /** A start that takes longer may have given up waiting for the answers of the others. */
+    private static final Duration ANSWERS = Duration.ofMillis(500);
+
+    /** Two members get each other's folders, and then their own again. */
+    boolean exchanged() {
+        List<Machine> members = dice.shuffled(ensemble.members());
+        if (members.size() < 2) {
+            return false;
+        }
+        List<Machine> both = members.subList(0, 2);
+        ensemble.crash(both);
+        ensemble.note("exchange the folders of " + both);
+        Folders.exchange(both.get(0).folder(), both.get(1).folder());
+        ensemble.mayEnd().addAll(both);
+        ensemble.start(both);
+        if (both.stream().anyMatch(Machine::runs)) {
+            ensemble.watch(ELECTION);
+            ensemble.crash(both);
+        }
+        Folders.exchange(both.get(0).folder(), both.get(1).folder());
+        ensemble.mayEnd().clear();
+        ensemble.start(both);
+        return true;
+    }
+
+    /** A voter loses its folder while the others run. */
+    boolean emptied() {
+        Optional<Machine> chosen = loser(machine -> !isLoneFounder(machine));
+        if (chosen.isEmpty()) {
+            return false;
+        }
+        Machine lost = chosen.get();
+        List<Machine> behind = leaveBehind(lost);
+        empty(lost);
+        operator.nameRunningMembers(lost);
+        ensemble.start(List.of(lost));
+        tempt(lost, behind);
+        return letIn(lost);
+    }
+
+    /**
+     * The founder, whose settings name only itself, loses its folder. Either all hosts reboot and it is the first one
+     * up, or the others run and its note is lost, too.
+     */
+    boolean founderEmptied() {
+        Optional<Machine> chosen = loser(FolderAccidents::isLoneFounder);
+        if (chosen.isEmpty()) {
+            return false;
+        }
+        Machine founder = chosen.get();
+        ensemble.start(ensemble.voters());
+        ensemble.settle();
+        empty(founder);
+        if (dice.oneIn(3)) {
+            ensemble.note("delete the note of " + founder);
+            Folders.delete(founder.folder().getParent());
+        } else {
+            ensemble.crash(ensemble.site().machines());
+        }
+        ensemble.start(List.of(founder));
+        ensemble.watch(LISTENING.plus(ELECTION));
+        return letIn(founder);
+    }
+
+    private static boolean isLoneFounder(Machine machine) {
+        return machine.named().size() == 1 && !machine.joins();
+    }
+
+    /** A voter gets a copy of its folder from this or an earlier accident, while the others run. */
+    boolean old() {
+        Optional<Machine> chosen =
+                loser(machine -> Files.exists(machine.copy())).or(() -> loser(machine -> true));
+        if (chosen.isEmpty()) {
+            return false;
+        }
+        Machine lost = chosen.get();
+        if (!Files.exists(lost.copy())) {
+            ensemble.crash(List.of(lost));
+            ensemble.note("copy the folder of " + lost);
+            Folders.copy(lost.folder(), lost.copy());
+        }
+        ensemble.start(ensemble.voters());
+        ensemble.settle();
+        List<Machine> behind = leaveBehind(lost);
+        awaitRemembered(lost);
+        spoil(lost, "put the old copy back for ");
+        Folders.copy(lost.copy(), lost.folder());
+        if (dice.oneIn(2)) {
+            Folders.delete(lost.copy());
+        }
+        if (isNoticed(lost)) {
+            tempt(lost, behind);
+        } else {
+            empty(lost);
+        }
+        return letIn(lost);
+    }
+
+    /** The docs promise nothing unless a running member remembers a write that the copy lacks. */
+    private void awaitRemembered(Machine lost) {
+        long index = lost.log().orElseThrow().status().committedIndex();
+        ensemble.await(
+                Promise.SOUND_MEMBERS_SERVE,
+                () -> "no member knows that " + lost + " has entry " + index,
+                () -> without(ensemble.voters(), List.of(lost)).stream()
+                        .flatMap(other -> other.log().stream())
+                        .anyMatch(log -> log.committed().getOrDefault(lost.memberId(), -1L) > index));
+    }
+
+    private boolean isNoticed(Machine lost) {
+        Ticker ticker = new SystemTicker();
+        // The copy may name only members that have left since.
+        lost.configure(ensemble.members(), true);
+        long begun = ticker.nanos();
+        ensemble.start(List.of(lost));
+        boolean isNoticed = lost.log().filter(RatisNode::isAdmitted).isEmpty();
+        if (!isNoticed && ticker.nanos() - begun < ANSWERS.toNanos()) {
+            throw Promise.WRONG_FOLDERS_ARE_NOTICED.broken(lost + " takes part with an old copy of its folder");
+        }
+        return isNoticed;
+    }
+
+    /** A voter gets the folder that it had in another ensemble with the same name and ids, which has a longer log. */
+    boolean ofNamesake() {
+        Optional<Machine> chosen = loser(machine -> namesake.find(machine.id()).isPresent());
+        if (chosen.isEmpty()) {
+            return false;
+        }
+        Machine lost = chosen.get();
+        List<Machine> behind = leaveBehind(lost);
+        spoil(lost, "mount the namesake's folder for ");
+        Folders.copy(namesake.find(lost.id()).orElseThrow().folder(), lost.folder());
+        List<Machine> others = without(ensemble.voters(), List.of(lost));
+        if (dice.oneIn(2)) {
+            ensemble.start(others);
+        }
+        ensemble.start(List.of(lost));
+        tempt(lost, behind);
+        ensemble.start(others);
+        ensemble.await(Promise.WRONG_FOLDERS_ARE_NOTICED, () -> lost + " runs with the namesake's folder", () -> {
+            ensemble.watch(Duration.ZERO);
+            return !lost.runs();
+        });
+        return letIn(lost);
+    }
+
+    /** A voter without which the others are a majority. */
+    private Optional<Machine> loser(Predicate<Machine> suits) {
+        List<Machine> voters = ensemble.voters();
+        return dice.oneOf(voters.stream()
+                .filter(voter -> voters.size() > 2 && suits.test(voter))
+                .toList());
+    }
+
+    /** Crashes as many other voters as the ensemble survives, and writes without them; returns those. */
+    private List<Machine> leaveBehind(Machine lost) {
+        List<Machine> voters = ensemble.voters();
+        List<Machine> others =
+                dice.shuffled(without(voters, with(ensemble.leader().stream().toList(), List.of(lost))));
+        List<Machine> behind = without(voters, Majorities.of(voters).thinned(voters, others));
+        ensemble.start(without(voters, behind));
+        ensemble.crash(behind);
+        ensemble.settle();
+        return behind;
+    }
+
+    private void spoil(Machine lost, String how) {
+        ensemble.crash(List.of(lost));
+        ensemble.note(how + lost);
+        ensemble.mayEnd().add(lost);
+    }
+
+    private void empty(Machine lost) {
+        spoil(lost, "empty the folder of ");
+        Folders.delete(lost.folder());
+    }
+
+    /** Only the member with the wrong folder and those that lack writes run: with its vote they would lose these. */
+    private void tempt(Machine lost, List<Machine> behind) {
+        if (lost.runs()) {
+            ensemble.runOnly(with(behind, List.of(lost)));
+            ensemble.watch(ELECTION);
+        }
+    }
+
+    private boolean letIn(Machine lost) {
+        operator.make(Change.letIn(ensemble, lost), dice.oneIn(2));
+        return true;
+    }
+}

@@ -1,0 +1,96 @@
+package io.grove.server.accidents;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.util.CodeInjectionForTesting;
+
+/**
+ * Raft's requests between all members of this process, seen where Ratis receives them. Members of all histories have
+ * different ids. Thread-safe.
+ */
+final class Links {
+    private final Set<String> cutOff = ConcurrentHashMap.newKeySet();
+    /** By the id of each member that takes part in a change. */
+    private final Map<String, Trap> traps = new ConcurrentHashMap<>();
+
+    private final Map<String, InstallSnapshotRequestProto> firstParts = new ConcurrentHashMap<>();
+
+    /** Takes Ratis's hooks for tests, which exist once in a process. */
+    Links() {
+        hook("requestVote", (to, from, details) -> pass(from, to));
+        hook("startLeaderElection", (to, from, details) -> pass(from, to));
+        hook("installSnapshot", (to, from, details) -> part(from, to, (InstallSnapshotRequestProto) details[0]));
+        hook("appendEntries", (to, from, details) -> append(from, to, (AppendEntriesRequestProto) details[1]));
+        // The entries are on their way to the disk, and the answer is lost.
+        hook("appendEntries.logComplete", (to, from, details) -> pass(to, to));
+    }
+
+    private interface Hook {
+        void receives(String to, String from, Object[] details);
+    }
+
+    private static void hook(String request, Hook hook) {
+        CodeInjectionForTesting.put("RaftServerImpl." + request, (to, from, details) -> {
+            hook.receives(String.valueOf(to), String.valueOf(from), details);
+            return true;
+        });
+    }
+
+    private void pass(String from, String to) {
+        if (cutOff.contains(from) || cutOff.contains(to)) {
+            throw new Lost();
+        }
+    }
+
+    private void append(String from, String to, AppendEntriesRequestProto request) {
+        pass(from, to);
+        Trap trap = traps.get(to);
+        if (trap != null && !trap.passes(to, request.getEntriesList())) {
+            throw new Lost();
+        }
+    }
+
+    private void part(String from, String to, InstallSnapshotRequestProto request) {
+        pass(from, to);
+        if (request.getSnapshotChunk().getRequestIndex() == 0) {
+            firstParts.putIfAbsent(to, request);
+        }
+        Trap trap = traps.get(to);
+        if (trap != null) {
+            trap.fills(to);
+        }
+    }
+
+    /** From now on the member sends and receives nothing. It has to be stopped before {@link #connect}. */
+    void cut(String id) {
+        cutOff.add(id);
+    }
+
+    void connect(String id) {
+        cutOff.remove(id);
+    }
+
+    void set(Trap trap) {
+        trap.members().forEach(id -> traps.put(id, trap));
+    }
+
+    void remove(Trap trap) {
+        trap.members().forEach(traps::remove);
+    }
+
+    /** The earliest part of a snapshot that each member has received; the caller removes what it has used. */
+    Map<String, InstallSnapshotRequestProto> firstParts() {
+        return firstParts;
+    }
+
+    private static final class Lost extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        Lost() {
+            super("the campaign has lost this message", null, false, false);
+        }
+    }
+}

@@ -1,0 +1,208 @@
+package io.grove.server.accidents;
+
+import io.grove.ratis.RatisNode;
+import io.grove.replication.MemberId;
+import io.grove.server.GroveServer;
+import io.grove.server.ServerStartException;
+import io.grove.server.config.ConfigException;
+import io.grove.server.config.ConfigLoader;
+import io.grpc.ManagedChannel;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import java.lang.reflect.Field;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A host with a name, an address and a disk, on which one member runs or not. One thread changes it; any may look. */
+final class Machine {
+    private final Site site;
+    private final String id;
+    private String address;
+    private List<Machine> named = List.of(this);
+    private boolean joins;
+    private volatile @Nullable Run run;
+    private String lastEnd = "";
+
+    /** One start of the member. */
+    private record Run(GroveServer server, RatisNode log, ManagedChannel channel, AtomicReference<String> end) {}
+
+    Machine(Site site, String id) {
+        this.site = site;
+        this.id = id;
+        this.address = site.hosts().newAddress();
+    }
+
+    String id() {
+        return id;
+    }
+
+    MemberId memberId() {
+        return new MemberId(id);
+    }
+
+    String name() {
+        return id + "." + site.domain();
+    }
+
+    String address() {
+        return address;
+    }
+
+    /** Counts from the next start. */
+    void moveTo(String newAddress) {
+        address = newAddress;
+    }
+
+    String peerAddress() {
+        return name() + ":" + site.hosts().peerPort();
+    }
+
+    /** The data folder; what a member writes beside it stays on this machine. */
+    Path folder() {
+        return site.folder().resolve(id).resolve("data");
+    }
+
+    /** Where the operator keeps a copy of the data folder. */
+    Path copy() {
+        return site.folder().resolve("copies").resolve(id);
+    }
+
+    /** Sets {@code members}, to these and this one, and {@code join}. */
+    void configure(Collection<Machine> members, boolean isJoining) {
+        named = Stream.concat(Stream.of(this), members.stream()).distinct().toList();
+        joins = isJoining;
+    }
+
+    List<Machine> named() {
+        return named;
+    }
+
+    boolean joins() {
+        return joins;
+    }
+
+    /** Starts the member; returns whether it runs, or else {@link #lastEnd} says why not. */
+    boolean start() {
+        site.hosts().publish(name(), address);
+        site.links().connect(id);
+        AtomicReference<String> end = new AtomicReference<>("");
+        try {
+            GroveServer server =
+                    new GroveServer(ConfigLoader.load(flags(), Map.of()).config(), ended -> {
+                        end.compareAndSet("", ended.reason());
+                    });
+            server.start();
+            ManagedChannel channel = NettyChannelBuilder.forAddress(
+                            new InetSocketAddress(address, site.hosts().clientPort()))
+                    .usePlaintext()
+                    .build();
+            run = new Run(server, logOf(server), channel, end);
+            lastEnd = "";
+            return true;
+        } catch (ServerStartException e) {
+            lastEnd = String.valueOf(e.getMessage());
+            return false;
+        } catch (ConfigException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private List<String> flags() {
+        Hosts hosts = site.hosts();
+        String ports = ":" + hosts.clientPort() + ":" + hosts.peerPort() + ":" + hosts.raftPort();
+        List<String> flags = new ArrayList<>(site.flags());
+        flags.addAll(List.of(
+                "--member=" + id,
+                "--members="
+                        + named.stream()
+                                .map(member -> member.id + "=" + member.name() + ports)
+                                .collect(Collectors.joining(",")),
+                "--join=" + joins,
+                "--data=" + folder(),
+                "--listen.host=" + address));
+        return flags;
+    }
+
+    /** The campaign looks at member lists very often, and the API does not say whether one is committed. */
+    private static RatisNode logOf(GroveServer server) {
+        try {
+            Field field = GroveServer.class.getDeclaredField("log");
+            field.setAccessible(true);
+            return (RatisNode) field.get(server);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Stops the member after it was cut off, so it hands nothing over and answers no more requests of Raft. */
+    void crash() {
+        site.links().cut(id);
+        stop();
+        site.links().connect(id);
+    }
+
+    /** Stops the member as SIGTERM does. */
+    void stop() {
+        Run ending = run;
+        if (ending != null) {
+            run = null;
+            ending.channel().shutdownNow();
+            ending.server().close();
+        }
+    }
+
+    /** Stops a member that has said that it cannot continue, as its process would end; returns whether it has. */
+    boolean hasJustEnded() {
+        Run now = run;
+        if (now == null || now.end().get().isEmpty()) {
+            return false;
+        }
+        lastEnd = now.end().get();
+        crash();
+        return true;
+    }
+
+    /** Why the member has ended by itself or refused its last start; empty if it has not. */
+    String lastEnd() {
+        return lastEnd;
+    }
+
+    boolean runs() {
+        return run != null;
+    }
+
+    boolean isReady() {
+        return Optional.ofNullable(run).filter(now -> now.server().isReady()).isPresent();
+    }
+
+    /** The member's part in consensus, while it runs. */
+    Optional<RatisNode> log() {
+        return Optional.ofNullable(run).map(Run::log);
+    }
+
+    /** A client's connection to the member, while it runs. */
+    Optional<ManagedChannel> channel() {
+        return Optional.ofNullable(run).map(Run::channel);
+    }
+
+    /** A line for the report of a broken promise. */
+    String state() {
+        return id + " at " + address + ": "
+                + log().map(log -> (isReady() ? "ready" : "not ready") + ", admitted=" + log.isAdmitted() + ", "
+                                + log.status() + ", " + Site.text(log.membership()))
+                        .orElse("down " + lastEnd);
+    }
+
+    @Override
+    public String toString() {
+        return id;
+    }
+}

@@ -1,0 +1,31 @@
+package io.grove.server.accidents;
+
+/** What must hold in every history. */
+enum Promise {
+    /** A linearizable read at any member returns every acknowledged write, and only a majority acknowledges one. */
+    NO_WRITE_IS_LOST,
+    /** No member serves the data of another ensemble, and later writes have larger zxids. */
+    ONE_ENSEMBLE_SERVES,
+    /** A majority of the current voters that runs elects a leader, which takes a write. */
+    A_MAJORITY_ELECTS,
+    /** While there is a leader, each running member with a sound folder serves, and has the leader's member list. */
+    SOUND_MEMBERS_SERVE,
+    /** A change that the docs allow is made when the operator repeats its command. */
+    CHANGES_ARE_MADE,
+    /** A member notices an old copy of its folder, or a folder of another ensemble, if the others run. */
+    WRONG_FOLDERS_ARE_NOTICED;
+
+    /** The error that ends a history. */
+    Broken broken(String how) {
+        return new Broken(this + ": " + how);
+    }
+
+    /** A promise was broken; the message begins with its name. */
+    static final class Broken extends AssertionError {
+        private static final long serialVersionUID = 1;
+
+        private Broken(String message) {
+            super(message);
+        }
+    }
+}

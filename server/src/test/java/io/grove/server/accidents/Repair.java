@@ -1,0 +1,106 @@
+package io.grove.server.accidents;
+
+import java.util.List;
+import java.util.Set;
+
+/** A part of the product without which the campaign has to fail, and the edits of its source that switch it off. */
+@SuppressWarnings("ImmutableEnumChecker") // The collections cannot be changed.
+enum Repair {
+    /** Lives of an ensemble with the same name and ids are told apart. */
+    ENSEMBLE_ID(
+            List.of(Accident.FOLDER_OF_NAMESAKE),
+            Set.of(Promise.ONE_ENSEMBLE_SERVES, Promise.NO_WRITE_IS_LOST, Promise.SOUND_MEMBERS_SERVE),
+            core("replication/Identity", "if (own.isEmpty()) {", "if (true) {")),
+    /** A member ends when a majority says that its folder is of another ensemble. */
+    FOREIGN_FOLDER_REFUSED(
+            List.of(Accident.FOLDER_OF_NAMESAKE),
+            Set.of(Promise.WRONG_FOLDERS_ARE_NOTICED),
+            server("members/Belonging", "if (!countsOnSelf || ", "if (true || ")),
+    /** An answer counts only for the member that gave it. The greeting, the receiver and the leader check that. */
+    RIGHT_MEMBER_ANSWERS(
+            List.of(Accident.ADDRESS_REUSED),
+            Set.of(Promise.NO_WRITE_IS_LOST),
+            core("replication/Recognition", "wanted -> wanted.is(found)", "wanted -> true"),
+            core("ratis/transport/Admissions", "!head.getReplyId().equals(division.getId().toByteString())", "false"),
+            core("ratis/transport/Handshake", "!answer.getReplyId().equals(asked.toByteString())", "false")),
+    /** A name is looked up again although something accepts connections at the old address. */
+    NAME_LOOKED_UP_AGAIN(
+            List.of(Accident.STRANGER),
+            Set.of(Promise.SOUND_MEMBERS_SERVE, Promise.A_MAJORITY_ELECTS),
+            core("ratis/transport/PeerAddress", "InetSocketAddress address = resolver.resolve(name);", """
+                    InetSocketAddress address = known;
+                    try (java.net.Socket socket = new java.net.Socket()) {
+                        socket.connect(address);
+                    } catch (IOException | IllegalArgumentException e) {
+                        address = resolver.resolve(name);
+                    }
+                    """)),
+    /** A lone founder that was grown asks the members in its note. */
+    FOUNDER_HAS_NOTE(
+            List.of(Accident.FOUNDER_EMPTIED),
+            Set.of(Promise.ONE_ENSEMBLE_SERVES, Promise.NO_WRITE_IS_LOST),
+            server("members/Newcomer", "rules.restores() ? List.of() : folder.note().read()", "List.of()")),
+    /** A member votes for a candidate that its old member list does not have. */
+    VOTE_BEYOND_LIST(
+            List.of(Accident.REPLACE, Accident.OTHER_MAJORITY),
+            Set.of(Promise.A_MAJORITY_ELECTS),
+            core("ratis/transport/Votes", "if (!areVoters && ", "if (false && ")),
+    /** A voter of only one half of a joint list takes part in elections after a restart. */
+    JOINT_LIST_ELECTS(
+            List.of(Accident.ADD, Accident.REMOVE),
+            Set.of(Promise.A_MAJORITY_ELECTS),
+            core("ratis/transport/Candidacy", "if (isUpToDate()) {", "if (true) {")),
+    /** A dead member that was added as a listener does not block the next addition. */
+    LISTENERS_CATCH_UP(
+            List.of(Accident.ADD, Accident.REPLACE, Accident.OTHER_MAJORITY),
+            Set.of(Promise.CHANGES_ARE_MADE),
+            core("ratis/inside/CaughtUpMarks", "if (!unmarked(division).isEmpty()) {", "if (false) {")),
+    /** A part of a snapshot that is refused leaves the member list as it is. */
+    LATE_PART_KEEPS_LIST(
+            List.of(Accident.REPLACE, Accident.LATE_SNAPSHOT),
+            Set.of(Promise.SOUND_MEMBERS_SERVE),
+            core(
+                    "ratis/transport/SnapshotList",
+                    "part.toBuilder().clearLastRaftConfigurationLogEntryProto().build()",
+                    "part"));
+
+    private final List<Accident> accidents;
+    private final Set<Promise> promises;
+    private final List<Edit> edits;
+
+    /**
+     * Replaces the one place with a text in a source file.
+     *
+     * @param file from the root of the repository
+     */
+    record Edit(String file, String from, String to) {}
+
+    Repair(List<Accident> accidents, Set<Promise> promises, Edit... edits) {
+        this.accidents = accidents;
+        this.promises = promises;
+        this.edits = List.of(edits);
+    }
+
+    private static Edit core(String type, String from, String to) {
+        return new Edit("ratis-statemachine/src/main/java/io/grove/" + type + ".java", from, to);
+    }
+
+    private static Edit server(String type, String from, String to) {
+        return new Edit("server/src/main/java/io/grove/server/" + type + ".java", from, to);
+    }
+
+    /** The accidents that find the fault. */
+    List<Accident> accidents() {
+        return accidents;
+    }
+
+    /** Whether a line of a campaign reports that one of them has broken a promise that this repair guards. */
+    boolean isShownBy(String line) {
+        return promises.stream()
+                .anyMatch(promise -> accidents.stream().anyMatch(one -> line.contains(one + ": " + promise + ":")));
+    }
+
+    List<Edit> edits() {
+        return edits;
+    }
+}
