@@ -78,6 +78,12 @@ final class Campaign implements AutoCloseable {
     /** Runs all rounds. */
     Report run() throws InterruptedException, EnsembleException, TimeoutException, IOException {
         equipment.mountDisks(plan.themes());
+        if (equipment.hasDisks()) {
+            story.accept("disks: " + equipment.disks().describe());
+            if (!Disks.hasXfs()) {
+                story.accept("left out: xfs, which needs mkfs.xfs of xfsprogs and a kernel with xfs");
+            }
+        }
         members.startAll(Deadline.after(START_PATIENCE));
         List<Theme> cycle = cycle();
         Deadline deadline = Deadline.after(plan.length());

@@ -32,7 +32,8 @@ import picocli.CommandLine.Option;
             "Starts members as processes, each in its own network where that is possible, and injects faults while"
                     + " clients work: rounds with one kind of fault, then one with all, again and again. The results of"
                     + " the clients are recorded, and checked after each round. Stops at the first violation.",
-            "Some faults need root, loop devices, iproute2, nftables or libfaketime, and are left out without."
+            "Some faults need root, loop devices, xfsprogs, iproute2, nftables or libfaketime, and are left out"
+                    + " without."
         },
         footer = {"", "Exit codes: 0 every promise held, 1 one did not (history and logs are kept), 2 usage."})
 public final class ChaosCommand implements Callable<Integer> {

@@ -10,20 +10,22 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * A separate file system for the data of each member, in a file, which can be filled, frozen, and lose power. While it
- * is frozen, a process that writes to it cannot even be killed. Thread-safe.
+ * is frozen, a process that writes to it cannot even be killed. Members have xfs and ext4 in turn, or all ext4 on a
+ * machine without xfs. Thread-safe.
  */
 final class Disks implements AutoCloseable {
     private static final long SIZE_BYTES = 512L << 20;
     private static final int BLOCK_BYTES = 64 << 10;
     /**
-     * Ext4's way to test power failures: after this call nothing reaches the device, neither data nor journal
-     * (EXT4_IOC_SHUTDOWN with EXT4_GOING_FLAGS_NOLOGFLUSH). Just before it, the same process writes a file that must be
-     * lost: a little earlier, the system might write it to the device by itself. A full disk has no space for this
-     * file.
+     * The way of ext4 and xfs to test power failures: after this call nothing reaches the device, neither data nor
+     * journal (EXT4_IOC_SHUTDOWN or XFS_IOC_GOINGDOWN, with the flag NOLOGFLUSH). Just before it, the same process
+     * writes a file that must be lost: a little earlier, the system might write it to the device by itself. A full disk
+     * has no space for this file.
      */
     private static final String SHUTDOWN = "open(F, '<', $ARGV[0]) or die $!; open(C, '>', $ARGV[1])"
             + " and syswrite(C, 'x' x $ARGV[2]);"
@@ -42,6 +44,21 @@ final class Disks implements AutoCloseable {
                 && Files.exists(Path.of("/dev/loop-control"))
                 && Stream.of("mount", "mkfs.ext4", "fsfreeze", "fallocate", "perl")
                         .allMatch(Tool::has);
+    }
+
+    /** Whether this machine has the tools for xfs, and a kernel with it or with its module. */
+    static boolean hasXfs() {
+        Path module = Path.of("/lib/modules", System.getProperty("os.version"), "kernel/fs/xfs");
+        return Tool.has("mkfs.xfs") && (Files.exists(Path.of("/sys/fs/xfs")) || Files.exists(module));
+    }
+
+    /** The file system of each member, as text. */
+    String describe() {
+        return layout.ids().stream().map(id -> id + " " + fileSystem(id)).collect(Collectors.joining(", "));
+    }
+
+    private String fileSystem(String id) {
+        return layout.ids().indexOf(id) % 2 == 0 && hasXfs() ? "xfs" : "ext4";
     }
 
     static Disks mount(EnsembleLayout layout) throws EnsembleException {
@@ -77,8 +94,12 @@ final class Disks implements AutoCloseable {
         Files.createDirectories(layout.dataFolder(id));
         String image = layout.folder(id).resolve("disk").toString();
         Tool.run("fallocate", "-l", Long.toString(SIZE_BYTES), image);
-        // Without the space reserved for root, because the members run as root.
-        Tool.run("mkfs.ext4", "-q", "-F", "-m", "0", image);
+        if (fileSystem(id).equals("xfs")) {
+            Tool.run("mkfs.xfs", "-q", "-f", image);
+        } else {
+            // Without the space reserved for root, because the members run as root.
+            Tool.run("mkfs.ext4", "-q", "-F", "-m", "0", image);
+        }
         mountImage(id);
         mounted.add(id);
     }
