@@ -1,11 +1,8 @@
 package io.grove.server.endpoint.grpc.json;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.Descriptors;
-import com.google.protobuf.DynamicMessage;
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import com.google.protobuf.util.JsonFormat;
+import io.grove.server.session.RefusalReason;
 import io.grpc.Attributes;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -66,8 +63,10 @@ final class JsonCall<T, R> extends ServerCall<T, R> {
         ByteString request;
         try {
             request = parse(json);
-        } catch (InvalidProtocolBufferException e) {
-            end(Status.INVALID_ARGUMENT.withDescription("the body is not a valid request: " + why(e)), "BAD_ARGUMENTS");
+        } catch (JsonRequest.InvalidException e) {
+            RefusalReason reason = e.refusal().reason();
+            Status status = reason == RefusalReason.TOO_LARGE ? Status.RESOURCE_EXHAUSTED : Status.INVALID_ARGUMENT;
+            end(status.withDescription(e.getMessage()), reason.name());
             return;
         }
         ServerCall.Listener<T> events = Objects.requireNonNull(listener);
@@ -80,28 +79,10 @@ final class JsonCall<T, R> extends ServerCall<T, R> {
         }
     }
 
-    private ByteString parse(ByteString json) throws InvalidProtocolBufferException {
+    private ByteString parse(ByteString json) throws JsonRequest.InvalidException {
         ProtoMethodDescriptorSupplier schema =
                 (ProtoMethodDescriptorSupplier) Objects.requireNonNull(method.getSchemaDescriptor());
-        Descriptors.Descriptor type = schema.getMethodDescriptor().getInputType();
-        DynamicMessage.Builder message = DynamicMessage.newBuilder(type);
-        if (json.isEmpty()) {
-            throw new InvalidProtocolBufferException("it is empty; the least is {}");
-        }
-        if (!json.isValidUtf8()) {
-            throw new InvalidProtocolBufferException("not in UTF-8");
-        }
-        JsonFormat.parser().merge(json.toStringUtf8(), message);
-        return message.build().toByteString();
-    }
-
-    /** What is wrong, without the hints of the parser for programmers. */
-    private static String why(InvalidProtocolBufferException problem) {
-        Throwable origin = problem;
-        while (origin.getCause() != null) {
-            origin = origin.getCause();
-        }
-        return String.valueOf(origin.getMessage()).lines().findFirst().orElse("");
+        return JsonRequest.toBinary(json, schema.getMethodDescriptor().getInputType());
     }
 
     private void end(Status status, String reason) {

@@ -1,0 +1,54 @@
+package io.grove.server.endpoint.grpc.json;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.code_intelligence.jazzer.junit.FuzzTest;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.util.JsonFormat;
+import io.grove.api.v1.ConnectRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Any bytes as a body: refused, or read as protobuf's own parser reads them. */
+class JsonRequestFuzzTest {
+    /** It contains nearly all other requests. */
+    private static final Descriptor TYPE = ConnectRequest.getDescriptor();
+
+    static List<byte[]> seeds() throws InvalidProtocolBufferException {
+        Random random = new Random(1);
+        List<byte[]> seeds = new ArrayList<>();
+        for (int i = 0; i < 20; i++) {
+            seeds.add(JsonFormat.printer()
+                    .omittingInsignificantWhitespace()
+                    .print(JsonRequestTest.filled(TYPE, random))
+                    .getBytes(UTF_8));
+        }
+        return seeds;
+    }
+
+    @MethodSource("seeds")
+    @FuzzTest
+    void isRefusedOrReadAsByProtobuf(byte[] body) throws InvalidProtocolBufferException {
+        DynamicMessage read;
+        try {
+            read = DynamicMessage.parseFrom(TYPE, JsonRequest.toBinary(ByteString.copyFrom(body), TYPE));
+        } catch (JsonRequest.InvalidException refused) {
+            assertThat(refused.refusal().message()).hasSizeBetween(1, 500);
+            return;
+        }
+        DynamicMessage.Builder expected = DynamicMessage.newBuilder(TYPE);
+        try {
+            JsonFormat.parser().merge(new String(body, UTF_8), expected);
+        } catch (InvalidProtocolBufferException stricter) {
+            // It refuses a few harmless spellings, such as zero with a huge exponent.
+            return;
+        }
+        assertThat(read.toByteString()).isEqualTo(expected.build().toByteString());
+    }
+}
