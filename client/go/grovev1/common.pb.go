@@ -858,7 +858,8 @@ type ReadOptions struct {
 	MinZxid int64 `protobuf:"varint,2,opt,name=min_zxid,json=minZxid,proto3" json:"min_zxid,omitempty"`
 	// When present: answer from the state at this zxid. Members keep past states for a while (`history.states.max`). A
 	// state that is no longer kept is refused with COMPACTED; for a future one the member waits as for `min_zxid`. The
-	// access control lists of that state apply. Such a read cannot register a watch. Not allowed within a commit.
+	// caller needs the permission both in that state and now; a deleted znode keeps its last access control list. Such a
+	// read cannot register a watch. Not allowed within a commit.
 	AtZxid        *int64 `protobuf:"varint,3,opt,name=at_zxid,json=atZxid,proto3,oneof" json:"at_zxid,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -10,6 +10,7 @@ import io.grove.replication.MemberId;
 import io.grove.replication.ReplicatedLog;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
+import io.grove.server.past.KeptState;
 import io.grove.server.session.ActivityReport;
 import io.grove.server.session.ActivityReporter;
 import io.grove.server.session.Confirmation;
@@ -104,7 +105,7 @@ public final class MemberCore {
         history = new ChangeHistory(
                 new ChangeHistory.Limits(
                         config.get(Settings.HISTORY_CHANGES_MAX), config.get(Settings.HISTORY_BYTES_MAX)),
-                roots::at);
+                roots::view);
         state = new LocalState(watches, history, roots, ports.ticker());
         writes = new WritePath(state, ports.scheduler(), ports.ticker());
         clock = new LogClock(ports.ticker());
@@ -354,7 +355,7 @@ public final class MemberCore {
     }
 
     /** The recent states that this member keeps, the current one included; oldest first. */
-    public List<MachineState> recentStates() {
+    public List<KeptState> recentStates() {
         return roots.all();
     }
 

@@ -2,6 +2,7 @@ package io.grove.server.pipeline;
 
 import io.grove.machine.MachineState;
 import io.grove.server.metrics.Overload;
+import io.grove.server.past.KeptState;
 import io.grove.server.read.Query;
 import io.grove.server.read.QueryCost;
 import io.grove.server.read.QueryReader;
@@ -30,19 +31,20 @@ final class ReadPath {
     AimedRead aim(MachineState current, Request.Read read, Viewer viewer) {
         boolean isPast = read.options().atZxid().isPresent();
         long zxid = read.options().atZxid().orElse(current.zxid());
-        MachineState state = zxid == current.zxid() ? current : roots.at(zxid);
-        return state == null
+        KeptState kept = zxid == current.zxid() ? KeptState.present(current) : roots.view(zxid);
+        return kept == null
                 ? new AimedRead(current, false, 0, present -> compacted(zxid))
                 : new AimedRead(
-                        state,
+                        kept.state(),
                         isPast,
-                        QueryCost.of(state, read.query(), viewer),
-                        settled -> reply(settled, read.query(), viewer));
+                        QueryCost.of(kept.state(), read.query(), viewer),
+                        settled -> reply(kept, read.query(), viewer));
     }
 
     /** Pins the state if there are more pages, because the client will request them. */
-    private Reply reply(MachineState state, Query query, Viewer viewer) {
-        Reply reply = QueryReader.read(state, query, viewer);
+    private Reply reply(KeptState kept, Query query, Viewer viewer) {
+        MachineState state = kept.state();
+        Reply reply = QueryReader.read(kept, query, viewer);
         boolean isFirst = !(query instanceof Query.Paged paged) || paged.page().token() == null;
         if (!hasMore(reply)) {
             if (!isFirst) {

@@ -50,7 +50,7 @@ final class ChildrenReader {
                         znode, PageToken.behind(reading.state(), query, last).text());
             }
             last = name;
-            if (isListed && !reading.viewer().mayList(query.detail(), child)) {
+            if (isListed && !mayList(name, child)) {
                 return Reply.Refusal.noAuth(Permission.READ, query.path().child(name));
             }
             if (isListed) {
@@ -58,6 +58,11 @@ final class ChildrenReader {
             }
         }
         return reply(znode, "");
+    }
+
+    /** Whether the caller, who may read the parent, may list a child with the requested detail. */
+    private boolean mayList(String name, Znode child) {
+        return query.detail() == Query.Detail.NAME || reading.mayRead(query.path().child(name), child);
     }
 
     /** The children behind the beginning of the selection and behind the page before. */

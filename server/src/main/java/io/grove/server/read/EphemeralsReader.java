@@ -22,7 +22,7 @@ final class EphemeralsReader {
         if (reading.state().sessions().find(session) == null) {
             return Reply.Refusal.of(RefusalReason.SESSION_EXPIRED, "session " + session + " does not exist");
         }
-        if (!session.equals(own) && !reading.viewer().isAdministrator(reading.state())) {
+        if (!session.equals(own) && !reading.isAdministrator()) {
             return Reply.Refusal.noAuth(Permission.ADMIN, SystemPaths.ZOOKEEPER);
         }
         PersistentSortedMap<ZnodePath, SessionId> all =

@@ -1,6 +1,8 @@
 package io.grove.server.read;
 
 import io.grove.machine.MachineState;
+import io.grove.server.past.KeptState;
+import io.grove.tree.Permission;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
@@ -22,24 +24,26 @@ public final class PastValues {
     public record Past(long zxid, long timeMs, @Nullable Znode znode) {}
 
     /**
-     * The values of a znode, newest first, the current one included. The access control list of each state counts for
-     * its value.
+     * The values of a znode that the viewer may read, newest first, the current one included.
      *
      * @param states recent states, oldest first
      */
-    public static List<Past> of(List<MachineState> states, ZnodePath path, Viewer viewer) {
+    public static List<Past> of(List<KeptState> states, ZnodePath path, Viewer viewer) {
         List<Past> values = new ArrayList<>();
-        Znode before = null;
-        for (MachineState state : states) {
-            Znode now = state.tree().find(path);
-            if (now == null) {
-                if (before != null && viewer.mayRead(before)) {
+        Znode shown = null;
+        for (KeptState kept : states) {
+            MachineState state = kept.state();
+            Znode znode = state.tree().find(path);
+            if (znode == null) {
+                if (shown != null) {
                     values.add(new Past(state.zxid(), state.timeMs(), null));
                 }
-            } else if ((before == null || now.mzxid() != before.mzxid()) && viewer.mayRead(now)) {
-                values.add(new Past(now.mzxid(), now.mtimeMs(), now));
+                shown = null;
+            } else if ((shown == null || znode.mzxid() != shown.mzxid())
+                    && kept.allows(viewer.caller(), Permission.READ, path, znode)) {
+                values.add(new Past(znode.mzxid(), znode.mtimeMs(), znode));
+                shown = znode;
             }
-            before = now;
         }
         Collections.reverse(values);
         return values;

@@ -49,7 +49,7 @@ public final class QueryCost {
 
     private static @Nullable Znode readable(MachineState state, Query.OfPath query, Viewer viewer) {
         Znode znode = state.tree().find(query.path());
-        return znode != null && viewer.mayRead(znode) ? znode : null;
+        return znode != null && viewer.isListedAsReader(znode) ? znode : null;
     }
 
     private static long ofChildren(MachineState state, Query.ListChildren list, Viewer viewer) {

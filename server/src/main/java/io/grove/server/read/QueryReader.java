@@ -1,6 +1,7 @@
 package io.grove.server.read;
 
 import io.grove.machine.MachineState;
+import io.grove.server.past.KeptState;
 import io.grove.server.session.RefusalReason;
 import io.grove.server.session.Reply;
 import io.grove.server.session.ReplyWeight;
@@ -19,9 +20,14 @@ public final class QueryReader {
 
     private QueryReader() {}
 
-    /** The reply to a query, or its refusal. */
-    public static Reply read(MachineState state, Query query, Viewer viewer) {
-        return read(new Reading(state, viewer, new PageBudget.Effort()), query);
+    /** The reply to a query on the present state, or its refusal. */
+    public static Reply read(MachineState present, Query query, Viewer viewer) {
+        return read(KeptState.present(present), query, viewer);
+    }
+
+    /** The same on a state that may be a past one. */
+    public static Reply read(KeptState kept, Query query, Viewer viewer) {
+        return read(new Reading(kept, viewer, new PageBudget.Effort()), query);
     }
 
     private static Reply read(Reading reading, Query query) {
@@ -71,7 +77,7 @@ public final class QueryReader {
         if (znode == null) {
             return new Reply.Existence(null);
         }
-        return reading.viewer().mayRead(znode)
+        return reading.mayRead(query.path(), znode)
                 ? new Reply.Existence(znode.stat())
                 : Reply.Refusal.noAuth(Permission.READ, query.path());
     }
@@ -85,12 +91,12 @@ public final class QueryReader {
         if (znode == null) {
             return Reply.Refusal.noNode(query.path());
         }
-        Viewer viewer = reading.viewer();
-        if (!viewer.maySeeAcl(znode)) {
+        boolean isComplete = reading.mayAdministrate(query.path(), znode);
+        if (!isComplete && !reading.mayRead(query.path(), znode)) {
             return Reply.Refusal.noAuth(Permission.READ, query.path());
         }
         return new Reply.AccessList(
-                viewer.mayAdministrate(znode) ? znode.acl() : znode.acl().masked(), znode.stat());
+                isComplete ? znode.acl() : znode.acl().masked(), znode.stat());
     }
 
     /** The answers that fit; TOO_LARGE for all after them. */

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Reads quotas. Their paths need not exist; then nothing is used of them, and there is no list that hides them. */
+/** Reads quotas. Their paths need not exist; then nothing is used of them. */
 final class QuotaReader {
     private final Reading reading;
     private final Query.ListQuotas query;
@@ -34,14 +34,30 @@ final class QuotaReader {
                     Map.of("path", query.path().value()),
                     -1);
         }
-        return isReadable(reading, query.path())
+        return isReadable(reading, query.path(), query.path())
                 ? usage(reading, query.path(), quota)
                 : Reply.Refusal.noAuth(Permission.READ, query.path());
     }
 
-    private static boolean isReadable(Reading reading, ZnodePath path) {
-        Znode znode = reading.find(path);
-        return znode == null || reading.viewer().mayRead(znode);
+    /**
+     * Whether the caller may read the znode at a path or, if it is missing, its nearest ancestor; and all znodes on the
+     * way from {@code top}, because the path contains the names of their children.
+     */
+    private static boolean isReadable(Reading reading, ZnodePath top, ZnodePath path) {
+        ZnodePath place = ZnodePath.ROOT;
+        Znode znode = reading.state().tree().root();
+        for (String name : path.names()) {
+            Znode child = znode.child(name);
+            if (child == null) {
+                break;
+            }
+            if (place.isWithin(top) && !reading.mayRead(place, znode)) {
+                return false;
+            }
+            place = place.child(name);
+            znode = child;
+        }
+        return reading.mayRead(place, znode);
     }
 
     private static Reply.QuotaUsage usage(Reading reading, ZnodePath path, Quota quota) {
@@ -75,16 +91,17 @@ final class QuotaReader {
                 // A sibling such as /a-b, which sorts between /a and /a/b.
                 continue;
             }
-            boolean isShown = isReadable(reading, path);
-            if (!(isShown ? budget.take(0, ReplyWeight.STAT_BYTES + ReplyWeight.of(path.value())) : budget.pass())) {
+            if (!isReadable(reading, query.path(), path)) {
+                // A page never ends here, because its token would contain this path. Only administrators add quotas.
+                continue;
+            }
+            if (!budget.take(0, ReplyWeight.STAT_BYTES + ReplyWeight.of(path.value()))) {
                 return new Reply.Quotas(
                         usages,
                         PageToken.behind(reading.state(), query, last.value()).text());
             }
             last = path;
-            if (isShown) {
-                usages.add(usage(reading, path, entry.getValue()));
-            }
+            usages.add(usage(reading, path, entry.getValue()));
         }
         return new Reply.Quotas(usages, "");
     }

@@ -62,7 +62,7 @@ final class ScanReader {
     /** Whether to show the descendants of a znode. */
     private boolean isEntered(Znode znode, ZnodePath path) {
         return path.depth() - query.path().depth() < depthMax()
-                && reading.viewer().mayRead(znode);
+                && reading.mayRead(path, znode);
     }
 
     private int depthMax() {
@@ -73,7 +73,7 @@ final class ScanReader {
         ZnodePath last = query.path();
         while (walk.advance()) {
             Znode znode = walk.znode();
-            boolean isShown = reading.viewer().mayRead(znode);
+            boolean isShown = reading.mayRead(walk.path(), znode);
             boolean hasRoom = isShown ? budget.take(dataBytes(znode), otherBytes(walk.path())) : budget.pass();
             if (!hasRoom) {
                 return new Reply.Scanned(

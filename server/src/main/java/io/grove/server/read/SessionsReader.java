@@ -17,7 +17,7 @@ final class SessionsReader {
     private SessionsReader() {}
 
     static Reply read(Reading reading, Query.ListSessions query) {
-        if (!reading.viewer().isAdministrator(reading.state())) {
+        if (!reading.isAdministrator()) {
             return Reply.Refusal.noAuth(Permission.ADMIN, SystemPaths.ZOOKEEPER);
         }
         PageToken token = query.page().token();

@@ -10,7 +10,7 @@ import java.util.function.BiConsumer;
 public final class VisibleEphemerals {
     private VisibleEphemerals() {}
 
-    /** Visits those at and below {@code top} that the viewer may read, like all znodes on the way to them. */
+    /** Visits those of the present state, at and below {@code top}, that the viewer may read, like all znodes on the way to them. */
     public static void forEach(MachineState state, ZnodePath top, Viewer viewer, BiConsumer<ZnodePath, Znode> action) {
         for (SessionId owner : state.sessions().ephemeralOwners()) {
             for (ZnodePath path : state.sessions().ephemerals(owner)) {
@@ -25,7 +25,7 @@ public final class VisibleEphemerals {
     private static boolean isVisible(MachineState state, ZnodePath top, ZnodePath path, Viewer viewer) {
         for (ZnodePath at = path; ; at = at.parent()) {
             Znode znode = state.tree().find(at);
-            if (znode == null || !viewer.mayRead(znode)) {
+            if (znode == null || !viewer.isListedAsReader(znode)) {
                 return false;
             }
             if (at.equals(top)) {

@@ -6,6 +6,8 @@ import io.grove.machine.MachineState;
 import io.grove.server.collection.Timeline;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
+import io.grove.server.past.Deletions;
+import io.grove.server.past.KeptState;
 import io.grove.server.session.ReplyWeight;
 import io.grove.server.time.Ticker;
 import io.grove.tree.Znode;
@@ -46,6 +48,7 @@ public final class RootHistory {
     private final long pinMs;
     private final Timeline<Kept> states = new Timeline<>();
     private final Map<Long, Pin> pins = new HashMap<>();
+    private final Deletions deletions = new Deletions();
 
     /** Bytes replaced in all states since the start, including those that are no longer kept. */
     private long replacedBytes;
@@ -86,6 +89,14 @@ public final class RootHistory {
         states.add(applied.next().zxid(), new Kept(applied.next(), replacedBytes));
         while (states.size() > statesMax || (bytes() > bytesMax && states.size() > 1)) {
             states.removeFirst();
+        }
+        recordDeletions(applied);
+    }
+
+    private void recordDeletions(Applied applied) {
+        deletions.record(applied.next().zxid(), applied.changes());
+        if (!deletions.isEmpty()) {
+            deletions.forgetUpTo(pins.keySet().stream().reduce(oldestZxid(), Math::min));
         }
     }
 
@@ -131,6 +142,7 @@ public final class RootHistory {
     synchronized void reset(MachineState state) {
         states.clear();
         pins.clear();
+        deletions.forgetUpTo(Long.MAX_VALUE);
         states.add(state.zxid(), new Kept(state, replacedBytes));
     }
 
@@ -144,10 +156,20 @@ public final class RootHistory {
         return pin == null ? null : pin.state();
     }
 
+    /** The same state for a client, whose access to it also depends on the present. */
+    public synchronized @Nullable KeptState view(long zxid) {
+        MachineState state = at(zxid);
+        return state == null ? null : view(state);
+    }
+
+    private KeptState view(MachineState state) {
+        return deletions.view(state, states.value(states.size() - 1).state());
+    }
+
     /** All states that are kept, apart from pinned ones; oldest first. */
-    public synchronized List<MachineState> all() {
+    public synchronized List<KeptState> all() {
         return IntStream.range(0, states.size())
-                .mapToObj(place -> states.value(place).state())
+                .mapToObj(place -> view(states.value(place).state()))
                 .toList();
     }
 

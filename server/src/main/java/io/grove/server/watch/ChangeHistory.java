@@ -1,8 +1,8 @@
 package io.grove.server.watch;
 
 import io.grove.command.Change;
-import io.grove.machine.MachineState;
 import io.grove.server.collection.Timeline;
+import io.grove.server.past.KeptState;
 import io.grove.tree.Acl;
 import io.grove.tree.AclEntry;
 import io.grove.tree.Permission;
@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * The newest changes, so that a watch can resume from a zxid after its stream has broken, on any member
  * (NO_MISSED_EVENT). The number of changes and their size are limited; if the history does not reach back far enough,
  * the watch gets RESYNC. Each change has the access control lists of its time, so that a late watch receives exactly
- * the events that it would have received then. Guarded by the state lock.
+ * the events that it would have received then; the znodes in them also need the permission now ({@link KeptState}).
+ * Guarded by the state lock.
  */
 public final class ChangeHistory {
     /** Size of a change besides its path: objects and its entry here. */
@@ -24,7 +25,7 @@ public final class ChangeHistory {
     private static final long ACL_ENTRY_BYTES = 96;
 
     private final Limits limits;
-    private final LongFunction<@Nullable MachineState> states;
+    private final LongFunction<@Nullable KeptState> states;
     private final Timeline<Kept> commandsByZxid = new Timeline<>();
     private final LastChanges lastChanges = new LastChanges();
     private volatile int size;
@@ -53,7 +54,7 @@ public final class ChangeHistory {
      *
      * @param states finds the state after the write with a zxid, null if it is no longer kept
      */
-    public ChangeHistory(Limits limits, LongFunction<@Nullable MachineState> states) {
+    public ChangeHistory(Limits limits, LongFunction<@Nullable KeptState> states) {
         this.limits = limits;
         this.states = states;
     }

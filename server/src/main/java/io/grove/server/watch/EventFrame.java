@@ -1,6 +1,6 @@
 package io.grove.server.watch;
 
-import io.grove.machine.MachineState;
+import io.grove.server.past.KeptState;
 import io.grove.tree.Permission;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The znodes in them have their own limit, beyond which they are left out: a commit that sets one large znode
  * thousands of times has thousands of events, each with all its data. A znode is also left out if the sink's caller may
- * not read it in the state from which it is taken, whatever applied at the time of the event.
+ * not read it in the state from which it is taken, or now, whatever applied at the time of the event.
  */
 final class EventFrame {
     private final WatchSink sink;
@@ -37,7 +37,7 @@ final class EventFrame {
      * @param state the state after the write with this zxid, null if it is no longer kept
      * @param fired the watches that match it
      */
-    void add(long zxid, WatchableChange watchable, @Nullable MachineState state, FiredWatches fired) {
+    void add(long zxid, WatchableChange watchable, @Nullable KeptState state, FiredWatches fired) {
         WatchEvent event = new WatchEvent(
                 zxid,
                 watchable.type(),
@@ -60,9 +60,9 @@ final class EventFrame {
         return events;
     }
 
-    private @Nullable EventNode find(MachineState state, ZnodePath path, FiredWatches fired) {
-        Znode znode = fired.withStat() ? state.tree().find(path) : null;
-        if (znode == null || !sink.caller().may(Permission.READ, znode.acl())) {
+    private @Nullable EventNode find(KeptState kept, ZnodePath path, FiredWatches fired) {
+        Znode znode = fired.withStat() ? kept.state().tree().find(path) : null;
+        if (znode == null || !kept.allows(sink.caller(), Permission.READ, path, znode)) {
             return null;
         }
         int bytes = fired.withData() ? znode.dataLength() : 0;

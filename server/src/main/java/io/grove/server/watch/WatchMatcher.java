@@ -2,6 +2,7 @@ package io.grove.server.watch;
 
 import io.grove.command.Change;
 import io.grove.machine.MachineState;
+import io.grove.server.past.KeptState;
 import io.grove.tree.Permission;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
@@ -103,7 +104,7 @@ public final class WatchMatcher {
 
     /** The events of one command for one sink. */
     private static final class Delivery {
-        private final MachineState after;
+        private final KeptState after;
         private final EventFrame frame;
         /** The watches of each event in the frame: only few lists, because the frame is limited. */
         private final List<List<Watch>> inFrame = new ArrayList<>(1);
@@ -111,12 +112,12 @@ public final class WatchMatcher {
         private final Map<Long, Watch> concerned = new LinkedHashMap<>();
 
         Delivery(WatchSink sink, MachineState after) {
-            this.after = after;
+            this.after = KeptState.present(after);
             this.frame = new EventFrame(sink, EVENTS_PER_COMMAND_MAX);
         }
 
         void add(WatchableChange watchable, FiredWatches fired) {
-            frame.add(after.zxid(), watchable, after, fired);
+            frame.add(after.state().zxid(), watchable, after, fired);
             inFrame.add(fired.watches());
             if (frame.isOverfull()) {
                 inFrame.forEach(watches -> watches.forEach(watch -> concerned.put(watch.id(), watch)));
@@ -129,7 +130,7 @@ public final class WatchMatcher {
                 return frame.events();
             }
             return concerned.values().stream()
-                    .map(watch -> WatchEvent.resync(after.zxid(), watch))
+                    .map(watch -> WatchEvent.resync(after.state().zxid(), watch))
                     .toList();
         }
     }

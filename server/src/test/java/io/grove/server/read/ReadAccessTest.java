@@ -151,6 +151,27 @@ class ReadAccessTest {
         }
     }
 
+    @Test
+    void neitherQuotasNorTheirTokensNameWhatIsClosedOrBelowIt() {
+        MachineState more = States.after(
+                state,
+                new Command.SetQuota(path("/open/closed/inner"), quota(1)),
+                new Command.SetQuota(path("/open/closed/missing"), quota(1)));
+
+        Reply.Quotas first = (Reply.Quotas)
+                QueryReader.read(more, new Query.ListQuotas(ZnodePath.ROOT, new Page(1, null)), STRANGER);
+        Reply.Quotas all =
+                (Reply.Quotas) QueryReader.read(more, new Query.ListQuotas(ZnodePath.ROOT, Page.FIRST), STRANGER);
+
+        assertThat(PageToken.parse(first.nextPageToken()).position()).isEqualTo("/open");
+        assertThat(all.usages()).extracting(usage -> usage.path().value()).containsExactly("/open", "/open/none");
+        assertNoAuth(
+                QueryReader.read(more, new Query.GetQuota(path("/open/closed/missing")), STRANGER),
+                "/open/closed/missing");
+        assertThat(QueryReader.read(more, new Query.GetQuota(path("/open/closed/inner")), STRANGER))
+                .isInstanceOf(Reply.QuotaUsage.class);
+    }
+
     private List<String> quotas(Query.ListQuotas query, Viewer viewer) {
         List<String> paths = new java.util.ArrayList<>();
         for (Query.ListQuotas next = query; ; ) {

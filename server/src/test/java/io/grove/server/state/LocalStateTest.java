@@ -25,7 +25,7 @@ class LocalStateTest {
     private final RootHistory roots = new RootHistory(new SystemTicker(), new TestConfig().build());
     private final LocalState state = new LocalState(
             new WatchTable(),
-            new ChangeHistory(new ChangeHistory.Limits(10, 10_000), roots::at),
+            new ChangeHistory(new ChangeHistory.Limits(10, 10_000), roots::view),
             roots,
             new SystemTicker());
     private final TestSink sink = new TestSink(Caller.ANONYMOUS);

@@ -10,6 +10,8 @@ import io.grove.command.Result;
 import io.grove.machine.Applied;
 import io.grove.machine.CoordinationMachine;
 import io.grove.machine.MachineState;
+import io.grove.server.past.Deletions;
+import io.grove.server.past.KeptState;
 import io.grove.tree.Acl;
 import io.grove.tree.AclEntry;
 import io.grove.tree.Caller;
@@ -26,6 +28,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,7 +46,8 @@ class WatchAclTest {
     private final WatchTable table = new WatchTable();
     private final WatchMatcher matcher = new WatchMatcher(table);
     private final TreeMap<Long, MachineState> states = new TreeMap<>();
-    private final ChangeHistory history = new ChangeHistory(new ChangeHistory.Limits(10_000, 1_000_000), states::get);
+    private final Deletions deleted = new Deletions();
+    private final ChangeHistory history = new ChangeHistory(new ChangeHistory.Limits(10_000, 1_000_000), this::view);
     private final TestSink sink = new TestSink();
     private MachineState state = MachineState.EMPTY;
 
@@ -204,6 +208,21 @@ class WatchAclTest {
     }
 
     @Test
+    void aReplayCarriesNoZnodeThatWasClosedSince() {
+        Watch watch = new Watch(1, new ZnodePath("/a"), WatchMode.PERSISTENT, WITH_DATA);
+        apply(create("/a", Acl.OPEN));
+        apply(set("/a", "secret"));
+        apply(new Command.SetAcl(new ZnodePath("/a"), OF_ALICE, OptionalLong.empty()));
+        assertThat(replay(watch, 0).events()).extracting(WatchEvent::node).containsExactly(null, null);
+
+        apply(delete("/a"));
+
+        assertThat(replay(watch, 0).events()).extracting(WatchEvent::node).containsExactly(null, null);
+        sink.caller = Caller.ANONYMOUS.with(ALICE);
+        assertThat(replay(watch, 0).events()).extracting(WatchAclTest::data).containsExactly("", "secret", null);
+    }
+
+    @Test
     void aStateThatIsNoLongerKeptIsNotCarried() {
         apply(create("/a", Acl.OPEN));
         apply(set("/a", "1"));
@@ -312,8 +331,13 @@ class WatchAclTest {
         states.put(state.zxid(), state);
         List<Change> changes = new ArrayList<>(applied.changes());
         history.record(state.zxid(), changes);
+        deleted.record(state.zxid(), changes);
         Map<WatchSink, List<WatchEvent>> events = matcher.match(state, changes);
         events.forEach((to, ofSink) -> to.deliver(state.zxid(), ofSink));
+    }
+
+    private @Nullable KeptState view(long zxid) {
+        return states.containsKey(zxid) ? deleted.view(states.get(zxid), state) : null;
     }
 
     private static Acl acl(String text) {

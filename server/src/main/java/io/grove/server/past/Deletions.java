@@ -1,0 +1,63 @@
+package io.grove.server.past;
+
+import io.grove.collection.PersistentSortedMap;
+import io.grove.command.Change;
+import io.grove.machine.MachineState;
+import io.grove.tree.Acl;
+import io.grove.tree.ZnodePath;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+
+/**
+ * The last access control lists of deleted znodes, for as long as a kept state contains these znodes. Without them,
+ * the deletion of a closed znode would open its past again. Open lists are not stored. Not thread-safe.
+ */
+public final class Deletions {
+    private final Deque<Deletion> oldestFirst = new ArrayDeque<>();
+    private PersistentSortedMap<Deletion, Acl> lastLists = PersistentSortedMap.empty();
+
+    /** A deletion; those of one path sort by time. */
+    record Deletion(ZnodePath path, long zxid) implements Comparable<Deletion> {
+        @Override
+        public int compareTo(Deletion other) {
+            int order = path.compareTo(other.path);
+            return order != 0 ? order : Long.compare(zxid, other.zxid);
+        }
+    }
+
+    /** Adds the deletions among the changes of a command; zxids come in order. */
+    public void record(long zxid, List<Change> changes) {
+        for (Change change : changes) {
+            if (change instanceof Change.NodeDeleted && !change.acl().isOpen()) {
+                Deletion deletion = new Deletion(change.path(), zxid);
+                // A commit may delete a path again, but no state contains the znode that it has created in between.
+                if (!lastLists.containsKey(deletion)) {
+                    lastLists = lastLists.plus(deletion, change.acl());
+                    oldestFirst.add(deletion);
+                }
+            }
+        }
+    }
+
+    /** Removes the deletions up to a zxid, because no older state is kept. */
+    public void forgetUpTo(long zxid) {
+        while (!oldestFirst.isEmpty() && oldestFirst.getFirst().zxid() <= zxid) {
+            lastLists = lastLists.minus(oldestFirst.removeFirst());
+        }
+    }
+
+    /** Whether no deletion is stored. */
+    public boolean isEmpty() {
+        return oldestFirst.isEmpty();
+    }
+
+    /**
+     * A state as seen from the present. Later calls of this object do not change the result.
+     *
+     * @param present the state after the last command that was recorded here
+     */
+    public KeptState view(MachineState state, MachineState present) {
+        return new KeptState(state, present, lastLists);
+    }
+}

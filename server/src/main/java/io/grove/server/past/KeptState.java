@@ -1,0 +1,88 @@
+package io.grove.server.past;
+
+import io.grove.collection.PersistentSortedMap;
+import io.grove.machine.MachineState;
+import io.grove.server.past.Deletions.Deletion;
+import io.grove.tree.Acl;
+import io.grove.tree.Caller;
+import io.grove.tree.Permission;
+import io.grove.tree.Znode;
+import io.grove.tree.ZnodePath;
+import java.util.Iterator;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A state, possibly a past one, with the rule for access to it. A caller needs the permission by all of these lists:
+ *
+ * <ul>
+ *   <li>the list that the znode has in this state, so that opening a znode does not open its past;
+ *   <li>the list of the znode that has this path now, so that closing a znode closes its past;
+ *   <li>the last list of the znode if it was deleted since, so that neither a deletion nor a new znode at its path
+ *       opens its past.
+ * </ul>
+ *
+ * <p>An object serves one request. Not thread-safe.
+ */
+public final class KeptState {
+    private final MachineState state;
+    private final MachineState present;
+    private final PersistentSortedMap<Deletion, Acl> lastLists;
+
+    // The last parent that was looked up in the present. Without it, each of many siblings would cost their depth.
+    private ZnodePath parentPath = ZnodePath.ROOT;
+    private @Nullable Znode parent;
+
+    KeptState(MachineState state, MachineState present, PersistentSortedMap<Deletion, Acl> lastLists) {
+        this.state = state;
+        this.present = present;
+        this.lastLists = lastLists;
+        this.parent = present.tree().root();
+    }
+
+    /** The present state, in which only its own lists apply. */
+    public static KeptState present(MachineState state) {
+        return new KeptState(state, state, PersistentSortedMap.empty());
+    }
+
+    /** The state. */
+    public MachineState state() {
+        return state;
+    }
+
+    /** Whether a caller has a permission for the znode that this state has at a path. */
+    public boolean allows(Caller caller, Permission permission, ZnodePath path, Znode znode) {
+        if (!caller.may(permission, znode.acl())) {
+            return false;
+        }
+        if (state.zxid() == present.zxid()) {
+            return true;
+        }
+        Znode now = findInPresent(path);
+        if (now != null && !caller.may(permission, now.acl())) {
+            return false;
+        }
+        boolean stillExists = now != null && now.czxid() == znode.czxid();
+        return stillExists || caller.may(permission, lastList(path));
+    }
+
+    private @Nullable Znode findInPresent(ZnodePath path) {
+        if (path.isRoot()) {
+            return present.tree().root();
+        }
+        ZnodePath above = path.parent();
+        if (!above.equals(parentPath)) {
+            parentPath = above;
+            parent = present.tree().find(above);
+        }
+        return parent == null ? null : parent.child(path.name());
+    }
+
+    /** The first list, other than the open one, with which a znode at this path was deleted after this state. */
+    private Acl lastList(ZnodePath path) {
+        Iterator<Map.Entry<Deletion, Acl>> later =
+                lastLists.entriesAfter(new Deletion(path, state.zxid())).iterator();
+        Map.Entry<Deletion, Acl> first = later.hasNext() ? later.next() : null;
+        return first != null && first.getKey().path().equals(path) ? first.getValue() : Acl.OPEN;
+    }
+}
