@@ -201,6 +201,8 @@ public final class GroveServer implements AutoCloseable {
             core.observe(new AuditedChanges(config.ensemble().self().value(), core::isOwnSession, auditLog::add));
         }
         meters.counter(ServerMeter.AUDIT_LOST, auditLog::lost);
+        core.passwords().onWrong(auditedRequests::wrongPassword);
+        meters.counter(ServerMeter.WRONG_PASSWORDS, core.passwords()::wrongCount);
     }
 
     private EndpointServices endpointServices(Authenticator authenticator) {

@@ -4,17 +4,23 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
-import io.grove.server.config.Settings;
 import io.grove.server.endpoint.AuditedRequests;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.grpc.json.HttpAnswer;
 import io.grove.server.metrics.Operation;
+import io.grove.server.metrics.Overload;
+import io.grove.server.metrics.ServerMeters;
+import io.grove.server.security.PasswordGuard;
+import io.grove.server.security.Verdict;
 import io.grove.server.session.RefusalReason;
 import io.grove.server.session.Reply;
 import io.grove.tree.Caller;
+import io.grove.tree.Identity;
 import io.grove.tree.SessionId;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -29,21 +35,21 @@ final class LoginPage implements Page {
     private static final String SUPER = "super";
 
     private final Logins logins;
-    private final LoginPace pace;
+    private final PasswordGuard guard;
     private final Entrance entrance;
     private final Refusals refusals;
     private final MemberCalls calls;
     private final AuditedRequests audit;
-    private final String superuser;
+    private final ServerMeters meters;
 
     LoginPage(EndpointServices services, Logins logins, Entrance entrance, Refusals refusals, MemberCalls calls) {
         this.logins = logins;
-        this.pace = new LoginPace(services.ticker());
+        this.guard = services.core().passwords();
         this.entrance = entrance;
         this.refusals = refusals;
         this.calls = calls;
         this.audit = services.audit();
-        this.superuser = services.config().get(Settings.SUPER_DIGEST).split(":", 2)[0];
+        this.meters = services.meters();
     }
 
     @Override
@@ -62,11 +68,8 @@ final class LoginPage implements Page {
             receiver.accept(refusals.badArguments(
                     visit.question(),
                     "a login is {\"user\": ..., \"password\": ...}; the name has 1 to 200 characters and no colon"));
-        } else if (pace.allow(visit.address())) {
-            logIn(visit, user, password, receiver);
         } else {
-            receiver.accept(refusals.overloaded(
-                    visit.question(), 429, 1, "too many logins from " + visit.address() + "; try again in a second"));
+            examine(visit, user, (user + ":" + password).getBytes(StandardCharsets.UTF_8), receiver);
         }
     }
 
@@ -79,8 +82,26 @@ final class LoginPage implements Page {
                 : null;
     }
 
-    private void logIn(Visit visit, String user, String password, Consumer<HttpAnswer> receiver) {
-        byte[] credential = (user + ":" + password).getBytes(StandardCharsets.UTF_8);
+    private void examine(Visit visit, String user, byte[] credential, Consumer<HttpAnswer> receiver) {
+        Verdict verdict = guard.authenticate(
+                new PasswordGuard.Origin(calls.caller(visit, null), SessionId.NONE, null), Identity.DIGEST, credential);
+        String wrong = "this is not the password of " + user;
+        Runnable answer = switch (verdict.outcome()) {
+            // The call refuses an invalid credential, and says why.
+            case ACCEPTED, INVALID -> () -> logIn(visit, user, credential, receiver);
+            case TOLERATED -> () -> receiver.accept(refusals.notLoggedIn(visit.question(), wrong));
+            case WRONG -> () -> receiver.accept(tooMany(visit, wrong + ", and too many wrong ones were tried"));
+            case BUSY -> () -> receiver.accept(tooMany(visit, PasswordGuard.BUSY));
+        };
+        Future<?> unused = visit.loop().schedule(answer, verdict.waitMs(), TimeUnit.MILLISECONDS);
+    }
+
+    private HttpAnswer tooMany(Visit visit, String message) {
+        meters.overloaded(Overload.PASSWORDS.label());
+        return refusals.overloaded(visit.question(), 429, 1, message);
+    }
+
+    private void logIn(Visit visit, String user, byte[] credential, Consumer<HttpAnswer> receiver) {
         String authorization = "Basic " + Base64.getEncoder().encodeToString(credential);
         refusals.deliver(
                 calls.call(visit, authorization, "grove.v1.SessionService/WhoAmI", new JsonObject())
@@ -93,8 +114,8 @@ final class LoginPage implements Page {
         boolean isSuper =
                 SelfPage.identities(who).asList().stream().anyMatch(identity -> SUPER.equals(text(identity, "scheme")));
         Caller caller = calls.caller(visit, authorization);
-        String refusal = refusal(visit, user, isSuper);
-        if (refusal != null) {
+        if (entrance.isClosed(visit.connection(), isSuper)) {
+            String refusal = "without a certificate in the browser, only the superuser can log in here";
             audit.refused(
                     caller,
                     SessionId.NONE,
@@ -111,15 +132,6 @@ final class LoginPage implements Page {
         Login login = logins.begin(user, authorization, isSuper);
         answer.headers().put("set-cookie", entrance.cookie(login, visit.isEncrypted()));
         return answer;
-    }
-
-    private @Nullable String refusal(Visit visit, String user, boolean isSuper) {
-        if (!isSuper && user.equals(superuser)) {
-            return "this is not the password of " + user;
-        }
-        return entrance.isClosed(visit.connection(), isSuper)
-                ? "without a certificate in the browser, only the superuser can log in here"
-                : null;
     }
 
     /** {@code api/logout}. */

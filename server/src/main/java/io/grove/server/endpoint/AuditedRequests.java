@@ -7,6 +7,7 @@ import io.grove.server.audit.AuditRecord.Client;
 import io.grove.server.members.ChangeRefusedException;
 import io.grove.server.members.MemberChange;
 import io.grove.server.metrics.Operation;
+import io.grove.server.pipeline.PasswordRefusals;
 import io.grove.server.session.RefusalReason;
 import io.grove.server.session.Reply.Refusal;
 import io.grove.server.time.Ticker;
@@ -72,6 +73,11 @@ public final class AuditedRequests {
                     refusal.reason().name(),
                     refusal.message());
         }
+    }
+
+    /** A client has tried a wrong password or credential. */
+    public void wrongPassword(Caller caller, SessionId session) {
+        refused(caller, session, Operation.AUTHENTICATE, PasswordRefusals.WRONG);
     }
 
     /** Whether refusals for this reason are recorded. */

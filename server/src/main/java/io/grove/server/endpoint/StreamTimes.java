@@ -2,6 +2,7 @@ package io.grove.server.endpoint;
 
 import io.grove.server.metrics.Operation;
 import io.grove.server.metrics.ServerMeters;
+import io.grove.server.pipeline.PasswordRefusals;
 import io.grove.server.pipeline.Request;
 import io.grove.server.pipeline.RequestWeight;
 import io.grove.server.session.Answer;
@@ -60,7 +61,7 @@ public final class StreamTimes {
     /** The stream ends for this reason, perhaps before its first frame was answered. */
     public void ended(Refusal refusal) {
         Overloads.count(meters, refusal);
-        if (refusal.reason() == RefusalReason.AUTH_FAILED) {
+        if (refusal.reason() == RefusalReason.AUTH_FAILED && !refusal.equals(PasswordRefusals.WRONG)) {
             audit.refused(caller, session, Operation.AUTHENTICATE, refusal);
         }
         handshakeAnswered(result(refusal));

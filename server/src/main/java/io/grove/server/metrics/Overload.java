@@ -36,6 +36,8 @@ public enum Overload {
     BACKUPS,
     /** Searches in the records of who did what. */
     AUDIT_SEARCHES,
+    /** Attempts that wait behind wrong passwords. */
+    PASSWORDS,
     /** Data that waits to be sent to one client. */
     OUTBOX;
 

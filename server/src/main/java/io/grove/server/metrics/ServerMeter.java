@@ -127,6 +127,13 @@ public enum ServerMeter {
     BACKUP_INTERVAL("grove.backup.interval", "seconds", "The setting `backup.interval`, or `NaN`."),
     /** Records of who did what. */
     AUDIT_LOST("grove.audit.lost", Kind.COUNTER, "", "", "Records of [who did what](audit.md) that were lost."),
+    /** Wrong passwords. */
+    WRONG_PASSWORDS(
+            "grove.wrong.passwords",
+            Kind.COUNTER,
+            "",
+            "",
+            "[Wrong passwords](security.md#wrong-passwords) at all ports."),
     /** Spans. */
     SPANS("grove.spans", Kind.COUNTER, "", "", "Spans of [traces](tracing.md) that have ended here."),
     /** Spans that were exported. */

@@ -11,6 +11,7 @@ import io.grove.replication.ReplicatedLog;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
 import io.grove.server.past.KeptState;
+import io.grove.server.security.PasswordGuard;
 import io.grove.server.session.ActivityReport;
 import io.grove.server.session.ActivityReporter;
 import io.grove.server.session.Confirmation;
@@ -87,6 +88,7 @@ public final class MemberCore {
     private final SoftQuotas softQuotas;
     private final ConfigPublisher publisher;
     private final RequestPipeline pipeline;
+    private final PasswordGuard passwords;
 
     // Guarded by the state lock.
     private final List<ScheduledTask> timers = new ArrayList<>();
@@ -101,6 +103,7 @@ public final class MemberCore {
     public MemberCore(MemberId self, Supplier<String> members, GroveConfig config, CorePorts ports) {
         this.config = config;
         this.ports = ports;
+        passwords = new PasswordGuard(ports.authenticator(), ports.ticker());
         roots = new RootHistory(ports.ticker(), config);
         history = new ChangeHistory(
                 new ChangeHistory.Limits(
@@ -185,7 +188,7 @@ public final class MemberCore {
                 ports.scheduler(),
                 ports.ticker(),
                 ports.secrets(),
-                ports.authenticator(),
+                passwords,
                 config);
     }
 
@@ -352,6 +355,11 @@ public final class MemberCore {
     /** The state after the last applied command. Lock-free. */
     public MachineState state() {
         return state.current();
+    }
+
+    /** The guard that each port asks about a password. */
+    public PasswordGuard passwords() {
+        return passwords;
     }
 
     /** The recent states that this member keeps, the current one included; oldest first. */

@@ -1,7 +1,7 @@
 package io.grove.server.pipeline;
 
 import io.grove.server.config.GroveConfig;
-import io.grove.server.security.Authenticator;
+import io.grove.server.security.PasswordGuard;
 import io.grove.server.session.ActivityReporter;
 import io.grove.server.session.OutboxRoom;
 import io.grove.server.session.SecretSource;
@@ -30,5 +30,5 @@ record PipelineParts(
         Scheduler scheduler,
         Ticker ticker,
         SecretSource secrets,
-        Authenticator authenticator,
+        PasswordGuard passwords,
         GroveConfig config) {}

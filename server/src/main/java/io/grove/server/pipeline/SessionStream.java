@@ -7,6 +7,8 @@ import io.grove.machine.MachineState;
 import io.grove.server.config.Settings;
 import io.grove.server.metrics.Overload;
 import io.grove.server.read.Viewer;
+import io.grove.server.security.PasswordGuard;
+import io.grove.server.security.Verdict;
 import io.grove.server.session.Credential;
 import io.grove.server.session.OutboundFrame;
 import io.grove.server.session.RefusalReason;
@@ -48,13 +50,16 @@ public final class SessionStream {
 
     private boolean isEnded;
     private volatile @Nullable SessionConnection connection;
-    private @Nullable StreamRequests attachedRequests;
-    /** The same, but set only after all early requests were added; before, a lock-free read could overtake them. */
+    private volatile @Nullable StreamRequests attachedRequests;
+    /** The same, but set only while no early requests wait; otherwise a lock-free read could overtake them. */
     private volatile @Nullable StreamRequests requests;
-    /** The client's requests from before its session was attached. */
-    private final ArrayDeque<Consumer<StreamRequests>> early = new ArrayDeque<>();
+    /** The client's requests that wait until its session is attached, or until its password has had its turn. */
+    private final ArrayDeque<Early> early = new ArrayDeque<>();
 
     private long earlyBytes;
+    private boolean isPasswordWaiting;
+
+    private record Early(Consumer<StreamRequests> step, long bytes) {}
 
     SessionStream(PipelineParts parts, Caller caller, Numbering numbering, SessionOutbox outbox) {
         this.parts = parts;
@@ -208,12 +213,20 @@ public final class SessionStream {
         StreamRequests begun = new StreamRequests(
                 parts, attachedConnection, numbering, lane, session.lastWriteNumber(), share, this::end);
         attachedRequests = begun;
-        // Each early request is admitted again, in its own way.
-        share.releaseAll();
-        while (!early.isEmpty()) {
-            early.removeFirst().accept(begun);
+        runEarly(begun);
+    }
+
+    private void runEarly(StreamRequests attached) {
+        while (!isPasswordWaiting && !early.isEmpty()) {
+            Early next = early.removeFirst();
+            earlyBytes -= next.bytes();
+            if (next.bytes() > 0) {
+                // The request is admitted again, in its own way.
+                share.release(next.bytes());
+            }
+            next.step().accept(attached);
         }
-        requests = begun;
+        requests = isPasswordWaiting ? null : attached;
     }
 
     /**
@@ -226,12 +239,53 @@ public final class SessionStream {
      *     caller must submit the request again later, before all others. Null if it was accepted
      */
     public Reply.@Nullable Refusal submit(long xid, long writeNumber, Request request) {
+        if (requests == null
+                && numbering == Numbering.BY_MEMBER
+                && parts.state().computeLocked(() -> isPasswordWaiting)) {
+            return PasswordRefusals.BUSY;
+        }
+        if (request instanceof Request.Authenticate proof && writeNumber == 0) {
+            whenAttached(to -> authenticate(to, xid, proof), RequestWeight.of(request));
+            return null;
+        }
         StreamRequests attached = requests;
         if (attached != null) {
             return attached.submit(xid, writeNumber, request);
         }
         whenAttached(to -> to.submit(xid, writeNumber, request), RequestWeight.of(request));
         return null;
+    }
+
+    /** If the password has to wait for its turn, all later requests wait behind it. */
+    private void authenticate(StreamRequests attached, long xid, Request.Authenticate proof) {
+        SessionConnection from = connection;
+        if (from == null || outbox.isEnded()) {
+            return;
+        }
+        from.touch();
+        Verdict verdict = parts.passwords()
+                .authenticate(
+                        new PasswordGuard.Origin(from.caller(), from.sessionId(), null),
+                        proof.scheme(),
+                        proof.credential());
+        if (verdict.waitMs() == 0) {
+            attached.authenticate(xid, verdict);
+            return;
+        }
+        attached.flush();
+        parts.state().locked(() -> {
+            isPasswordWaiting = true;
+            requests = null;
+        });
+        parts.scheduler().schedule(() -> parts.state().locked(() -> resume(attached, xid, verdict)), verdict.waitMs());
+    }
+
+    private void resume(StreamRequests attached, long xid, Verdict verdict) {
+        isPasswordWaiting = false;
+        if (!isEnded) {
+            attached.authenticate(xid, verdict);
+        }
+        runEarly(attached);
     }
 
     /** Several requests arrive together: their writes wait for {@link #flush}, and are sent to the leader together. */
@@ -257,7 +311,7 @@ public final class SessionStream {
 
     /** A heartbeat without an answer. */
     public void alive() {
-        StreamRequests attached = requests;
+        StreamRequests attached = attachedRequests;
         if (attached != null) {
             attached.alive();
         }
@@ -308,10 +362,10 @@ public final class SessionStream {
         Reply.Refusal refusal = early.size() >= parts.config().get(Settings.WRITES_IN_FLIGHT_MAX)
                         || earlyBytes + bytes > parts.config().get(Settings.REQUEST_BYTES_MAX)
                 ? Reply.Refusal.overloaded(
-                        Overload.REQUESTS, "too many requests before the session was attached", RETRY_AFTER_MS)
+                        Overload.REQUESTS, "too many requests wait for the session or a password", RETRY_AFTER_MS)
                 : bytes == 0 ? null : share.admit(bytes);
         if (refusal == null) {
-            early.addLast(step);
+            early.addLast(new Early(step, bytes));
             earlyBytes += bytes;
         } else {
             end(refusal);

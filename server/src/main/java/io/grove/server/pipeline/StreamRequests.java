@@ -8,6 +8,7 @@ import io.grove.machine.MachineState;
 import io.grove.server.config.Settings;
 import io.grove.server.metrics.Overload;
 import io.grove.server.read.Viewer;
+import io.grove.server.security.Verdict;
 import io.grove.server.session.Answer;
 import io.grove.server.session.OutboundFrame;
 import io.grove.server.session.RefusalReason;
@@ -127,10 +128,6 @@ final class StreamRequests {
         }
         if (refusal != null) {
             return locked(() -> refuse(xid, refusal));
-        }
-        if (request instanceof Request.Authenticate proof) {
-            authenticate(xid, proof);
-            return null;
         }
         return request instanceof Request.Read read && answeredLockFree(xid, read)
                 ? null
@@ -322,16 +319,17 @@ final class StreamRequests {
      * Proves an identity, in order with the requests around it. When it is refused the stream ends at once, so that
      * nothing after it is done in another's name than its client believes.
      */
-    private void authenticate(long xid, Request.Authenticate proof) {
-        Optional<Caller> found = parts.authenticator().authenticate(proof.scheme(), proof.credential());
-        Caller caller = found.map(connection.caller()::with).orElse(connection.caller());
+    void authenticate(long xid, Verdict verdict) {
+        Caller caller = connection.caller().with(verdict.proven());
         boolean isTooMuch = numbering == Numbering.BY_CLIENT
                 ? caller.identities().size() > IDENTITIES_MAX
                 : CommandEnvelope.ofEnsemble(caller, new Command.Barrier()).encodedBytesMax()
                         > RequestPipeline.ENVELOPE_BYTES_MAX;
-        if (found.isEmpty() || isTooMuch) {
-            String why = found.isEmpty() ? "the credential is not accepted" : "the stream has too many identities";
-            state.locked(() -> endBehindWrites(Reply.Refusal.of(RefusalReason.AUTH_FAILED, why)));
+        if (!verdict.passes() || isTooMuch) {
+            Reply.Refusal refusal = verdict.passes()
+                    ? Reply.Refusal.of(RefusalReason.AUTH_FAILED, "the stream has too many identities")
+                    : PasswordRefusals.of(verdict);
+            state.locked(() -> endBehindWrites(refusal));
             return;
         }
         connection.authenticated(caller);

@@ -62,7 +62,8 @@ final class ChildrenReader {
 
     /** Whether the caller, who may read the parent, may list a child with the requested detail. */
     private boolean mayList(String name, Znode child) {
-        return query.detail() == Query.Detail.NAME || reading.mayRead(query.path().child(name), child);
+        return query.detail() == Query.Detail.NAME
+                || reading.mayRead(query.path().child(name), child);
     }
 
     /** The children behind the beginning of the selection and behind the page before. */

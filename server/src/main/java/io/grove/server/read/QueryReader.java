@@ -95,8 +95,7 @@ public final class QueryReader {
         if (!isComplete && !reading.mayRead(query.path(), znode)) {
             return Reply.Refusal.noAuth(Permission.READ, query.path());
         }
-        return new Reply.AccessList(
-                isComplete ? znode.acl() : znode.acl().masked(), znode.stat());
+        return new Reply.AccessList(isComplete ? znode.acl() : znode.acl().masked(), znode.stat());
     }
 
     /** The answers that fit; TOO_LARGE for all after them. */

@@ -61,8 +61,7 @@ final class ScanReader {
 
     /** Whether to show the descendants of a znode. */
     private boolean isEntered(Znode znode, ZnodePath path) {
-        return path.depth() - query.path().depth() < depthMax()
-                && reading.mayRead(path, znode);
+        return path.depth() - query.path().depth() < depthMax() && reading.mayRead(path, znode);
     }
 
     private int depthMax() {

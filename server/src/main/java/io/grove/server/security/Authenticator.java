@@ -66,7 +66,17 @@ public final class Authenticator {
         return providersByScheme.keySet();
     }
 
-    /** The identities that this credential proves; empty when it is refused. */
+    /**
+     * Whether this member can know that a credential is wrong. For {@code digest} that needs the superuser's name: any
+     * other user and password are an identity.
+     */
+    boolean canBeWrong(String scheme, byte[] credential) {
+        return scheme.equals(Identity.DIGEST)
+                ? digest.namesSuperuser(credential)
+                : providersByScheme.containsKey(scheme);
+    }
+
+    /** The identities that this credential proves; empty when it is refused. Ports ask {@link PasswordGuard} first. */
     public Optional<Caller> authenticate(String scheme, byte[] credential) {
         if (credential.length > CREDENTIAL_BYTES_MAX) {
             return Optional.empty();

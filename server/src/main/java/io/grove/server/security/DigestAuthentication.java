@@ -40,6 +40,13 @@ final class DigestAuthentication {
         return isSuper(id) ? caller.with(new Identity(Identity.SUPER, user)) : caller;
     }
 
+    /** Whether a credential has the superuser's name, with any password. */
+    boolean namesSuperuser(byte[] credential) {
+        String text = new String(credential, StandardCharsets.UTF_8);
+        int colon = text.indexOf(':');
+        return superDigest.startsWith((colon < 0 ? text : text.substring(0, colon)) + ":");
+    }
+
     private boolean isSuper(String id) {
         return !superDigest.isEmpty()
                 && MessageDigest.isEqual(

@@ -27,6 +27,7 @@ class ServerMeterTest {
             }
             meters.counter(ServerMeter.CLOCK_JUMPS, () -> 42);
             meters.counter(ServerMeter.AUDIT_LOST, () -> 42);
+            meters.counter(ServerMeter.WRONG_PASSWORDS, () -> 42);
             meters.counter(ServerMeter.MISMATCHES, () -> 42);
             meters.counter(ServerMeter.SPANS, () -> 42);
             meters.counter(ServerMeter.SPANS_EXPORTED, () -> 42);

@@ -7,6 +7,7 @@ import io.grove.server.config.Settings;
 import io.grove.server.pipeline.CorePorts;
 import io.grove.server.pipeline.MemberCore;
 import io.grove.server.security.Authenticator;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +47,7 @@ public final class SimMember {
                 reads == null ? time : reads,
                 peers.linkFrom(id),
                 SimEnsemble.secrets(random),
-                Authenticator.plain());
+                new Authenticator("SHA-1", config.get(Settings.SUPER_DIGEST), List.of()));
         core = new MemberCore(id, () -> "members\n", config, ports);
         peers.add(id, core, clock);
         SimulatedLog.Replica replica = simulated.join(id, core.appliedListener(), core.leadershipListener());

@@ -116,8 +116,10 @@ class PastAccessTest {
 
     @Test
     void aFormerAdministratorSeesNeitherSessionsNorHashesOfThePast() {
-        Acl shared = new Acl(List.of(new AclEntry(ALICE, Permission.ALL), Acl.OPEN.entries().get(0)));
-        Acl readable = new Acl(List.of(new AclEntry(ALICE, Permission.ALL), Acl.WORLD_READ.entries().get(0)));
+        Acl shared = new Acl(
+                List.of(new AclEntry(ALICE, Permission.ALL), Acl.OPEN.entries().get(0)));
+        Acl readable = new Acl(List.of(
+                new AclEntry(ALICE, Permission.ALL), Acl.WORLD_READ.entries().get(0)));
         long zxid = apply(create(PARENT, shared));
         apply(new Command.SetAcl(PARENT, readable, OptionalLong.empty()));
         apply(new Command.SetAcl(SystemPaths.ZOOKEEPER, readable, OptionalLong.empty()));

@@ -76,20 +76,25 @@ final class Callers implements ServerInterceptor {
     }
 
     private Optional<Caller> user(String header) {
-        if (!header.toLowerCase(Locale.ROOT).startsWith(BASIC)) {
-            return Optional.empty();
+        return Optional.ofNullable(credential(header))
+                .flatMap(credential -> authenticator.authenticate(Identity.DIGEST, credential));
+    }
+
+    /** The {@code user:password} in a header; null if the header is missing or invalid. */
+    static byte @Nullable [] credential(@Nullable String header) {
+        if (header == null || !header.toLowerCase(Locale.ROOT).startsWith(BASIC)) {
+            return null;
         }
         try {
             byte[] credential =
                     Base64.getDecoder().decode(header.substring(BASIC.length()).strip());
-            boolean hasPassword = new String(credential, StandardCharsets.UTF_8).indexOf(':') >= 0;
-            return hasPassword ? authenticator.authenticate(Identity.DIGEST, credential) : Optional.empty();
+            return new String(credential, StandardCharsets.UTF_8).indexOf(':') >= 0 ? credential : null;
         } catch (IllegalArgumentException notBase64) {
-            return Optional.empty();
+            return null;
         }
     }
 
-    private static Caller ofConnection(Attributes connection) {
+    static Caller ofConnection(Attributes connection) {
         SocketAddress remote = connection.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
         Caller caller = remote instanceof InetSocketAddress address && address.getAddress() != null
                 ? Caller.ANONYMOUS.with(

@@ -5,6 +5,7 @@ import io.grove.server.config.Settings;
 import io.grove.server.endpoint.Overloads;
 import io.grove.server.metrics.Overload;
 import io.grove.server.metrics.ServerMeters;
+import io.grove.server.security.PasswordGuard;
 import io.grove.server.session.Reply.Refusal;
 import io.grpc.Attributes;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
@@ -80,7 +81,10 @@ final class ClientLimits extends ServerTransportFilter implements ServerIntercep
         String address = remote instanceof InetSocketAddress known && known.getAddress() != null
                 ? known.getAddress().getHostAddress()
                 : String.valueOf(remote);
-        return attributes.toBuilder().set(CONNECTION, new Connection(address)).build();
+        return attributes.toBuilder()
+                .set(CONNECTION, new Connection(address))
+                .set(PasswordCalls.CONNECTION, new PasswordGuard.Connection())
+                .build();
     }
 
     @Override

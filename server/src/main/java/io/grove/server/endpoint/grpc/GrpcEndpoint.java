@@ -101,6 +101,8 @@ public final class GrpcEndpoint implements AutoCloseable {
             interceptors.add(new TracedCalls(spans));
         }
         consoleCalls = json(config, own, interceptors, limits, "");
+        // The console's calls are exempt: their password has passed the guard at the login.
+        interceptors.add(interceptors.indexOf(limits), new PasswordCalls(services, loops::current));
         JsonCalls json = json(config, own, interceptors, limits, config.get(Settings.HTTP_ORIGINS));
         NettyServerBuilder builder = builder(config, credentials(tls, json));
         interceptors.forEach(builder::intercept);

@@ -6,6 +6,8 @@ import io.grove.server.endpoint.RefusalLog;
 import io.grove.server.metrics.Operation;
 import io.grove.server.pipeline.Consistency;
 import io.grove.server.pipeline.Request;
+import io.grove.server.security.PasswordGuard;
+import io.grove.server.security.Verdict;
 import io.grove.server.session.Answer;
 import io.grove.server.session.Credential;
 import io.grove.server.session.RefusalReason;
@@ -147,9 +149,16 @@ final class ReadOnlyService {
             return;
         }
         byte[] proof = Objects.requireNonNullElseGet(packet.getAuth(), () -> new byte[0]);
-        services.authenticator()
-                .authenticate(Texts.orEmpty(packet.getScheme()), proof)
-                .ifPresent(identity -> caller = caller.with(identity));
+        Verdict verdict = services.core()
+                .passwords()
+                .authenticate(
+                        new PasswordGuard.Origin(caller, session, null), Texts.orEmpty(packet.getScheme()), proof);
+        if (verdict.waitMs() > 0 || verdict.outcome() == Verdict.Outcome.BUSY) {
+            // Requests do not wait in this mode. The client learns nothing, and connects again.
+            end.run();
+            return;
+        }
+        caller = caller.with(verdict.proven());
         write(xid, ErrorCodes.OK);
     }
 

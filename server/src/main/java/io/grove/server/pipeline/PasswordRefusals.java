@@ -1,0 +1,28 @@
+package io.grove.server.pipeline;
+
+import io.grove.server.metrics.Overload;
+import io.grove.server.security.PasswordGuard;
+import io.grove.server.security.Verdict;
+import io.grove.server.session.RefusalReason;
+import io.grove.server.session.Reply.Refusal;
+
+/** The refusals of credentials, the same for all protocols. */
+public final class PasswordRefusals {
+    /** The refusal of a wrong credential. The guard has already had it recorded. */
+    public static final Refusal WRONG = Refusal.of(RefusalReason.AUTH_FAILED, PasswordGuard.WRONG);
+
+    /** The refusal of an attempt without a turn. */
+    static final Refusal BUSY = Refusal.overloaded(Overload.PASSWORDS, PasswordGuard.BUSY, 1_000);
+
+    private PasswordRefusals() {}
+
+    /** The refusal for a verdict that does not let its client pass. */
+    public static Refusal of(Verdict verdict) {
+        return switch (verdict.outcome()) {
+            case WRONG -> WRONG;
+            case BUSY -> BUSY;
+            case INVALID -> Refusal.of(RefusalReason.AUTH_FAILED, "the credential is not accepted");
+            case ACCEPTED, TOLERATED -> throw new IllegalArgumentException(verdict.outcome() + " is no refusal");
+        };
+    }
+}

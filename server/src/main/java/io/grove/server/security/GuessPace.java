@@ -1,0 +1,79 @@
+package io.grove.server.security;
+
+import io.grove.server.time.Ticker;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Computes when an attempt with a password may get its answer. Each wrong password moves the turn of all later attempts
+ * of its address, whether or not its client waits. The turn of an attempt never depends on its own password, so neither
+ * a delay nor a refusal says whether it is right.
+ *
+ * <p>Addresses that have never given a right password also share a second pace, against guessers with many addresses.
+ *
+ * <p>Not thread-safe.
+ */
+final class GuessPace {
+    /** Wrong passwords of one address that cause no delay. */
+    static final int AT_ONCE = 20;
+
+    /** After those, each delays the later attempts of its address by this time. */
+    static final long EACH_MS = 100;
+
+    /** The shared pace is that of this number of addresses. */
+    static final int SHARED_FACTOR = 10;
+
+    /** An attempt gets no turn instead of a later one. */
+    static final long WAIT_MAX_MS = 8_000;
+
+    private static final int ADDRESSES_MAX = 10_000;
+    private static final long EACH_NANOS = TimeUnit.MILLISECONDS.toNanos(EACH_MS);
+    private static final long FREE_NANOS = (AT_ONCE - 1) * EACH_NANOS;
+
+    private final Ticker ticker;
+
+    /** For each address, the time when its wrong passwords no longer count. */
+    private final Map<String, Long> paidNanos = recent();
+
+    private final Set<String> familiar = Collections.newSetFromMap(recent());
+    private long sharedPaidNanos;
+
+    GuessPace(Ticker ticker) {
+        this.ticker = ticker;
+        this.sharedPaidNanos = ticker.nanos();
+    }
+
+    private static <V> Map<String, V> recent() {
+        return new LinkedHashMap<>(16, 0.75f, true) {
+            @Override
+            protected boolean removeEldestEntry(Map.Entry<String, V> eldest) {
+                return size() > ADDRESSES_MAX;
+            }
+        };
+    }
+
+    /** The milliseconds that an attempt has to wait; empty if it gets no turn, and then it changes nothing. */
+    OptionalLong turn(String address, boolean isRight) {
+        long now = ticker.nanos();
+        boolean isShared = !familiar.contains(address);
+        long ownDebt = Math.max(0, paidNanos.getOrDefault(address, now) - now);
+        long sharedDebt = isShared ? Math.max(0, sharedPaidNanos - now) : 0;
+        long waitNanos = Math.max(0, Math.max(ownDebt, sharedDebt) - FREE_NANOS);
+        if (waitNanos > TimeUnit.MILLISECONDS.toNanos(WAIT_MAX_MS)) {
+            return OptionalLong.empty();
+        }
+        if (isRight) {
+            familiar.add(address);
+        } else {
+            paidNanos.put(address, now + ownDebt + EACH_NANOS);
+            if (isShared) {
+                sharedPaidNanos = now + sharedDebt + EACH_NANOS / SHARED_FACTOR;
+            }
+        }
+        return OptionalLong.of(TimeUnit.NANOSECONDS.toMillis(waitNanos));
+    }
+}

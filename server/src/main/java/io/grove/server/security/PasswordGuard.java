@@ -1,0 +1,143 @@
+package io.grove.server.security;
+
+import io.grove.server.security.Verdict.Outcome;
+import io.grove.server.time.Ticker;
+import io.grove.tree.Caller;
+import io.grove.tree.Identity;
+import io.grove.tree.SessionId;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Slows down and records the guessing of passwords, for all ports of a member together. It guards what a member can
+ * know to be wrong: the superuser's password, the credentials of providers, and the password of the admin port.
+ *
+ * <p>The guard never waits. It returns a {@link Verdict} with a delay from {@link GuessPace}, and the port holds the
+ * request back for that time. The right password waits, too: otherwise a guesser would take each late answer for a no.
+ * Only a {@link Connection} that has already given it is exempt. An address would not do for that, because a guesser
+ * may share it with the superuser's programs.
+ *
+ * <p>Thread-safe; its lock is a leaf.
+ */
+public final class PasswordGuard {
+    /** The message for a {@link Outcome#WRONG} credential. */
+    public static final String WRONG = "the password or credential is wrong";
+
+    /** The message for an attempt with the outcome {@link Outcome#BUSY}. */
+    public static final String BUSY = "too many wrong passwords were tried, so this one was not checked; try again";
+
+    private final Authenticator authenticator;
+    private final Ticker ticker;
+    private final GuessPace pace;
+    private final RefusalLog log;
+    private final AtomicLong wrongCount = new AtomicLong();
+    private volatile BiConsumer<Caller, SessionId> listener = (caller, session) -> {};
+
+    /** The guard's memory of a connection that repeats its password with each call. Guarded by the guard's lock. */
+    public static final class Connection {
+        /** When the answer to its right password was or will be due; empty after a wrong one. */
+        private OptionalLong provenNanos = OptionalLong.empty();
+    }
+
+    /**
+     * Where an attempt comes from.
+     *
+     * @param caller the identities that the client already has, its address among them
+     * @param session its session, {@link SessionId#NONE} if it has none
+     * @param connection null where a password is given only once
+     */
+    public record Origin(
+            Caller caller, SessionId session, @Nullable Connection connection) {
+        private String address() {
+            return caller.identities().stream()
+                    .filter(identity -> identity.scheme().equals(Identity.IP))
+                    .map(Identity::id)
+                    .findFirst()
+                    .orElse("");
+        }
+    }
+
+    /** A guard that has seen no attempt yet. */
+    public PasswordGuard(Authenticator authenticator, Ticker ticker) {
+        this.authenticator = authenticator;
+        this.ticker = ticker;
+        this.pace = new GuessPace(ticker);
+        this.log = new RefusalLog(ticker);
+    }
+
+    /** Sets the receiver of each wrong credential of {@link #authenticate}, with the name that was tried. */
+    public void onWrong(BiConsumer<Caller, SessionId> receiver) {
+        listener = receiver;
+    }
+
+    /** Number of wrong passwords and credentials since the start. Attempts without a turn are not among them. */
+    public long wrongCount() {
+        return wrongCount.get();
+    }
+
+    /** Whether a credential can be wrong. All others are never delayed. */
+    public boolean guards(String scheme, byte[] credential) {
+        return authenticator.canBeWrong(scheme, credential);
+    }
+
+    /** Examines a client's credential. */
+    public Verdict authenticate(Origin origin, String scheme, byte[] credential) {
+        Optional<Caller> found = authenticator.authenticate(scheme, credential);
+        if (!guards(scheme, credential)) {
+            return found.map(caller -> new Verdict(Outcome.ACCEPTED, 0, caller))
+                    .orElseGet(() -> Verdict.refused(Outcome.INVALID, 0));
+        }
+        boolean isDigest = scheme.equals(Identity.DIGEST);
+        Caller proven = found.orElse(Caller.ANONYMOUS);
+        boolean isRight = isDigest ? proven.isSuper() : found.isPresent();
+        Verdict verdict = decide(origin.address(), origin.connection(), isDigest ? "super.digest" : scheme, isRight);
+        if (verdict.outcome() == Outcome.WRONG) {
+            listener.accept(origin.caller().with(proven), origin.session());
+            return found.isPresent() && verdict.waitMs() == 0 ? new Verdict(Outcome.TOLERATED, 0, proven) : verdict;
+        }
+        return verdict.passes() ? new Verdict(Outcome.ACCEPTED, verdict.waitMs(), proven) : verdict;
+    }
+
+    /**
+     * Decides about a password that the port has compared itself. The outcome is ACCEPTED, WRONG or BUSY.
+     *
+     * @param secret the name of the setting with the password, for the log
+     */
+    public Verdict admit(String address, String secret, boolean isRight) {
+        return decide(address, null, secret, isRight);
+    }
+
+    private Verdict decide(String address, @Nullable Connection connection, String secret, boolean isRight) {
+        OptionalLong waitMs = turn(address, connection, isRight);
+        if (waitMs.isEmpty()) {
+            log.log("password_not_checked", address, "too many wrong passwords");
+            return Verdict.refused(Outcome.BUSY, 0);
+        }
+        if (!isRight) {
+            wrongCount.incrementAndGet();
+            log.log("wrong_password", address, secret);
+        }
+        return new Verdict(isRight ? Outcome.ACCEPTED : Outcome.WRONG, waitMs.getAsLong(), Caller.ANONYMOUS);
+    }
+
+    private synchronized OptionalLong turn(String address, @Nullable Connection connection, boolean isRight) {
+        if (connection == null) {
+            return pace.turn(address, isRight);
+        }
+        long now = ticker.nanos();
+        if (isRight && connection.provenNanos.isPresent()) {
+            long leftNanos = connection.provenNanos.getAsLong() - now;
+            return OptionalLong.of(Math.max(0, TimeUnit.NANOSECONDS.toMillis(leftNanos)));
+        }
+        OptionalLong waitMs = pace.turn(address, isRight);
+        // A proxy sends the calls of many clients over one connection, so a wrong password ends the exemption.
+        connection.provenNanos = isRight && waitMs.isPresent()
+                ? OptionalLong.of(now + TimeUnit.MILLISECONDS.toNanos(waitMs.getAsLong()))
+                : OptionalLong.empty();
+        return waitMs;
+    }
+}

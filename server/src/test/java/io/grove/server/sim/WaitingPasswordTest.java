@@ -1,0 +1,105 @@
+package io.grove.server.sim;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grove.server.config.Settings;
+import io.grove.server.config.TestConfig;
+import io.grove.server.pipeline.OpenSessionParams;
+import io.grove.server.pipeline.PasswordRefusals;
+import io.grove.server.pipeline.Request;
+import io.grove.server.pipeline.SessionStream;
+import io.grove.server.session.AnswerEncoder;
+import io.grove.server.session.OutboundFrame;
+import io.grove.server.session.Reply;
+import io.grove.testing.States;
+import io.grove.tree.Caller;
+import io.grove.tree.Identity;
+import io.grove.tree.ZnodePath;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A stream whose password waits behind wrong ones: nothing overtakes it, and nothing shows its verdict early. */
+class WaitingPasswordTest {
+    private static final Caller CLIENT = Caller.ANONYMOUS.with(new Identity(Identity.IP, "10.0.0.1"));
+    private static final long WAIT_MS = 1_100;
+
+    private final SimMember member = new SimMember(new TestConfig()
+            .with(Settings.SUPER_DIGEST, "super:xQJmxLMiHGwaqBvst5y6rkB6HQs=")
+            .build());
+
+    @Test
+    void requestsBehindTheRightPasswordRunInOrderAfterItsTurn() {
+        SessionStream stream =
+                opened(member.core().pipeline().connect(CLIENT, member.time(), () -> {}, AnswerEncoder.NONE));
+
+        stream.submit(1, 0, password("super:admin"));
+        stream.submit(2, 0, new Request.WhoAmI());
+        stream.submit(3, 1, new Request.Write(States.create("/a", null), null));
+
+        assertThat(after(WAIT_MS - 1, stream)).isEmpty();
+        List<Object> replies = after(100, stream);
+        assertThat(replies)
+                .hasExactlyElementsOfTypes(Reply.Authenticated.class, Reply.CallerKnown.class, Reply.Written.class);
+        assertThat(new Caller(((Reply.CallerKnown) replies.get(1)).identities()).isSuper())
+                .isTrue();
+        assertThat(member.core().counts().requestsInFlight()).isZero();
+    }
+
+    @Test
+    void aWrongPasswordEndsTheStreamAtTheSameTimeAndNothingBehindItIsDone() {
+        SessionStream stream =
+                opened(member.core().pipeline().connect(CLIENT, member.time(), () -> {}, AnswerEncoder.NONE));
+
+        stream.submit(1, 0, password("super:guess"));
+        stream.submit(2, 1, new Request.Write(States.create("/a", null), null));
+
+        assertThat(after(WAIT_MS - 1, stream)).isEmpty();
+        assertThat(after(100, stream)).containsExactly(PasswordRefusals.WRONG);
+        assertThat(member.core().state().tree().find(new ZnodePath("/a"))).isNull();
+        assertThat(member.core().counts().requestsInFlight()).isZero();
+    }
+
+    @Test
+    void aClientOfZooKeeperIsThrottledMeanwhile() {
+        SessionStream stream =
+                opened(member.core().pipeline().connectUnnumbered(CLIENT, member.time(), () -> {}, AnswerEncoder.NONE));
+
+        assertThat(stream.submit(1, 0, password("super:admin"))).isNull();
+        assertThat(stream.submit(2, 0, new Request.WhoAmI())).isNotNull();
+
+        assertThat(after(WAIT_MS + 1, stream)).hasExactlyElementsOfTypes(Reply.Authenticated.class);
+        assertThat(stream.submit(2, 0, new Request.WhoAmI())).isNull();
+    }
+
+    private static Request password(String credential) {
+        return new Request.Authenticate(Identity.DIGEST, credential.getBytes(UTF_8));
+    }
+
+    /** Opens a session; then its address tries 30 wrong passwords at another port. */
+    private SessionStream opened(SessionStream stream) {
+        stream.open(new OpenSessionParams(30_000, "test"));
+        member.time().advance(50);
+        assertThat(stream.outbox().poll()).isInstanceOf(OutboundFrame.Opened.class);
+        for (int i = 0; i < 30; i++) {
+            member.core().passwords().admit("10.0.0.1", "admin.password", false);
+        }
+        return stream;
+    }
+
+    private List<Object> after(long ms, SessionStream stream) {
+        member.time().advance(ms);
+        List<Object> replies = new ArrayList<>();
+        for (OutboundFrame frame = stream.outbox().poll();
+                frame != null;
+                frame = stream.outbox().poll()) {
+            if (frame instanceof OutboundFrame.Answered answered) {
+                replies.add(answered.answer().reply());
+            } else if (frame instanceof OutboundFrame.Ended ended) {
+                replies.add(ended.refusal());
+            }
+        }
+        return replies;
+    }
+}
