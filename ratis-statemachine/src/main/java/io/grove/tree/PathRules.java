@@ -43,8 +43,8 @@ final class PathRules {
     private static void checkCharacter(String path, int place) {
         char c = path.charAt(place);
         if (isForbidden(c)) {
-            throw new IllegalArgumentException(
-                    String.format("path has the forbidden character U+%04X at place %d", (int) c, place));
+            throw new IllegalArgumentException(String.format(
+                    "path has the forbidden character U+%04X at place %d", path.codePointAt(place), place));
         }
     }
 
