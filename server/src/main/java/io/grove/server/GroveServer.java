@@ -30,6 +30,7 @@ import io.grove.server.members.MemberAdministration;
 import io.grove.server.metrics.RecentEvents;
 import io.grove.server.metrics.ServerMeter;
 import io.grove.server.metrics.ServerMeters;
+import io.grove.server.peer.ConnectionGrpcService;
 import io.grove.server.peer.ConsoleGrpcService;
 import io.grove.server.peer.DigestGrpcService;
 import io.grove.server.peer.PeerCalls;
@@ -116,7 +117,6 @@ public final class GroveServer implements AutoCloseable {
     private final @Nullable ConsoleServer console;
     private final Liveness liveness = new Liveness(ticker);
     private final Readiness readiness;
-    private final MemberGauges gauges;
     private @Nullable AdminHttp admin;
     private boolean wasReady;
     private boolean isStopped;
@@ -171,6 +171,7 @@ public final class GroveServer implements AutoCloseable {
                 log.recognition(),
                 peerService,
                 new DigestGrpcService(() -> log.groupId().toString(), marks, knownFeatureLevel),
+                new ConnectionGrpcService(core::connectionsHere),
                 new ConsoleGrpcService(
                         () -> grpcEndpoint().status(), request -> grpcEndpoint().auditRecords(request)));
         spans = MemberSpans.of(config, ServerVersion.read(), meters);
@@ -179,8 +180,7 @@ public final class GroveServer implements AutoCloseable {
         grpcEndpoint = new GrpcEndpoint(services, ServerVersion.read(), tls);
         zookeeperEndpoint = new ZooKeeperEndpoint(services, tls);
         console = config.get(Settings.CONSOLE_PORT) == 0 ? null : new ConsoleServer(services, grpcEndpoint, calls, tls);
-        gauges = new MemberGauges(core);
-        gauges.register(meters, log, grpcEndpoint, certificates, readiness, digests);
+        new MemberGauges(core).register(meters, log, grpcEndpoint, certificates, readiness, digests);
         EnsembleGauges.register(meters, config, members::describe);
         backups = new ScheduledBackups(config, ticker, backupSource(services));
         backups.register(meters);
@@ -360,10 +360,7 @@ public final class GroveServer implements AutoCloseable {
     private void startAdmin() throws ServerStartException {
         int port = config.get(Settings.ADMIN_PORT);
         AdminPages pages = new AdminPages(
-                () -> gauges.scrape(registry),
-                liveness,
-                readiness,
-                config.servesZooKeeper() ? zookeeperEndpoint::command : null);
+                registry::scrape, liveness, readiness, config.servesZooKeeper() ? zookeeperEndpoint::command : null);
         AdminGuard guard = new AdminGuard(
                 config.get(Settings.ADMIN_TLS) ? tls : null,
                 config.get(Settings.ADMIN_PASSWORD),

@@ -10,24 +10,15 @@ import io.grove.server.pipeline.MemberCore;
 import io.grove.server.security.CertificateWatch;
 import io.grove.server.state.DigestExchange;
 import io.micrometer.core.instrument.Tags;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
-/** The gauges and their sources. Those of the core belong together: they are read once for each scrape. Thread-safe. */
+/** The gauges and their sources. A gauge reads its source whenever it is read, by Prometheus or by the console. */
 final class MemberGauges {
     private final MemberCore core;
-    private volatile CoreCounts counts;
 
     MemberGauges(MemberCore core) {
         this.core = core;
-        this.counts = core.counts();
-    }
-
-    /** All metrics, as Prometheus reads them. */
-    String scrape(PrometheusMeterRegistry registry) {
-        counts = core.counts();
-        return registry.scrape();
     }
 
     void register(
@@ -74,7 +65,7 @@ final class MemberGauges {
     }
 
     private void count(ServerMeters meters, ServerMeter meter, ToDoubleFunction<CoreCounts> count) {
-        meters.gauge(meter, () -> count.applyAsDouble(counts));
+        meters.gauge(meter, () -> count.applyAsDouble(core.counts()));
     }
 
     private static double silenceSeconds(ReplicationStatus status) {

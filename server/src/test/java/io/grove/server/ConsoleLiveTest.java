@@ -8,6 +8,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.grove.server.testing.Browser;
+import io.grove.server.testing.StreamClient;
 import io.grove.server.testing.TestEnsemble;
 import io.grove.testing.FreePorts;
 import java.nio.file.Path;
@@ -171,6 +172,16 @@ class ConsoleLiveTest {
                 .contains("\"member\":\"m1\"", "\"role\":\"leader\"", "\"reachable\":true")
                 .endsWith("\"findings\":[]}");
         assertThat(browser.get("api/load").body()).contains("\"everySeconds\":10", "\"latencyP99Ms\":[");
+    }
+
+    @Test
+    void aSessionHasTheAddressOfItsConnection() throws Exception {
+        StreamClient client = StreamClient.open(member.channel("m1"), 30_000);
+        assertThat(client.isOpened()).isTrue();
+
+        assertThat(browser.get("api/sessions").body())
+                .contains("\"connection\":{\"member\":\"m1\",\"address\":\"127.0.0.1\"", "\"missing\":[]");
+        client.cancel();
     }
 
     @Test

@@ -46,34 +46,28 @@ final class ConsoleService implements HttpService, AutoCloseable {
         LivePlaces places = new LivePlaces(refusals);
         search = new SearchPage(calls, members, refusals, places);
         MemberCore core = services.core();
-        routes = Map.of(
-                "api/self", new Route(Route.GET, true, new SelfPage(config, logins, entrance, refusals, members)),
-                "api/login", new Route(Route.POST, true, login),
-                "api/logout", new Route(Route.POST, true, login::logOut),
-                "api/watch", new Route(Route.GET, false, new WatchPage(calls, members, refusals, places)),
-                "api/search", new Route(Route.GET, false, search),
-                "api/load",
-                        new Route(
-                                Route.GET, false, new LoadPage(services.meters().history())),
-                "api/locks", new Route(Route.GET, false, new LocksPage(members, core, refusals, places, workers)),
-                "api/members",
-                        new Route(
-                                Route.GET,
-                                false,
-                                new MembersPage(services.members(), clients, peers, refusals, scheme)),
-                "api/audit",
-                        new Route(
-                                Route.GET,
-                                false,
-                                new AuditPage(
-                                        core,
-                                        services.members(),
-                                        members,
-                                        clients,
-                                        peers,
-                                        refusals,
-                                        config.get(Settings.AUDIT_ENABLED))),
-                "api/history", new Route(Route.GET, false, new HistoryPage(core, members, refusals, workers)));
+        boolean isAudited = config.get(Settings.AUDIT_ENABLED);
+        routes = Map.ofEntries(
+                Map.entry(
+                        "api/self",
+                        new Route(Route.GET, true, new SelfPage(config, logins, entrance, refusals, members))),
+                Map.entry("api/login", new Route(Route.POST, true, login)),
+                Map.entry("api/logout", new Route(Route.POST, true, login::logOut)),
+                read("api/watch", new WatchPage(calls, members, refusals, places)),
+                read("api/search", search),
+                read("api/load", new LoadPage(services.meters().history())),
+                read("api/locks", new LocksPage(members, core, refusals, places, workers)),
+                read("api/sessions", new SessionsPage(services, members, peers, refusals)),
+                read("api/members", new MembersPage(services.members(), clients, peers, refusals, scheme)),
+                read(
+                        "api/audit",
+                        new AuditPage(core, services.members(), members, clients, peers, refusals, isAudited)),
+                read("api/history", new HistoryPage(core, members, refusals, workers)));
+    }
+
+    /** A page that only reads, and that needs a login where the console is closed. */
+    private static Map.Entry<String, Route> read(String path, Page page) {
+        return Map.entry(path, new Route(Route.GET, false, page));
     }
 
     /** Where the consoles of all members may be, as sources of a policy. When one has gone, its page looks there. */

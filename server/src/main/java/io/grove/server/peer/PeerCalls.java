@@ -7,6 +7,9 @@ import io.grove.api.v1.ListAuditRecordsRequest;
 import io.grove.api.v1.ListAuditRecordsResponse;
 import io.grove.peer.v1.ChangeMembersRequest;
 import io.grove.peer.v1.ChangeMembersResponse;
+import io.grove.peer.v1.ConnectionServiceGrpc;
+import io.grove.peer.v1.DescribeConnectionsRequest;
+import io.grove.peer.v1.DescribeConnectionsResponse;
 import io.grove.peer.v1.DescribeMembersRequest;
 import io.grove.peer.v1.DescribeMembersResponse;
 import io.grove.peer.v1.PeerServiceGrpc;
@@ -125,6 +128,16 @@ public final class PeerCalls implements MemberCalls, AutoCloseable {
                 SEARCH_MS,
                 ClusterServiceGrpc::newStub,
                 (stub, observer) -> stub.listAuditRecords(request, observer));
+    }
+
+    /** Asks a member for the connections of sessions; earlier versions do not answer. */
+    public CompletableFuture<DescribeConnectionsResponse> connections(
+            String peerAddress, DescribeConnectionsRequest request) {
+        return call(
+                peerAddress,
+                DESCRIBE_MS,
+                ConnectionServiceGrpc::newStub,
+                (stub, observer) -> stub.describeConnections(request, observer));
     }
 
     private <A> CompletableFuture<A> call(

@@ -382,6 +382,11 @@ public final class MemberCore {
         return state.computeLocked(() -> registry.attachedOf(sessionIds));
     }
 
+    /** The connections that this member holds for these sessions. */
+    public List<SessionConnection> connectionsHere(List<SessionId> sessionIds) {
+        return registry.connectionsOf(sessionIds);
+    }
+
     /**
      * The paths that sessions watch through their streams at this member. Takes the lock for one stream after the
      * other, so that nothing waits for all of them.

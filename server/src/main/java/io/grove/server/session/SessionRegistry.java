@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -104,6 +105,14 @@ public final class SessionRegistry {
         Set<SessionId> attached = new LinkedHashSet<>(sessionIds);
         attached.retainAll(connections.keySet());
         return attached;
+    }
+
+    /** The connections of those of these sessions that are attached at this member. Needs no lock. */
+    public List<SessionConnection> connectionsOf(List<SessionId> sessionIds) {
+        return sessionIds.stream()
+                .map(connections::get)
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     /** Notifies all connections whether this member has contact with a leader. */

@@ -1,0 +1,118 @@
+package io.grove.server.console;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import io.grove.peer.v1.ClientConnection;
+import io.grove.peer.v1.DescribeConnectionsRequest;
+import io.grove.peer.v1.DescribeConnectionsResponse;
+import io.grove.server.endpoint.EndpointServices;
+import io.grove.server.endpoint.grpc.json.HttpAnswer;
+import io.grove.server.members.Description;
+import io.grove.server.members.MemberAdministration;
+import io.grove.server.peer.ConnectionGrpcService;
+import io.grove.server.peer.PeerCalls;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/**
+ * {@code api/sessions}: a page of {@code ListSessions}, with the connection of each session at whichever member. That
+ * call decides whether the user may see them.
+ */
+final class SessionsPage implements Page {
+    private final MemberAdministration members;
+    private final ConnectionGrpcService self;
+    private final MemberCalls calls;
+    private final PeerCalls peers;
+    private final Refusals refusals;
+
+    SessionsPage(EndpointServices services, MemberCalls calls, PeerCalls peers, Refusals refusals) {
+        this.members = services.members();
+        this.self = new ConnectionGrpcService(services.core()::connectionsHere);
+        this.calls = calls;
+        this.peers = peers;
+        this.refusals = refusals;
+    }
+
+    @Override
+    public void answer(Visit visit, Consumer<HttpAnswer> receiver) {
+        // From the member's own state, since the console has to work without a leader, too.
+        JsonObject read = new JsonObject();
+        read.addProperty("consistency", "CONSISTENCY_STALE");
+        JsonObject request = new JsonObject();
+        request.addProperty("pageToken", visit.parameter("page_token", ""));
+        request.add("read", read);
+        refusals.deliver(
+                calls.call(visit, "grove.v1.SessionService/ListSessions", request)
+                        .thenCompose(listed -> listed.status() == 200
+                                ? withConnections(MemberCalls.content(listed))
+                                : CompletableFuture.completedFuture(listed)),
+                visit,
+                receiver);
+    }
+
+    private CompletableFuture<HttpAnswer> withConnections(JsonObject page) {
+        Map<Long, JsonObject> sessions = new LinkedHashMap<>();
+        if (page.has("sessions")) {
+            page.getAsJsonArray("sessions").forEach(listed -> {
+                JsonObject session = listed.getAsJsonObject();
+                sessions.put(session.get("sessionId").getAsLong(), session);
+            });
+        }
+        Map<String, CompletableFuture<DescribeConnectionsResponse>> asked = ask(DescribeConnectionsRequest.newBuilder()
+                .addAllSessionIds(sessions.keySet())
+                .build());
+        return CompletableFuture.allOf(asked.values().toArray(CompletableFuture<?>[]::new))
+                .handle((all, failure) -> {
+                    JsonArray missing = new JsonArray();
+                    Map<Long, Long> epochs = new HashMap<>();
+                    asked.forEach((member, answer) -> {
+                        if (answer.isCompletedExceptionally()) {
+                            missing.add(member);
+                        } else {
+                            answer.join().getConnectionsList().forEach(one -> add(member, one, sessions, epochs));
+                        }
+                    });
+                    page.add("missing", missing);
+                    return Answers.json(page);
+                });
+    }
+
+    /** The answers of all members, by their ids. */
+    private Map<String, CompletableFuture<DescribeConnectionsResponse>> ask(DescribeConnectionsRequest request) {
+        Description known = members.describe();
+        Map<String, CompletableFuture<DescribeConnectionsResponse>> asked = new LinkedHashMap<>();
+        asked.put(known.self().id().value(), CompletableFuture.completedFuture(self.describe(request)));
+        known.membership()
+                .all()
+                .forEach(member -> asked.computeIfAbsent(
+                        member.id().value(), other -> peers.connections(member.peerAddress(), request)));
+        return asked;
+    }
+
+    /** A member that lags may still hold a connection that the client has left; the newest epoch counts. */
+    private static void add(
+            String member, ClientConnection connection, Map<Long, JsonObject> sessions, Map<Long, Long> epochs) {
+        long id = connection.getSessionId();
+        JsonObject session = sessions.get(id);
+        if (session != null
+                && connection.getAttachEpoch()
+                        >= epochs.getOrDefault(id, session.get("attachEpoch").getAsLong())) {
+            epochs.put(id, connection.getAttachEpoch());
+            session.add("connection", json(member, connection));
+        }
+    }
+
+    private static JsonObject json(String member, ClientConnection connection) {
+        JsonArray identities = new JsonArray();
+        connection.getIdentitiesList().forEach(identities::add);
+        JsonObject json = new JsonObject();
+        json.addProperty("member", member);
+        json.addProperty("address", connection.getAddress());
+        json.add("identities", identities);
+        json.addProperty("moreIdentities", connection.getMoreIdentities());
+        return json;
+    }
+}
