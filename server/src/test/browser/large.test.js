@@ -3,10 +3,7 @@ import { grove, recorded, visit } from "./kit/setup.js";
 
 visit("every page with 100,000 children", async (tab) => {
   await grove.create("/large");
-  for (let first = 0; first < 100_000; first += 2000) {
-    const create = (_, at) => ({ create: { path: `/large/n${String(first + at).padStart(5, "0")}` } });
-    await grove.call("TreeService/Commit", { operations: Array.from({ length: 2000 }, create) });
-  }
+  await grove.createAll(Array.from({ length: 100_000 }, (_, at) => `/large/n${String(at).padStart(5, "0")}`));
   await grove.contend("/large/n50000", "in-the-middle");
   await grove.set("/large/n99999", "the last straw");
 

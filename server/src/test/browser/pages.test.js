@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { grove, recorded, visit } from "./kit/setup.js";
 
-visit("every page is accessible in light, in dark and at 200 %", async (tab) => {
+visit("every page is accessible in light, in dark and in a narrow window", async (tab) => {
   const config = (pool) => JSON.stringify({ database: "db-1:5432", pool, retries: 3 }, null, 2);
   await grove.create("/shop/config", config(10));
   await grove.set("/shop/config", config(40), { user: "ann" });
@@ -43,7 +43,7 @@ visit("the keyboard is enough", async (tab) => {
   const { keyboard } = tab.page;
   await grove.create("/keys/inner", "reached by keys");
   await tab.go("tree/keys");
-  await tab.role("treeitem", "keys 1").waitFor();
+  await tab.role("treeitem", "keys 1 child").waitFor();
   await tab.role("tree").press("ArrowRight");
   await tab.see("inner");
   await keyboard.press("ArrowDown");

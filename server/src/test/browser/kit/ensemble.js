@@ -81,6 +81,14 @@ export class Ensemble {
     });
   }
 
+  /** Creates many znodes without data, parents first. */
+  async createAll(paths) {
+    for (let first = 0; first < paths.length; first += 2000) {
+      const operations = paths.slice(first, first + 2000).map((path) => ({ create: { path } }));
+      await this.call("TreeService/Commit", { operations });
+    }
+  }
+
   set(path, data, caller) {
     return this.call("TreeService/Set", { path, data: base64(data) }, caller);
   }

@@ -44,7 +44,7 @@ export class Tab {
     await this.confirm("Log in");
   }
 
-  /** axe-core finds nothing in light and dark, and at 200 % the page is not wider than the window. */
+  /** axe-core finds nothing in light and dark, and on a phone nothing is wider than the window or its box. */
   async isAccessible() {
     const { page } = this;
     // axe-core takes its time, and needs a page that is complete.
@@ -59,8 +59,12 @@ export class Tab {
       assert.deepEqual(findings, [], `${page.url()} in ${colorScheme}: ${findings.join("\n")}`);
     }
     const size = page.viewportSize();
-    await page.setViewportSize({ width: size.width / 2, height: size.height / 2 });
-    await page.waitForFunction(() => document.documentElement.scrollWidth <= innerWidth);
+    await page.setViewportSize({ width: 390, height: size.height });
+    await page.waitForFunction(() =>
+      [...document.querySelectorAll("html, .page, dialog, .table, td, dd")].every(
+        (box) => box.scrollWidth <= box.clientWidth,
+      ),
+    );
     await page.setViewportSize(size);
   }
 }

@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { consoles, continuedAt, lost, unsaved } from "./base/member.js";
 import { loggedOut, self } from "./base/self.js";
 import { useStore } from "./base/store.js";
+import { visible } from "./base/text.js";
 import { Moment, Notice } from "./parts/small.js";
 
 /** Says that the member of this page does not answer, and what happens now. */
@@ -33,7 +34,7 @@ export function Connection() {
 export function EndedLogin() {
   const user = useStore(loggedOut);
   return user
-    ? h(Notice, { kind: "warning" }, `The login of ${user} has ended. Nothing more is done in this name.`)
+    ? h(Notice, { kind: "warning" }, `The login of ${visible(user)} has ended. Nothing more is done in this name.`)
     : null;
 }
 
@@ -49,7 +50,7 @@ export function Arrival() {
   return h(
     Notice,
     { kind: "warning" },
-    `Member ${from} did not answer, so this page continues at ${me.member}. `,
+    `Member ${visible(from)} did not answer, so this page continues at ${me.member}. `,
     !me.user && "A login counts at one member only. ",
     h("button", { type: "button", onClick: close }, "Close"),
   );

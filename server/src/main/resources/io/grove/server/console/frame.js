@@ -7,6 +7,7 @@ import { address, route } from "./base/route.js";
 import { askSelf, editing, mayEdit, self } from "./base/self.js";
 import { settings } from "./base/settings.js";
 import { useStore } from "./base/store.js";
+import { visible } from "./base/text.js";
 import { AuditPage } from "./pages/audit.js";
 import { LocksPage } from "./pages/locks.js";
 import { MembersPage } from "./pages/members/page.js";
@@ -43,7 +44,7 @@ export function Frame() {
     document.documentElement.dataset["theme"] = theme;
   }, [theme]);
   useEffect(() => {
-    const subject = here.path === "/" ? (page?.name ?? "No such page") : here.path;
+    const subject = here.path === "/" ? (page?.name ?? "No such page") : visible(here.path);
     document.title = `${subject} - ${me?.ensemble ?? "Grove"}`;
   }, [here, me]);
   useKey("e", () => mayEdit(me) && editing.set(!editing.value));

@@ -4,6 +4,7 @@ import { post } from "./base/api.js";
 import { askSelf, loggedOut } from "./base/self.js";
 import { settings } from "./base/settings.js";
 import { useStore } from "./base/store.js";
+import { visible } from "./base/text.js";
 import { Dialog } from "./parts/dialog.js";
 import { Notice, Problem } from "./parts/small.js";
 
@@ -65,12 +66,18 @@ export function User({ me }) {
   };
   const identities = me.identities.map((one) => (typeof one === "string" ? one : `${one.scheme}:${one.id ?? ""}`));
   return [
-    h("button", { type: "button", onClick: () => setOpen(true) }, me.user || "Not logged in"),
+    h("button", { type: "button", onClick: () => setOpen(true) }, visible(me.user) || "Not logged in"),
     isOpen &&
       h(
         Dialog,
-        { title: me.user || "You are not logged in", onClose: close },
-        h("p", null, "The ensemble knows you as ", h("strong", null, identities.join(", ") || "everyone"), "."),
+        { title: visible(me.user) || "You are not logged in", onClose: close },
+        h(
+          "p",
+          null,
+          "The ensemble knows you as ",
+          h("strong", null, identities.map(visible).join(", ") || "everyone"),
+          ".",
+        ),
         me.readOnly && h(Notice, null, "This console is read-only for all users."),
         me.user ? h("button", { type: "button", onClick: logout }, "Log out") : h(Login, { me, onDone: close }),
         h(

@@ -1,4 +1,5 @@
 import { dump, load } from "js-yaml";
+import { readable } from "./text.js";
 
 /** The data of znodes: bytes that are shown, and typed, in several forms. */
 
@@ -79,9 +80,13 @@ export function show(data, form) {
   try {
     return { text: form === "json" ? indented(text) : yaml(text) };
   } catch (error) {
+    if (isTooDeep(error)) return { text, problem: `This is nested too deeply to be shown as ${forms[form]}.` };
     return { text, problem: `This is no ${forms[form]}: ${messageOf(error)}` };
   }
 }
+
+/** Deeper values stay on one line: the indentation would grow with the square of the depth. */
+const DEPTH_MAX = 20;
 
 /**
  * JSON with a line for each value. Its words stay as they are: a parser would round long numbers.
@@ -93,15 +98,15 @@ export function indented(text) {
   const words = text.match(/"(?:[^"\\]|\\.)*"|[{}[\],:]|[^\s"{}[\],:]+/g) ?? [];
   let lines = "";
   let depth = 0;
-  const line = () => `\n${"  ".repeat(depth)}`;
+  const line = (indent = depth) => (depth > DEPTH_MAX ? "" : `\n${"  ".repeat(indent)}`);
   for (const [at, word] of words.entries()) {
     const isEmpty = /^[{[]$/.test(words[at - 1] ?? "");
     if (/^[{[]$/.test(word)) {
       depth += 1;
       lines += word + (/^[}\]]$/.test(words[at + 1] ?? "") ? "" : line());
     } else if (/^[}\]]$/.test(word)) {
+      lines += (isEmpty ? "" : line(depth - 1)) + word;
       depth -= 1;
-      lines += (isEmpty ? "" : line()) + word;
     } else {
       lines += word === "," ? word + line() : word === ":" ? ": " : word;
     }
@@ -117,7 +122,9 @@ export function indented(text) {
 function yaml(text) {
   const value = load(text);
   const isExact = JSON.stringify(json(text)) === text.replace(/("(?:[^"\\]|\\.)*")|\s+/g, "$1");
-  return isExact && typeof value === "object" ? dump(value, { lineWidth: 120, noRefs: true }) : text;
+  return isExact && typeof value === "object"
+    ? dump(value, { lineWidth: 120, noRefs: true, flowLevel: DEPTH_MAX })
+    : text;
 }
 
 /**
@@ -140,6 +147,7 @@ export function parse(text, form) {
     if (form === "yaml") load(text);
     return { data };
   } catch (error) {
+    if (isTooDeep(error)) return { data, warning: `This is nested too deeply to be checked as ${forms[form]}.` };
     return { data, warning: `This is no valid ${forms[form]}: ${messageOf(error)}` };
   }
 }
@@ -173,7 +181,16 @@ function pairOf(byte) {
   return byte.toString(16).padStart(2, "0");
 }
 
+/**
+ * Whether a parser has run out of stack, which Firefox calls an InternalError.
+ *
+ * @param {unknown} error
+ */
+function isTooDeep(error) {
+  return error instanceof Error && ["RangeError", "InternalError"].includes(error.name);
+}
+
 /** @param {unknown} error */
 function messageOf(error) {
-  return (error instanceof Error ? error.message : String(error)).split("\n")[0] ?? "";
+  return readable((error instanceof Error ? error.message : String(error)).split("\n")[0] ?? "");
 }

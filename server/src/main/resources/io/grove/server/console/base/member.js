@@ -17,6 +17,9 @@ export const returns = new Store(0);
 /** Whether the user has typed something that is not saved: then he decides when to leave. */
 export const unsaved = new Store(false);
 
+/** Whether an open dialog says what a deletion has done: the page does not move before the user has closed it. */
+export const unreported = new Store(false);
+
 /** The consoles of the other members, as far as they are known. */
 export const consoles = new Store(/** @type {string[]} */ ([]));
 
@@ -50,7 +53,7 @@ async function waitForMember() {
     if (Date.now() - since < PATIENCE_MS) continue;
     const other = await firstThatAnswers(consoles.value);
     lost.set({ since, ...(other && { other }) });
-    if (other && !unsaved.value) {
+    if (other && !unsaved.value && !unreported.value) {
       location.assign(continuedAt(other));
       return;
     }

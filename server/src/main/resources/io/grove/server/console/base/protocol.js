@@ -20,8 +20,10 @@
  *
  * @typedef {{
  *   sessionId: string, clientName?: string, labels?: Record<string, string>, timeout?: string, ephemerals?: string,
- *   attachEpoch?: string, connectedHere?: boolean
- * }} Session
+ *   attachEpoch?: string, connection?: Connection
+ * }} Session the console adds `connection` if a member holds one
+ *
+ * @typedef {{ member: string, address: string, identities: string[], moreIdentities: number }} Connection
  *
  * @typedef {{
  *   header?: Header, type?: string, path?: string, zxid?: string, node?: { stat?: Stat, data?: string }

@@ -86,7 +86,68 @@ export function commandLine(...words) {
  * @param {string} word
  */
 export function shellWord(word) {
-  return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
+  if (/^[\w@%+=:,./-]+$/.test(word)) return word;
+  if (word.search(INVISIBLE) < 0) return `'${word.replaceAll("'", "'\\''")}'`;
+  // Bytes, because a shell converts \u by its locale.
+  const coded = (/** @type {string} */ character) =>
+    Array.from(new TextEncoder().encode(character), (byte) => `\\x${byte.toString(16).padStart(2, "0")}`).join("");
+  return `$'${word.replace(/['\\]/g, "\\$&").replace(INVISIBLE, coded)}'`;
+}
+
+/** Characters that have no shape, look like a space without being one, or change the direction of the text. */
+const INVISIBLE = /(?! )[\p{C}\p{Z}\p{Default_Ignorable_Code_Point}\u2800]/gu;
+
+/** @param {string} text */
+function escaped(text) {
+  return text.replace(/[^]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`);
+}
+
+/**
+ * A name or path that a client has chosen. Invisible characters become `\u202e`, and a space that is not alone between
+ * two words becomes `␣`. Two different texts never give the same result, so apply it only once.
+ *
+ * @param {string} text
+ */
+export function visible(text) {
+  return text
+    .replace(/\\(?=u[\da-f]{4})|␣/g, escaped)
+    .replace(INVISIBLE, escaped)
+    .replace(/(?<=^|[/ ]) | (?=$|[/ ])/g, "␣");
+}
+
+/**
+ * Data to be read, with invisible characters as in `visible`. Spaces, line ends, and the joiners that emoji and some
+ * scripts need stay as they are.
+ *
+ * @param {string} text
+ */
+export function readable(text) {
+  return text.replace(INVISIBLE, (character) =>
+    "\t\n\r\u200c\u200d\ufe0f".includes(character) ? character : escaped(character),
+  );
+}
+
+const collator = new Intl.Collator("en", { numeric: true });
+
+/**
+ * The order in which people expect names: 2 is before 10.
+ *
+ * @param {string} one
+ * @param {string} other
+ */
+export function naturally(one, other) {
+  return collator.compare(one, other) || Number(one > other) - Number(one < other);
+}
+
+/**
+ * A number with its noun: `1 child`, `3 children`.
+ *
+ * @param {number} number
+ * @param {string} one
+ * @param {string} [many]
+ */
+export function counted(number, one, many = `${one}s`) {
+  return `${count(number)} ${number === 1 ? one : many}`;
 }
 
 /** @param {string} path */

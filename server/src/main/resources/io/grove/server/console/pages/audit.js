@@ -2,7 +2,7 @@ import { h } from "preact";
 import { get } from "../base/api.js";
 import { useLoaded } from "../base/hooks.js";
 import { address, go } from "../base/route.js";
-import { commandLine, dateOf } from "../base/text.js";
+import { commandLine, dateOf, visible } from "../base/text.js";
 import { Command, Loading, Moment, Notice, Problem } from "../parts/small.js";
 import { table } from "../parts/table.js";
 
@@ -147,8 +147,10 @@ const columnsFor = (path) => [
   {
     name: "Outcome",
     width: "medium",
-    cell: (/** @type {AuditRecord} */ { outcome = "OK", detail }) =>
-      outcome === "OK" ? "done" : h("strong", { class: "refused", title: detail }, outcome),
+    cell: (/** @type {AuditRecord} */ { outcome, detail }) =>
+      !outcome || outcome === "OK"
+        ? "done"
+        : h("strong", { class: "refused", title: detail && visible(detail) }, outcome),
   },
   { name: "Zxid", width: "short", isNumber: true, cell: (/** @type {AuditRecord} */ { zxid }) => zxid ?? "0" },
 ];
@@ -159,23 +161,32 @@ const columnsFor = (path) => [
  */
 function subjectOf({ paths = [], detail = "" }, asked) {
   const path = paths.find((one) => `${one}/`.startsWith(`${asked}/`)) ?? paths[0];
-  if (!path) return detail;
+  if (!path) return visible(detail);
   return [
-    h("a", { href: address("tree", path, { tab: "history" }), title: paths.slice(0, 20).join("\n") }, path),
+    h(
+      "a",
+      { href: address("tree", path, { tab: "history" }), title: paths.slice(0, 20).map(visible).join("\n") },
+      visible(path),
+    ),
     paths.length > 1 && ` and ${paths.length - 1} more`,
   ];
 }
 
 /** @param {AuditRecord} record */
-function whoOf({ identities = [], clientName, byService }) {
+function whoOf({ identities = [], clientName = "", byService }) {
   if (byService) return "the ensemble itself";
-  const names = identities.map(({ scheme, id }) => (scheme === "digest" ? id : `${scheme}:${id ?? ""}`));
-  return names.join(", ") || clientName || "no login";
+  const names = identities.map(({ scheme, id }) => (scheme === "digest" ? (id ?? "") : `${scheme}:${id ?? ""}`));
+  return names.map(visible).join(", ") || visible(clientName) || "no login";
 }
 
 /** @param {AuditRecord} record */
-function sourceOf({ clientName, address: from, sessionId, member }) {
-  return [clientName, from && `from ${from}`, sessionId && `session ${sessionId}`, member && `at ${member}`]
+function sourceOf({ clientName = "", address: from, sessionId = "0", member }) {
+  return [
+    visible(clientName),
+    from && `from ${from}`,
+    sessionId !== "0" && `session ${sessionId}`,
+    member && `at ${member}`,
+  ]
     .filter(Boolean)
     .join(", ");
 }

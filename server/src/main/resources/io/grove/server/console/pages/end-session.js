@@ -1,7 +1,7 @@
 import { h } from "preact";
 import { useState } from "preact/hooks";
 import { call } from "../base/api.js";
-import { commandLine } from "../base/text.js";
+import { commandLine, visible } from "../base/text.js";
 import { Actions, Dialog } from "../parts/dialog.js";
 import { Command, Problem } from "../parts/small.js";
 
@@ -30,7 +30,7 @@ export function EndSession({ id, client, onClose, onEnded }) {
     h(
       "p",
       null,
-      `${client || "Its client"} loses its locks and all its ephemerals at once, and has to begin a new session.`,
+      `${visible(client) || "Its client"} loses its locks and all its ephemerals at once, and has to begin a new session.`,
     ),
     error && h(Problem, { error, isWrite: true }),
     h(Command, { command: commandLine("sessions", "kill", id) }),

@@ -5,7 +5,7 @@ import { useLoaded } from "../base/hooks.js";
 import { address } from "../base/route.js";
 import { editing } from "../base/self.js";
 import { useStore } from "../base/store.js";
-import { commandLine, count, dateOf, duration } from "../base/text.js";
+import { commandLine, count, dateOf, duration, naturally, visible } from "../base/text.js";
 import { Filter, filtered } from "../parts/filter.js";
 import { Command, Loading, Moment, Problem } from "../parts/small.js";
 import { table } from "../parts/table.js";
@@ -35,7 +35,7 @@ export function LocksPage({ route }) {
       isOpen &&
         (chosen
           ? h(Detail, { lock: chosen, reload })
-          : h("p", { class: "card" }, `No client holds ${route.path} or waits for it.`)),
+          : h("p", { class: "card" }, `No client holds ${visible(route.path)} or waits for it.`)),
       shown.length
         ? table({
             label: "Locks",
@@ -52,12 +52,14 @@ export function LocksPage({ route }) {
 }
 
 /** @returns {Promise<Lock[]>} */
-function listed() {
-  return get("api/locks?path=/");
+async function listed() {
+  /** @type {Lock[]} */
+  const locks = await get("api/locks?path=/");
+  return locks.sort((one, other) => naturally(one.path, other.path));
 }
 
 const columns = [
-  { name: "Lock", cell: (/** @type {Lock} */ { path }) => h("a", { href: address("locks", path) }, path) },
+  { name: "Lock", cell: (/** @type {Lock} */ { path }) => h("a", { href: address("locks", path) }, visible(path)) },
   { name: "Holder", cell: holdersOf },
   { name: "Since", width: "time", cell: (/** @type {Lock} */ { holders }) => h(Moment, { at: holders[0]?.since }) },
   { name: "Waiting", width: "short", isNumber: true, cell: (/** @type {Lock} */ { waiting }) => count(waiting.length) },
@@ -71,7 +73,7 @@ const columns = [
 
 /** @param {Contender} contender */
 function nameOf({ name, client, session }) {
-  return name || client || `session ${session}`;
+  return visible(name || client || `session ${session}`);
 }
 
 /**
@@ -93,8 +95,8 @@ function Detail({ lock, reload }) {
   const line = [...lock.holders, ...lock.waiting].slice(0, WAITING_MAX);
   return h(
     "section",
-    { class: "card", "aria-label": `Lock ${lock.path}` },
-    h("h2", null, lock.path),
+    { class: "card", "aria-label": `Lock ${visible(lock.path)}` },
+    h("h2", null, visible(lock.path)),
     h(
       "ol",
       { class: "line" },

@@ -1,13 +1,13 @@
 import { h } from "preact";
 import { useState } from "preact/hooks";
-import { readHere } from "../base/api.js";
+import { get, readHere } from "../base/api.js";
 import { useLoaded } from "../base/hooks.js";
 import { address } from "../base/route.js";
 import { editing } from "../base/self.js";
 import { useStore } from "../base/store.js";
-import { commandLine, count } from "../base/text.js";
+import { commandLine, count, naturally, visible } from "../base/text.js";
 import { Filter, filtered } from "../parts/filter.js";
-import { Command, Facts, Loading, Problem } from "../parts/small.js";
+import { Command, Facts, Loading, Notice, Problem } from "../parts/small.js";
 import { table } from "../parts/table.js";
 import { EndSession } from "./end-session.js";
 
@@ -23,7 +23,8 @@ const SESSIONS_MAX = 20_000;
  * @param {{ route: Route }} properties
  */
 export function SessionsPage({ route }) {
-  const { value: sessions, error, reload } = useLoaded(listed, [], 5000);
+  const { value, error, reload } = useLoaded(listed, [], 5000);
+  const sessions = value?.sessions;
   const shown = filtered(route, sessions, textOf);
   const id = route.query["session"];
   const chosen = sessions?.find(({ sessionId }) => sessionId === id);
@@ -34,7 +35,19 @@ export function SessionsPage({ route }) {
     error && h(Problem, { error }),
     !sessions && !error && h(Loading, { what: "the sessions" }),
     sessions && [
-      h(Filter, { route, label: "Filter by client, label or number", shown: shown.length, total: sessions.length }),
+      !!value.missing.length &&
+        h(
+          Notice,
+          { kind: "warning" },
+          `No answer from ${value.missing.join(", ")}: addresses and identities of the clients there are missing.`,
+        ),
+      value.hasMore && h(Notice, null, `These are only the first ${count(sessions.length)} sessions.`),
+      h(Filter, {
+        route,
+        label: "Filter by client, address, identity, label or number",
+        shown: shown.length,
+        total: sessions.length,
+      }),
       id && h(Detail, { key: id, id, session: chosen, reload }),
       shown.length
         ? table({
@@ -54,8 +67,10 @@ const columns = [
   {
     name: "Client",
     cell: (/** @type {Session} */ { sessionId, clientName }) =>
-      h("a", { href: address("sessions", "/", { session: sessionId }) }, clientName || "without a name"),
+      h("a", { href: address("sessions", "/", { session: sessionId }) }, visible(clientName || "without a name")),
   },
+  { name: "Address", width: "medium", cell: (/** @type {Session} */ { connection }) => connection?.address || "-" },
+  { name: "Identities", cell: identityText },
   { name: "Labels", cell: (/** @type {Session} */ { labels }) => labelText(labels) },
   { name: "Session", width: "id", cell: (/** @type {Session} */ { sessionId }) => sessionId },
   {
@@ -64,38 +79,44 @@ const columns = [
     isNumber: true,
     cell: (/** @type {Session} */ { ephemerals }) => count(ephemerals),
   },
-  { name: "Timeout", width: "short", isNumber: true, cell: (/** @type {Session} */ { timeout }) => timeout ?? "-" },
-  {
-    name: "Connected",
-    width: "medium",
-    cell: (/** @type {Session} */ { connectedHere }) => (connectedHere ? "to this member" : "not here"),
-  },
+  { name: "Member", width: "short", cell: (/** @type {Session} */ { connection }) => connection?.member ?? "-" },
 ];
 
-/** @returns {Promise<Session[]>} */
+/** @returns {Promise<{ sessions: Session[], missing: string[], hasMore: boolean }>} */
 async function listed() {
   /** @type {Session[]} */
-  const all = [];
-  let pageToken = "";
+  const sessions = [];
+  /** @type {Set<string>} */
+  const missing = new Set();
+  let token = "";
   do {
-    /** @type {{ sessions?: Session[], nextPageToken?: string }} */
-    const page = await readHere("SessionService/ListSessions", { pageToken });
-    all.push(...(page.sessions ?? []));
-    pageToken = page.nextPageToken ?? "";
-  } while (pageToken && all.length < SESSIONS_MAX);
-  return all;
+    /** @type {{ sessions?: Session[], nextPageToken?: string, missing: string[] }} */
+    const page = await get(`api/sessions?${new URLSearchParams({ page_token: token })}`);
+    sessions.push(...(page.sessions ?? []));
+    page.missing.forEach((member) => missing.add(member));
+    token = page.nextPageToken ?? "";
+  } while (token && sessions.length < SESSIONS_MAX);
+  return { sessions, missing: [...missing], hasMore: !!token };
 }
 
 /** @param {Record<string, string> | undefined} labels */
 function labelText(labels = {}) {
   return Object.entries(labels)
-    .map(([name, value]) => `${name}=${value}`)
+    .map(([name, value]) => `${visible(name)}=${visible(value)}`)
     .join(", ");
 }
 
 /** @param {Session} session */
-function textOf({ sessionId, clientName = "", labels }) {
-  return `${sessionId} ${clientName} ${labelText(labels)}`;
+function identityText({ connection }) {
+  if (!connection) return "-";
+  const { identities, moreIdentities: more } = connection;
+  return identities.map(visible).join(", ") + (more ? ` and ${more} more` : "") || "no login";
+}
+
+/** @param {Session} session */
+function textOf(session) {
+  const { sessionId, clientName = "", labels, connection } = session;
+  return [sessionId, clientName, labelText(labels), connection?.address, identityText(session)].join(" ");
 }
 
 /**
@@ -110,15 +131,22 @@ function Detail({ id, session, reload }) {
     [id, session?.ephemerals],
   );
   if (!session)
-    return h("p", { class: "card" }, `Session ${id} does not exist: it has ended, and its ephemerals with it.`);
-  const paths = value?.paths ?? [];
+    return h(
+      "p",
+      { class: "card" },
+      `Session ${visible(id)} does not exist: it has ended, and its ephemerals with it.`,
+    );
+  const paths = (value?.paths ?? []).toSorted(naturally);
   return h(
     "section",
     { class: "card", "aria-label": `Session ${id}` },
-    h("h2", null, session.clientName || `Session ${id}`),
+    h("h2", null, visible(session.clientName || `Session ${id}`)),
     h(Facts, {
       facts: [
         ["Session", id],
+        ["Connected to", session.connection?.member ?? "no known connection"],
+        ["Address", session.connection?.address],
+        ["Identities", session.connection && identityText(session)],
         ["Timeout", session.timeout],
         ["Labels", labelText(session.labels)],
         ["Connections so far", count(session.attachEpoch)],
@@ -130,7 +158,7 @@ function Detail({ id, session, reload }) {
     h(
       "ul",
       { class: "paths" },
-      paths.map((path) => h("li", { key: path }, h("a", { href: address("tree", path) }, path))),
+      paths.map((path) => h("li", { key: path }, h("a", { href: address("tree", path) }, visible(path)))),
     ),
     value?.nextPageToken && h("p", { class: "quiet" }, `These are the first ${paths.length}.`),
     isEditing && h("button", { type: "button", onClick: () => setEnding(true) }, "End this session …"),

@@ -1,10 +1,21 @@
 import { h } from "preact";
-import { differences } from "../base/lines.js";
+import { useMemo, useState } from "preact/hooks";
+import { differences } from "../base/differences.js";
+import { counted, readable, visible } from "../base/text.js";
 
-/** @import { Line } from "../base/lines.js" */
+/** @import { Line } from "../base/differences.js" */
 
 /** Equal lines that are shown around each difference. */
 const AROUND = 3;
+
+/** Equal characters that are shown at each end of a long stretch of them. */
+const BESIDE = 100;
+
+/** The characters that are drawn at first, of each kind of line: browsers need seconds for more. */
+const SHOWN_AT_FIRST = 20_000;
+
+/** An element costs as much as this number of characters. */
+const ELEMENT = 20;
 
 const marks = { same: " ", added: "+", removed: "-" };
 const names = { same: "", added: "added: ", removed: "removed: " };
@@ -15,34 +26,96 @@ const names = { same: "", added: "added: ", removed: "removed: " };
  * @param {{ before: string, after: string, label: string }} properties
  */
 export function Difference({ before, after, label }) {
-  const lines = differences(before, after);
-  const changed = lines.flatMap((line, at) => (line.kind === "same" ? [] : [at]));
-  if (!changed.length) return h("p", { class: "quiet" }, "There is no difference.");
-  return h(
-    "div",
-    { class: "difference", tabIndex: 0, role: "region", "aria-label": label },
-    shortened(lines, changed).map((line, at) =>
-      typeof line === "number"
-        ? h("div", { class: "skipped", key: at }, `${line} equal ${line === 1 ? "line" : "lines"}`)
-        : h(
-            "div",
-            { class: line.kind, key: at },
-            h("span", { class: "mark", "aria-hidden": "true" }, marks[line.kind]),
-            h("span", { class: "hidden" }, names[line.kind]),
-            line.text,
-          ),
-    ),
-  );
+  const [limit, setLimit] = useState(SHOWN_AT_FIRST);
+  const lines = useMemo(() => shortened(differences(before, after)), [before, after]);
+  if (before === after) return h("p", { class: "quiet" }, "There is no difference.");
+  const { rows, isCut } = drawn(lines, limit);
+  return [
+    h("div", { class: "difference", tabIndex: 0, role: "region", "aria-label": label }, rows),
+    isCut &&
+      h(
+        "p",
+        { role: "status" },
+        "This is only the first part of the difference. ",
+        h("button", { type: "button", onClick: () => setLimit(4 * limit) }, "Show more"),
+      ),
+  ];
+}
+
+/**
+ * The first lines. Each kind has its own limit, so that a long removal does not hide what replaces it.
+ *
+ * @param {(Line | number)[]} lines
+ * @param {number} limit
+ */
+function drawn(lines, limit) {
+  const room = { same: limit, added: limit, removed: limit };
+  const rows = [];
+  let isCut = false;
+  for (const line of lines) {
+    if (isCut && (typeof line === "number" || line.kind === "same")) break;
+    if (typeof line === "number") {
+      rows.push(h("div", { class: "skipped" }, counted(line, "equal line")));
+    } else if (room[line.kind] <= 0) {
+      isCut = true;
+    } else {
+      const { parts, rest, isWhole } = drawnLine(line, room[line.kind] - ELEMENT);
+      room[line.kind] = rest;
+      isCut ||= !isWhole;
+      rows.push(
+        h(
+          "div",
+          { class: line.kind },
+          h("span", { class: "mark", "aria-hidden": "true" }, marks[line.kind]),
+          h("span", { class: "hidden" }, names[line.kind]),
+          parts,
+          !isWhole && h("span", { class: "skipped" }, " … "),
+        ),
+      );
+    }
+  }
+  return { rows, isCut };
+}
+
+/**
+ * @param {Line} line
+ * @param {number} room the number of characters that may be drawn
+ */
+function drawnLine({ kind, pieces, isReplaced }, room) {
+  const parts = [];
+  let rest = room;
+  for (const { text, isChanged } of pieces) {
+    if (!isChanged && (kind === "same" || isReplaced) && text.length > 4 * BESIDE && rest > 0) {
+      parts.push(folded(text));
+      rest -= ELEMENT + 2 * BESIDE;
+    } else {
+      const part = text.slice(0, Math.max(rest, 0));
+      if (part) parts.push(isChanged ? h(kind === "added" ? "ins" : "del", null, visible(part)) : readable(part));
+      if (part !== text) return { parts, rest: 0, isWhole: false };
+      rest -= ELEMENT + text.length;
+    }
+  }
+  return { parts, rest, isWhole: true };
+}
+
+/** @param {string} text */
+function folded(text) {
+  const characters = Array.from(text);
+  return [
+    readable(characters.slice(0, BESIDE).join("")),
+    h("span", { class: "skipped" }, ` … ${counted(characters.length - 2 * BESIDE, "equal character")} … `),
+    readable(characters.slice(-BESIDE).join("")),
+  ];
 }
 
 /**
  * The lines, with a number in place of equal ones that are far from every difference.
  *
  * @param {Line[]} lines
- * @param {number[]} changed
  * @returns {(Line | number)[]}
  */
-function shortened(lines, changed) {
+function shortened(lines) {
+  const changed = lines.flatMap((line, at) => (line.kind === "same" ? [] : [at]));
   /** @type {(Line | number)[]} */
   const result = [];
   let next = 0;

@@ -54,5 +54,10 @@ export function useRows(count, active = -1, name = "") {
 }
 
 function rowPx() {
-  return ROW_REM * Number.parseFloat(getComputedStyle(document.documentElement).fontSize);
+  return ROW_REM * remPx();
+}
+
+/** The size of 1 rem in pixels. */
+export function remPx() {
+  return Number.parseFloat(getComputedStyle(document.documentElement).fontSize);
 }

@@ -3,7 +3,7 @@ import { useEffect, useState } from "preact/hooks";
 import { Refusal, Unreachable } from "../base/api.js";
 import { settings } from "../base/settings.js";
 import { useStore } from "../base/store.js";
-import { dateOf, duration, isoTime } from "../base/text.js";
+import { dateOf, duration, isoTime, visible } from "../base/text.js";
 
 /** @import { ComponentChildren } from "preact" */
 
@@ -81,10 +81,10 @@ export function Problem({ error, isWrite }) {
   );
 }
 
-/** @param {string} text */
+/** @param {string} text a message of the member, which may contain names */
 export function sentence(text) {
   const end = /[.!?]$/.test(text) ? "" : ".";
-  return text.charAt(0).toUpperCase() + text.slice(1) + end;
+  return visible(text.charAt(0).toUpperCase() + text.slice(1)) + end;
 }
 
 /** @param {{ what: string }} properties */
@@ -102,7 +102,7 @@ export function Facts({ facts }) {
     "dl",
     { class: "facts" },
     facts
-      .filter(([, value]) => value !== undefined && value !== null && value !== "")
+      .filter(([, value]) => value !== undefined && value !== null && value !== false && value !== "")
       .map(([name, value]) => h("div", { key: name }, h("dt", null, name), h("dd", null, value))),
   );
 }

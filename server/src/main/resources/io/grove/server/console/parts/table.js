@@ -1,14 +1,27 @@
 import { h } from "preact";
-import { useEffect } from "preact/hooks";
-import { useRows } from "./rows.js";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { remPx, useRows } from "./rows.js";
 
 /** @import { ComponentChildren } from "preact" */
 
 /**
  * @template T
- * @typedef {{ name: string, width?: string, isNumber?: boolean, cell: (row: T) => ComponentChildren }} Column
- *   `width`: a class of `parts.css`
+ * @typedef {{
+ *   name: string, width?: string, leastRem?: number, isNumber?: boolean, cell: (row: T) => ComponentChildren
+ * }} Column `width`: one of `widths`; columns without it share the rest, and need `leastRem`
  */
+
+/**
+ * In rem.
+ *
+ * @type {Record<string, number>}
+ */
+const widths = { tiny: 6, short: 7.5, medium: 10, id: 12.5, time: 16.5 };
+
+const LEAST_REM = 11;
+
+/** The number of cards that are drawn at first, and with each "Show more". */
+const CARDS = 100;
 
 /**
  * @template T
@@ -19,17 +32,68 @@ import { useRows } from "./rows.js";
  */
 
 /**
- * A table of any length, of which only the visible rows are drawn. All rows have one line.
+ * A table of any length. Where its columns do not fit side by side, each row is a card.
  *
  * @template T
  * @param {TableProperties<T>} properties
  */
 export function table(properties) {
   // `h` would forget what kind of rows these are.
-  return h(/** @type {any} */ (Table), properties);
+  return h(/** @type {any} */ (Fitting), properties);
 }
 
 /** @param {TableProperties<any>} properties */
+function Fitting(properties) {
+  const ref = useRef(/** @type {HTMLDivElement | null} */ (null));
+  const [isNarrow, setNarrow] = useState(false);
+  const needed = properties.columns.reduce(
+    (sum, { width = "", leastRem = LEAST_REM }) => sum + (widths[width] ?? leastRem),
+    0,
+  );
+  useLayoutEffect(() => {
+    const box = /** @type {HTMLDivElement} */ (ref.current);
+    const measure = () => setNarrow(box.clientWidth < needed * remPx());
+    const observer = new ResizeObserver(measure);
+    observer.observe(box);
+    measure();
+    return () => observer.disconnect();
+  }, [needed]);
+  return h("div", { class: "fitting", ref }, h(isNarrow ? Cards : Table, properties));
+}
+
+/**
+ * The rows with their values below each other, none of them cut.
+ *
+ * @param {TableProperties<any>} properties
+ */
+function Cards({ label, columns, rows, keyOf, chosen, onEnd }) {
+  const [shown, setShown] = useState(CARDS);
+  const isAtEnd = shown >= rows.length;
+  useEffect(() => {
+    if (isAtEnd) onEnd?.();
+  }, [isAtEnd, rows.length]);
+  return h(
+    "div",
+    { class: "table cards", tabIndex: 0, role: "region", "aria-label": label },
+    rows.slice(0, shown).map((row) =>
+      h(
+        "dl",
+        { key: keyOf(row), class: keyOf(row) === chosen ? "chosen" : undefined },
+        columns.map(({ name, cell }) => {
+          const value = cell(row);
+          return value && [h("dt", null, name), h("dd", null, value)];
+        }),
+      ),
+    ),
+    !isAtEnd && h("button", { type: "button", onClick: () => setShown(shown + CARDS) }, "Show more"),
+  );
+}
+
+/**
+ * All rows have one line, and only the visible ones are drawn.
+ *
+ * @param {TableProperties<any>} properties
+ */
 function Table({ label, columns, rows, keyOf, chosen, total, onEnd }) {
   const { ref, onScroll, span } = useRows(rows.length);
   const isAtEnd = span.end >= rows.length;
@@ -66,12 +130,13 @@ function Table({ label, columns, rows, keyOf, chosen, total, onEnd }) {
 
 /** @param {Column<any>} column */
 function headOf(column) {
-  return h("th", { scope: "col", class: classOf(column) }, column.name);
+  const rem = widths[column.width ?? ""];
+  return h("th", { scope: "col", class: classOf(column), style: { width: rem && `${rem}rem` } }, column.name);
 }
 
 /** @param {Column<any>} column */
-function classOf({ width, isNumber }) {
-  return [width, isNumber && "number"].filter(Boolean).join(" ") || undefined;
+function classOf({ isNumber }) {
+  return isNumber ? "number" : undefined;
 }
 
 /** @param {{ height: string, columns: number }} properties */

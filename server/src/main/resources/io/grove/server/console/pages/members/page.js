@@ -4,7 +4,7 @@ import { useRepeated } from "../../base/hooks.js";
 import { continuedAt } from "../../base/member.js";
 import { self } from "../../base/self.js";
 import { useStore } from "../../base/store.js";
-import { bytes, count, duration } from "../../base/text.js";
+import { bytes, count, duration, naturally } from "../../base/text.js";
 import { Command, Loading, Notice, Problem, sentence } from "../../parts/small.js";
 import { Charts } from "./charts.js";
 
@@ -27,7 +27,9 @@ export function MembersPage() {
       h(
         "div",
         { class: "members" },
-        value.members.map((member) => h(MemberCard, { key: member.address, member })),
+        value.members
+          .toSorted((one, other) => naturally(one.member ?? "", other.member ?? ""))
+          .map((member) => h(MemberCard, { key: member.address, member })),
       ),
     ],
     h(Charts, null),

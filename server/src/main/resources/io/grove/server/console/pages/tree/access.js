@@ -5,7 +5,7 @@ import { useLoaded } from "../../base/hooks.js";
 import { address } from "../../base/route.js";
 import { editing } from "../../base/self.js";
 import { useStore } from "../../base/store.js";
-import { bytes, commandLine, count, parentOf } from "../../base/text.js";
+import { bytes, commandLine, count, parentOf, visible } from "../../base/text.js";
 import { Command, Loading, Problem } from "../../parts/small.js";
 import { AclDialog } from "./acl.js";
 import { QuotaDialog } from "./quota.js";
@@ -81,7 +81,7 @@ function AccessList({ path, aversion }) {
 
 /** @param {AclEntry} entry */
 function identityText({ identity }) {
-  return identity.scheme === "world" ? "everyone" : `${identity.scheme}:${identity.id ?? ""}`;
+  return identity.scheme === "world" ? "everyone" : visible(`${identity.scheme}:${identity.id ?? ""}`);
 }
 
 /** @param {{ path: string }} properties */
@@ -133,7 +133,7 @@ function QuotaLine({ usage: { path, quota = {}, count: used, bytes: size } }) {
   return h(
     "tr",
     null,
-    h("th", { scope: "row" }, h("a", { href: address("tree", path, { tab: "access" }) }, path)),
+    h("th", { scope: "row" }, h("a", { href: address("tree", path, { tab: "access" }) }, visible(path))),
     h("td", null, count(used)),
     h("td", null, limits(quota.hardCount, quota.softCount, count)),
     h("td", null, bytes(size)),

@@ -1,12 +1,20 @@
 import { h } from "preact";
 import { useState } from "preact/hooks";
-import { call } from "../../base/api.js";
-import { commandLine } from "../../base/text.js";
+import { call, readHere } from "../../base/api.js";
+import { useLoaded } from "../../base/hooks.js";
+import { self } from "../../base/self.js";
+import { useStore } from "../../base/store.js";
+import { commandLine, visible } from "../../base/text.js";
 import { Actions, Dialog } from "../../parts/dialog.js";
 import { Difference } from "../../parts/difference.js";
 import { Command, Notice, Problem } from "../../parts/small.js";
 
 /** @import { AclEntry, Stat } from "../../base/protocol.js" */
+
+/**
+ * @typedef {{ text: string, lines: string[], bad: string | undefined, acl: { entries: AclEntry[] } | undefined }} TypedAcl
+ *   `bad`: a line that is no entry; `acl`: undefined until the text is a list
+ */
 
 /** The letters of ZooKeeper and of the command line. */
 /** @type {[string, string][]} */
@@ -39,6 +47,106 @@ function parse(line) {
 }
 
 /**
+ * A list as the user has typed it.
+ *
+ * @param {string} text
+ * @returns {TypedAcl}
+ */
+function typedAcl(text) {
+  const lines = text.split("\n").filter((line) => line.trim());
+  const entries = lines.flatMap((line) => parse(line) ?? []);
+  const bad = lines.find((line) => !parse(line));
+  return { text, lines, bad, acl: entries.length && !bad ? { entries } : undefined };
+}
+
+/**
+ * The member hides digests from users without the right to change the list.
+ *
+ * @param {AclEntry[]} entries
+ */
+function isMasked(entries) {
+  return entries.some(({ identity }) => identity.scheme === "digest" && identity.id?.endsWith(":x"));
+}
+
+/** @param {{ typed: TypedAcl, onInput: (text: string) => void }} properties */
+function AclField({ typed: { text, lines, bad }, onInput }) {
+  return [
+    h(
+      "label",
+      null,
+      "One line for each identity: scheme:id:permissions, with r for read, w write, c create, d delete, a admin",
+      h("textarea", {
+        value: text,
+        rows: Math.max(lines.length + 1, 2),
+        spellcheck: false,
+        onInput: (/** @type {any} */ event) => onInput(event.target.value),
+      }),
+    ),
+    bad && h(Notice, { kind: "error" }, `This line is no entry: ${visible(bad)}`),
+  ];
+}
+
+const ONLY_ME = "auth::rwcda";
+
+/**
+ * The access list of a znode that is about to be created, and the fields to choose it. By default it is that of the
+ * parent, so that no child of a closed znode is open by accident.
+ *
+ * @param {string | undefined} parent undefined: no znode is created
+ */
+export function useNewAcl(parent) {
+  const hasLogin = useStore(self)?.identities.some(isProven);
+  const { value: inherited, error } = useLoaded(async () => (parent ? inheritable(parent) : ""), [parent]);
+  const [text, setText] = useState(/** @type {string | undefined} */ (undefined));
+  const offers = [
+    { name: "as at the parent", list: inherited },
+    { name: "only you", list: hasLogin ? ONLY_ME : "" },
+    { name: "everyone", list: "world:anyone:rwcda" },
+  ].filter(({ list }) => list);
+  const isKnown = inherited !== undefined || !!error;
+  const typed = typedAcl(text ?? (inherited || (isKnown && hasLogin ? ONLY_ME : "")));
+  const fields = h(
+    "fieldset",
+    null,
+    h("legend", null, "Who has access"),
+    h(
+      "div",
+      { class: "choice" },
+      offers.map(({ name, list }) =>
+        h(
+          "button",
+          { type: "button", key: name, "aria-pressed": list === typed.text, onClick: () => setText(list) },
+          name,
+        ),
+      ),
+    ),
+    isKnown &&
+      !inherited &&
+      h("p", { class: "quiet" }, "The parent's list cannot be copied: you do not see all of it."),
+    h(AclField, { typed, onInput: setText }),
+  );
+  return { ...typed, fields };
+}
+
+/** @param {string | { scheme: string }} identity */
+function isProven(identity) {
+  return typeof identity !== "string" && !["world", "ip"].includes(identity.scheme);
+}
+
+/**
+ * The list of a znode as text; empty if the user does not see all of it.
+ *
+ * @param {string} path
+ */
+async function inheritable(path) {
+  /** @type {{ acl?: { entries?: AclEntry[] } }} */
+  const { acl: { entries = [] } = {} } = await readHere("TreeService/GetAcl", { path });
+  // A line end within an identity would become an entry of its own.
+  const lines = entries.map(textOf);
+  return isMasked(entries) || lines.some((line) => /[\r\n]/.test(line)) ? "" : lines.join("\n");
+}
+
+/**
  * @param {{
  *   path: string, entries: AclEntry[], stat: Stat | undefined, onClose: () => void, reload: () => void
  * }} properties
@@ -48,16 +156,13 @@ export function AclDialog({ path, entries, stat, onClose, reload }) {
   const [text, setText] = useState(before);
   const [error, setError] = useState(/** @type {Error | undefined} */ (undefined));
   const [isBusy, setBusy] = useState(false);
-  const lines = text.split("\n").filter((line) => line.trim());
-  const parsed = lines.map(parse);
-  const bad = lines.find((_, at) => !parsed[at]);
-  // The member hides digests from users without the right to change the list.
-  const isMasked = entries.some(({ identity }) => identity.scheme === "digest" && identity.id?.endsWith(":x"));
+  const typed = typedAcl(text);
+  const { lines, bad, acl } = typed;
 
   const save = async () => {
     setBusy(true);
     try {
-      await call("TreeService/SetAcl", { path, acl: { entries: parsed }, expectedAversion: stat?.aversion ?? "0" });
+      await call("TreeService/SetAcl", { path, acl, expectedAversion: stat?.aversion ?? "0" });
       onClose();
     } catch (failure) {
       setError(/** @type {Error} */ (failure));
@@ -67,28 +172,17 @@ export function AclDialog({ path, entries, stat, onClose, reload }) {
   };
   return h(
     Dialog,
-    { title: `Access list of ${path}`, onClose, isWide: true },
-    isMasked
+    { title: `Access list of ${visible(path)}`, onClose, isWide: true },
+    isMasked(entries)
       ? h(Notice, { kind: "warning" }, "You may read this list, but not change it: that takes the permission admin.")
-      : h(
-          "label",
-          null,
-          "One line for each identity: scheme:id:permissions, with r for read, w write, c create, d delete, a admin",
-          h("textarea", {
-            value: text,
-            rows: Math.max(lines.length + 1, 4),
-            spellcheck: false,
-            onInput: (/** @type {any} */ event) => setText(event.target.value),
-          }),
-        ),
-    bad && h(Notice, { kind: "error" }, `This line is no entry: ${bad}`),
+      : h(AclField, { typed, onInput: setText }),
     !bad && text !== before && h(Difference, { before, after: lines.join("\n"), label: "Changes" }),
     error && h(Problem, { error, isWrite: true }),
     h(Command, { command: commandLine("acl", "set", path, lines.join(",")) }),
     h(Actions, {
       action: "Save",
       isBusy,
-      isDisabled: isMasked || !!bad || !lines.length || text === before,
+      isDisabled: isMasked(entries) || !acl || text === before,
       onAct: save,
       onClose,
     }),

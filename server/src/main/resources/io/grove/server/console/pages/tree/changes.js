@@ -2,7 +2,7 @@ import { h } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { position } from "../../base/member.js";
 import { address, route } from "../../base/route.js";
-import { bytes, commandLine } from "../../base/text.js";
+import { bytes, commandLine, visible } from "../../base/text.js";
 import { watch } from "../../base/watch.js";
 import { Command, Moment, Notice, Problem } from "../../parts/small.js";
 import { table } from "../../parts/table.js";
@@ -71,7 +71,9 @@ export function ChangesTab({ path, node, reload }) {
         { kind: "warning" },
         "Changes may be missing: the member did not keep all of them until this page asked.",
       ),
-    !error && !changes.length && h(Notice, null, `Waiting for changes at and below ${path}. They appear here at once.`),
+    !error &&
+      !changes.length &&
+      h(Notice, null, `Waiting for changes at and below ${visible(path)}. They appear here at once.`),
     !!changes.length &&
       table({
         label: "Changes",
@@ -82,8 +84,9 @@ export function ChangesTab({ path, node, reload }) {
           { name: "What", width: "medium", cell: (/** @type {Change} */ { type }) => happenings[type ?? ""] ?? type },
           {
             name: "Znode",
+            leastRem: 8,
             cell: (/** @type {Change} */ { path: changed = "/" }) =>
-              h("a", { href: address("tree", changed) }, changed),
+              h("a", { href: address("tree", changed) }, visible(changed)),
           },
           {
             name: "Size",

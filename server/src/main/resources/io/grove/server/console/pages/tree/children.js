@@ -1,12 +1,13 @@
 import { h } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { readHere, Refusal } from "../../base/api.js";
+import { readHere } from "../../base/api.js";
 import { address } from "../../base/route.js";
-import { bytes, childOf, commandLine, count } from "../../base/text.js";
+import { bytes, childOf, commandLine, count, naturally, visible } from "../../base/text.js";
 import { choice } from "../../parts/choice.js";
 import { Command, Moment, Notice, Problem } from "../../parts/small.js";
 import { table } from "../../parts/table.js";
 import { kinds } from "./data.js";
+import { PAGE } from "./folders.js";
 
 /** @import { Stat } from "../../base/protocol.js" */
 /** @import { TabProperties } from "./znode.js" */
@@ -18,7 +19,16 @@ import { kinds } from "./data.js";
 /** @type {Record<Filter, string>} */
 const filters = { all: "All", persistent: "Persistent", ephemeral: "Ephemeral" };
 
-const PAGE = 500;
+/**
+ * @typedef {{ children: Child[], ahead: string[], after: string | undefined, isNatural: boolean }} Listed `ahead`: names
+ *   whose metadata is not loaded yet; `after`: where the member's list continues, undefined at its end
+ */
+
+/** @type {Listed} */
+const NOTHING = { children: [], ahead: [], after: "", isNatural: true };
+
+/** The number of children whose metadata is loaded at a time. */
+const DESCRIBED = 500;
 
 /**
  * The children with their metadata, as far as the user scrolls.
@@ -27,14 +37,15 @@ const PAGE = 500;
  */
 export function ChildrenTab({ path, node }) {
   const [filter, setFilter] = useState(/** @type {Filter} */ ("all"));
-  const { children, error, isLoading, loadMore } = useChildren(path, filter, node.stat?.pzxid ?? "");
+  const { children, isNatural, error, isLoading, loadMore } = useChildren(path, filter, node.stat?.pzxid ?? "");
   return h(
     "div",
     { class: "tab full" },
     choice({ label: "Which children", value: filter, values: filters, onChoose: setFilter }),
     error && h(Problem, { error }),
     children.some(({ stat }) => !stat) &&
-      h(Notice, null, "You may not read all of these children, so only names are shown."),
+      h(Notice, null, "For the children that you may not read, only names are shown."),
+    !isNatural && h("p", { class: "quiet" }, "This long list is sorted by characters: 10 is before 2."),
     !children.length && !error && h("p", { class: "quiet" }, isLoading ? "Loading …" : "There are none."),
     !!children.length &&
       table({
@@ -56,13 +67,14 @@ function columnsFor(path) {
   return [
     {
       name: "Name",
-      cell: (/** @type {Child} */ { name }) => h("a", { href: address("tree", childOf(path, name)) }, name),
+      leastRem: 8,
+      cell: (/** @type {Child} */ { name }) => h("a", { href: address("tree", childOf(path, name)) }, visible(name)),
     },
     { name: "Changed", width: "time", cell: (/** @type {Child} */ { stat }) => h(Moment, { at: stat?.mtimeMs }) },
     {
       name: "Version",
       isNumber: true,
-      width: "short",
+      width: "tiny",
       cell: (/** @type {Child} */ { stat }) => stat && count(stat.version),
     },
     {
@@ -74,7 +86,7 @@ function columnsFor(path) {
     {
       name: "Children",
       isNumber: true,
-      width: "short",
+      width: "tiny",
       cell: (/** @type {Child} */ { stat }) => stat && count(stat.numChildren),
     },
     { name: "Kind", width: "short", cell: (/** @type {Child} */ { stat }) => kinds[stat?.kind ?? ""] ?? "" },
@@ -82,18 +94,46 @@ function columnsFor(path) {
 }
 
 /**
- * @param {object} request
- * @returns {Promise<{ children?: Child[], nextPageToken?: string }>}
+ * The next children. Names are loaded ahead of their metadata, so that they can be sorted.
+ *
+ * @param {string} path
+ * @param {Filter} filter
+ * @param {Listed} former
+ * @returns {Promise<Listed>}
  */
-async function list(request) {
-  try {
-    return await readHere("TreeService/ListChildren", { ...request, withStat: true });
-  } catch (error) {
-    if (!(error instanceof Refusal) || error.reason !== "NO_AUTH") throw error;
+async function listMore(path, filter, former) {
+  let { ahead, after, isNatural } = former;
+  if (!ahead.length && after !== undefined) {
     /** @type {{ names?: string[], nextPageToken?: string }} */
-    const page = await readHere("TreeService/ListChildren", request);
-    return { ...page, children: (page.names ?? []).map((name) => ({ name })) };
+    const page = await readHere("TreeService/ListChildren", {
+      path,
+      pageSize: PAGE,
+      after,
+      filter: `CHILD_FILTER_${filter.toUpperCase()}`,
+    });
+    ahead = page.names ?? [];
+    isNatural = !after && !page.nextPageToken;
+    after = page.nextPageToken ? ahead.at(-1) : undefined;
+    if (isNatural) ahead.sort(naturally);
   }
+  const children = await described(path, ahead.slice(0, DESCRIBED));
+  return { children: [...former.children, ...children], ahead: ahead.slice(DESCRIBED), after, isNatural };
+}
+
+/**
+ * @param {string} path
+ * @param {string[]} names
+ * @returns {Promise<Child[]>} without those that were deleted meanwhile
+ */
+async function described(path, names) {
+  if (!names.length) return [];
+  const operations = names.map((name) => ({ exists: { path: childOf(path, name) } }));
+  /** @type {{ results?: { exists?: { stat?: Stat }, error?: object }[] }} */
+  const { results = [] } = await readHere("TreeService/BatchRead", { operations });
+  return names.flatMap((name, at) => {
+    const stat = results[at]?.exists?.stat;
+    return stat || results[at]?.error ? [{ name, stat }] : [];
+  });
 }
 
 /**
@@ -103,34 +143,18 @@ async function list(request) {
  */
 function useChildren(path, filter, pzxid) {
   const [state, setState] = useState(
-    /** @type {{ children: Child[], isComplete: boolean, isLoading: boolean, error?: Error }} */ ({
-      children: [],
-      isComplete: false,
-      isLoading: true,
-    }),
+    /** @type {Listed & { isLoading: boolean, error?: Error }} */ ({ ...NOTHING, isLoading: true }),
   );
   const turn = useRef(0);
-  const load = async (/** @type {Child[]} */ former) => {
+  const load = async (/** @type {Listed} */ former) => {
     const mine = ++turn.current;
     setState((before) => ({ ...before, isLoading: true }));
-    /** @type {typeof state} */
-    let next;
-    try {
-      const page = await list({
-        path,
-        pageSize: PAGE,
-        after: former.at(-1)?.name ?? "",
-        filter: `CHILD_FILTER_${filter.toUpperCase()}`,
-      });
-      next = { children: [...former, ...(page.children ?? [])], isComplete: !page.nextPageToken, isLoading: false };
-    } catch (error) {
-      next = { children: former, isComplete: true, isLoading: false, error: /** @type {Error} */ (error) };
-    }
-    if (mine === turn.current) setState(next);
+    const next = await listMore(path, filter, former).catch((error) => ({ ...former, error }));
+    if (mine === turn.current) setState({ ...next, isLoading: false });
   };
   useEffect(() => {
-    void load([]);
+    void load(NOTHING);
   }, [path, filter, pzxid]);
-  const loadMore = state.isComplete || state.isLoading ? undefined : () => void load(state.children);
-  return { ...state, loadMore };
+  const hasMore = !state.error && (!!state.ahead.length || state.after !== undefined);
+  return { ...state, loadMore: hasMore && !state.isLoading ? () => void load(state) : undefined };
 }

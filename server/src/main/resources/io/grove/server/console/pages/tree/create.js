@@ -3,9 +3,10 @@ import { useState } from "preact/hooks";
 import { call } from "../../base/api.js";
 import { toBase64 } from "../../base/data.js";
 import { address, go } from "../../base/route.js";
-import { childOf, commandLine } from "../../base/text.js";
+import { childOf, commandLine, visible } from "../../base/text.js";
 import { Actions, Dialog } from "../../parts/dialog.js";
 import { Command, Problem } from "../../parts/small.js";
+import { useNewAcl } from "./acl.js";
 
 /** Ephemeral znodes need a session, which a page does not have. */
 const modes = {
@@ -24,6 +25,8 @@ export function CreateDialog({ parent, onClose }) {
   const [error, setError] = useState(/** @type {Error | undefined} */ (undefined));
   const [isBusy, setBusy] = useState(false);
   const path = childOf(parent, name);
+  const { acl, lines, fields } = useNewAcl(parent);
+  const flags = [...modes[mode].flags, "--acl", lines.join(","), ...(data.startsWith("-") ? ["--"] : [])];
 
   const create = async () => {
     setBusy(true);
@@ -33,6 +36,7 @@ export function CreateDialog({ parent, onClose }) {
         path,
         data: toBase64(new TextEncoder().encode(data)),
         mode: `CREATE_MODE_${mode}`,
+        acl,
       });
       onClose();
       go(address("tree", created.path));
@@ -43,7 +47,7 @@ export function CreateDialog({ parent, onClose }) {
   };
   return h(
     Dialog,
-    { title: `New child of ${parent}`, onClose },
+    { title: `New child of ${visible(parent)}`, onClose },
     h(
       "label",
       null,
@@ -71,14 +75,14 @@ export function CreateDialog({ parent, onClose }) {
       "Data",
       h("textarea", {
         value: data,
-        rows: 5,
+        rows: 3,
         spellcheck: false,
         onInput: (/** @type {any} */ event) => setData(event.target.value),
       }),
     ),
-    h("p", { class: "quiet" }, "It is open to everyone until you change its access list."),
+    fields,
     error && h(Problem, { error, isWrite: true }),
-    h(Command, { command: commandLine("create", ...modes[mode].flags, path, data) }),
-    h(Actions, { action: "Create", isBusy, isDisabled: !name, onAct: create, onClose }),
+    acl && h(Command, { command: commandLine("create", ...flags, path, data) }),
+    h(Actions, { action: "Create", isBusy, isDisabled: !name || !acl, onAct: create, onClose }),
   );
 }

@@ -1,10 +1,10 @@
 import { h } from "preact";
-import { useRef, useState } from "preact/hooks";
+import { useMemo, useRef, useState } from "preact/hooks";
 import { bestForm, forms, fromBase64, show } from "../../base/data.js";
 import { editing } from "../../base/self.js";
 import { useStore } from "../../base/store.js";
 import { address } from "../../base/route.js";
-import { bytes, commandLine, count, duration } from "../../base/text.js";
+import { bytes, commandLine, count, duration, readable } from "../../base/text.js";
 import { choice } from "../../parts/choice.js";
 import { Command, Facts, Moment, Notice } from "../../parts/small.js";
 import { draftOf } from "./drafts.js";
@@ -48,17 +48,16 @@ export function DataTab({ path, node, reload }) {
 /** @param {{ node: { data?: string }, data: Uint8Array, form: Form }} properties */
 function Content({ node, data, form }) {
   const [isWhole, setWhole] = useState(false);
+  const { text, problem } = useMemo(() => show(data, form), [node.data, form]);
   if (node.data === undefined) return h("p", { class: "quiet" }, "This znode has no data.");
   if (!data.length) return h("p", { class: "quiet" }, "The data is empty.");
-  const { text, problem } = show(data, form);
   const isCut = !isWhole && text.length > SHOWN_MAX;
+  const part = isCut ? text.slice(0, SHOWN_MAX) : text;
+  const shown = readable(part);
   return [
     problem && h(Notice, { kind: "warning" }, problem),
-    h(
-      "pre",
-      { class: "data", tabIndex: 0, role: "region", "aria-label": "Data" },
-      isCut ? text.slice(0, SHOWN_MAX) : text,
-    ),
+    h("pre", { class: "data", tabIndex: 0, role: "region", "aria-label": "Data" }, shown),
+    shown !== part && h("p", { class: "quiet" }, "The data has invisible characters, shown as \\u and their number."),
     isCut && h("button", { type: "button", onClick: () => setWhole(true) }, "Show all of it"),
   ];
 }
@@ -73,7 +72,7 @@ export const kinds = {
 
 /** @param {{ stat: Stat }} properties */
 function Metadata({ stat }) {
-  const owner = stat.ephemeralOwner;
+  const owner = stat.ephemeralOwner ?? "0";
   return h(Facts, {
     facts: [
       ["Changed", h(Moment, { at: stat.mtimeMs })],
@@ -82,8 +81,8 @@ function Metadata({ stat }) {
       ["Size", bytes(stat.dataLength)],
       ["Children", count(stat.numChildren)],
       ["Kind", kinds[stat.kind ?? ""]],
-      ["Session", owner && h("a", { href: address("sessions", "/", { session: owner }) }, owner)],
-      ["Time to live", stat.ttlMs && duration(Number(stat.ttlMs))],
+      ["Session", owner !== "0" && h("a", { href: address("sessions", "/", { session: owner }) }, owner)],
+      ["Time to live", Number(stat.ttlMs) > 0 && duration(Number(stat.ttlMs))],
       ["Changed at zxid", stat.mzxid ?? "0"],
       ["Created at zxid", stat.czxid ?? "0"],
     ],

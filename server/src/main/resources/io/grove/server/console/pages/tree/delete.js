@@ -1,62 +1,121 @@
 import { h } from "preact";
-import { useState } from "preact/hooks";
-import { call } from "../../base/api.js";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { call, Refusal, Unreachable } from "../../base/api.js";
 import { useLoaded } from "../../base/hooks.js";
+import { unreported } from "../../base/member.js";
 import { address, go } from "../../base/route.js";
-import { bytes, commandLine, count, parentOf } from "../../base/text.js";
+import { bytes, commandLine, count, counted, parentOf, visible } from "../../base/text.js";
 import { Actions, Dialog } from "../../parts/dialog.js";
-import { Command, Loading, Problem } from "../../parts/small.js";
+import { Command, Loading, Notice, Problem } from "../../parts/small.js";
+import { AT_ONCE_MAX, contentAt, Removal } from "./removal.js";
 
 /** @import { GetResponse } from "../../base/protocol.js" */
 
 /**
  * Deletes a znode with its descendants, if they are no more than the user has read.
  *
- * @param {{ path: string, node: GetResponse, onClose: () => void }} properties
+ * @param {{ path: string, node: GetResponse | undefined, onClose: () => void }} properties
  */
 export function DeleteDialog({ path, node, onClose }) {
-  const { value: content, error: unknown } = useLoaded(() => countAt(path), [path]);
-  const [error, setError] = useState(/** @type {Error | undefined} */ (undefined));
-  const [isBusy, setBusy] = useState(false);
-  const [expectedMzxid] = useState(node.stat?.mzxid ?? "0");
-  const descendants = Number(content?.descendants ?? 0);
-
-  const remove = async () => {
-    setBusy(true);
-    try {
-      const limit = descendants + 1;
-      await call("TreeService/DeleteTree", { path, expectedMzxid, limit });
+  const [expectedMzxid] = useState(node?.stat?.mzxid ?? "0");
+  const { attempts, deleted, isBusy, isTooDeep, isUnsure, error, start, stop } = useDeletion(
+    { path, expectedMzxid },
+    () => {
       onClose();
       go(address("tree", parentOf(path)));
-    } catch (failure) {
-      setError(/** @type {Error} */ (failure));
-      setBusy(false);
-    }
-  };
-  const problem = error ?? unknown;
+    },
+  );
+  const { value: content, error: unknown } = useLoaded(() => contentAt(path), [path, attempts]);
+  const znodes = content?.znodes ?? 1;
+  const isInParts = znodes > AT_ONCE_MAX || isTooDeep;
+  const isStoppable = isBusy && isInParts;
   return h(
     Dialog,
-    { title: `Delete ${path}`, onClose },
-    content
-      ? h(
-          "p",
-          null,
-          descendants
-            ? `This deletes it and its ${count(descendants)} ${descendants === 1 ? "descendant" : "descendants"}, `
-            : "This deletes one znode, ",
-          `${bytes(content.dataBytes)} of data in all.`,
-        )
-      : !unknown && h(Loading, { what: "what is below it" }),
-    problem && h(Problem, { error: problem, isWrite: !!error }),
-    h(Command, { command: commandLine("rm", ...(descendants ? ["-r"] : []), path) }),
-    h(Actions, { action: "Delete", isDangerous: true, isBusy, isDisabled: !content, onAct: remove, onClose }),
+    { title: `Delete ${visible(path)}`, onClose, onEscape: isStoppable ? stop : undefined },
+    !isBusy &&
+      deleted.before > 0 &&
+      h(
+        Notice,
+        { kind: "warning" },
+        `The deletion has stopped. It has deleted ${isUnsure ? "at least " : ""}${counted(deleted.before, "znode")}.`,
+      ),
+    error && h(Problem, { error, isWrite: true }),
+    content ? h(Plan, { content, isInParts }) : !unknown && h(Loading, { what: "what is below it" }),
+    unknown && h(Problem, { error: unknown }),
+    isStoppable && [
+      h("progress", { value: deleted.now, max: znodes, "aria-label": "Deleted znodes" }),
+      h("p", { role: "status" }, `${count(deleted.now)} of ${count(znodes)} znodes are deleted.`),
+    ],
+    content &&
+      h(Command, {
+        command: commandLine("rm", ...(isInParts ? ["-r", "--in-parts"] : znodes > 1 ? ["-r"] : []), path),
+      }),
+    h(Actions, {
+      action: "Delete",
+      cancel: isStoppable ? "Stop" : deleted.before ? "Close" : "Cancel",
+      isDangerous: true,
+      isBusy,
+      isDisabled: !content,
+      onAct: () => start(znodes, isInParts),
+      onClose: isStoppable ? stop : onClose,
+    }),
+  );
+}
+
+/** @param {{ content: { znodes: number, dataBytes: string }, isInParts: boolean }} properties */
+function Plan({ content: { znodes, dataBytes }, isInParts }) {
+  return h(
+    "p",
+    null,
+    znodes > 1 ? `This deletes it and its ${counted(znodes - 1, "descendant")}, ` : "This deletes one znode, ",
+    `${bytes(dataBytes)} of data in all.`,
+    isInParts &&
+      " That is too much for one step, so it goes in parts, the top last. If it stops, the deleted parts stay deleted.",
   );
 }
 
 /**
- * @param {string} path
- * @returns {Promise<{ descendants?: string, dataBytes?: string }>}
+ * The attempts to delete a tree. `deleted.now` counts the znodes of the running one, `deleted.before` those of the
+ * others.
+ *
+ * @param {{ path: string, expectedMzxid: string }} top
+ * @param {() => void} onDone
  */
-function countAt(path) {
-  return call("TreeService/CountDescendants", { path });
+function useDeletion(top, onDone) {
+  const [state, setState] = useState(
+    /** @type {{ attempts: number, isBusy?: boolean, isTooDeep?: boolean, isUnsure?: boolean, error?: Error }} */ ({
+      attempts: 0,
+    }),
+  );
+  const [deleted, setDeleted] = useState({ before: 0, now: 0 });
+  const running = useRef(new AbortController());
+  const stop = () => running.current.abort();
+  useEffect(
+    () => () => {
+      stop();
+      unreported.set(false);
+    },
+    [],
+  );
+
+  const start = async (/** @type {number} */ znodes, /** @type {boolean} */ isInParts) => {
+    const { signal } = (running.current = new AbortController());
+    const onDeleted = (/** @type {number} */ more) => setDeleted(({ before, now }) => ({ before, now: now + more }));
+    setState({ ...state, isBusy: true, error: undefined });
+    unreported.set(true);
+    try {
+      if (isInParts) await new Removal(top, znodes, signal, onDeleted).run();
+      else await call("TreeService/DeleteTree", { ...top, limit: znodes });
+      onDone();
+    } catch (failure) {
+      const isTooDeep = state.isTooDeep || (failure instanceof Refusal && failure.reason === "TOO_LARGE");
+      const error = failure === signal.reason ? undefined : /** @type {Error} */ (failure);
+      // A part without a clear answer may be gone, too.
+      const isUnsure =
+        state.isUnsure || error instanceof Unreachable || (error instanceof Refusal && error.status >= 500);
+      setDeleted(({ before, now }) => ({ before: before + now, now: 0 }));
+      setState({ attempts: state.attempts + 1, isTooDeep, isUnsure, error });
+    }
+  };
+  return { ...state, isTooDeep: !!state.isTooDeep, isBusy: !!state.isBusy, deleted, start, stop };
 }

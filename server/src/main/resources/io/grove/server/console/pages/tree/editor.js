@@ -1,6 +1,7 @@
 import { h } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { bestForm, forms, fromBase64, hexDigits, indented, parse, textOf } from "../../base/data.js";
+import { visible } from "../../base/text.js";
 import { choice } from "../../parts/choice.js";
 import { Moment, Notice } from "../../parts/small.js";
 import { draftOf, keepDraft } from "./drafts.js";
@@ -72,7 +73,7 @@ export function Editor({ path, node, form, onForm, reload, hasFocus }) {
       ),
     h("textarea", {
       ref: field,
-      "aria-label": `Data of ${path}`,
+      "aria-label": `Data of ${visible(path)}`,
       spellcheck: false,
       value: text,
       rows: Math.min(Math.max(text.split("\n").length + 1, 6), 30),

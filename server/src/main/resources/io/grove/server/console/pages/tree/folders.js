@@ -1,6 +1,6 @@
 import { readHere } from "../../base/api.js";
 import { Store } from "../../base/store.js";
-import { childOf } from "../../base/text.js";
+import { childOf, naturally } from "../../base/text.js";
 
 /** @import { Stat } from "../../base/protocol.js" */
 
@@ -19,11 +19,17 @@ import { childOf } from "../../base/text.js";
  *   `isChanged`: since it was first seen here
  */
 
-/** As many names as a member sends at a time. */
-const PAGE = 10_000;
+/** As many names as a member sends at a time. Longer lists stay in the member's order, in which they are loaded. */
+export const PAGE = 10_000;
 
 /** Lists of more than a page are loaded again at most this often. */
 const REFRESH_MS = 30_000;
+
+/** @param {Row[]} rows */
+function sort(rows) {
+  rows.sort((one, other) => naturally(one.name, other.name));
+  for (const [at, row] of rows.entries()) row.position = at + 1;
+}
 
 /** The part of the tree that was opened. It loads children when they are needed, and notices when they change. */
 export class Folders {
@@ -119,6 +125,7 @@ export class Folders {
       } while (page.nextPageToken && (rows.at(-1)?.name ?? "") < until);
       const total = page.stat?.numChildren ?? 0;
       const isComplete = !page.nextPageToken;
+      if (isComplete && rows.length <= PAGE) sort(rows);
       this.#put(path, { rows, isComplete, isLoading: false, total, pzxid, loadedAt: Date.now(), error: undefined });
     } catch (error) {
       this.#put(path, { isLoading: false, error: /** @type {Error} */ (error) });
@@ -168,7 +175,8 @@ export class Folders {
   async #refresh(path, folder) {
     const isLong = folder.rows.length > PAGE;
     if (isLong && Date.now() - folder.loadedAt < REFRESH_MS) return;
-    await this.#load(path, [], folder.rows.at(-1)?.name ?? "");
+    const last = folder.rows.reduce((most, { name }) => (name > most ? name : most), "");
+    await this.#load(path, [], last);
   }
 
   /** @param {string} path */

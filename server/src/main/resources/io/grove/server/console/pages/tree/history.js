@@ -6,7 +6,7 @@ import { useLoaded } from "../../base/hooks.js";
 import { address, go, route } from "../../base/route.js";
 import { editing } from "../../base/self.js";
 import { useStore } from "../../base/store.js";
-import { bytes, commandLine } from "../../base/text.js";
+import { bytes, commandLine, visible } from "../../base/text.js";
 import { choice } from "../../parts/choice.js";
 import { Difference } from "../../parts/difference.js";
 import { Command, Loading, Moment, Problem } from "../../parts/small.js";
@@ -115,7 +115,7 @@ function Comparison({ path, node, value, before, reload }) {
         path,
         node,
         data,
-        title: `Put back the data of ${path}`,
+        title: `Put back the data of ${visible(path)}`,
         onClose: () => setSaving(false),
         onSaved: () => go(address("tree", path, { tab: "history" })),
         reload,

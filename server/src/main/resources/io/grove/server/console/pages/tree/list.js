@@ -2,7 +2,7 @@ import { h } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { useRepeated } from "../../base/hooks.js";
 import { useStore } from "../../base/store.js";
-import { count, parentOf } from "../../base/text.js";
+import { count, counted, parentOf, visible } from "../../base/text.js";
 import { useRows } from "../../parts/rows.js";
 import { sentence } from "../../parts/small.js";
 
@@ -25,7 +25,7 @@ export function TreeList({ folders, path, onChoose }) {
   const [cursor, setCursor] = useState(path);
   const at = rows.findIndex((row) => row.path === cursor && !row.isMore);
   const { ref, onScroll, span } = useRows(rows.length, at, cursor);
-  const visible = rows.slice(span.first, span.end);
+  const drawn = rows.slice(span.first, span.end);
 
   useLayoutEffect(() => {
     setCursor(path);
@@ -40,7 +40,7 @@ export function TreeList({ folders, path, onChoose }) {
   }, [cursor]);
 
   // A parent says whether its children have changed, also when it is out of sight.
-  const paths = [...new Set(visible.flatMap((row) => [row.path, parentOf(row.path)]))];
+  const paths = [...new Set(drawn.flatMap((row) => [row.path, parentOf(row.path)]))];
   const look = () => void folders.glance(paths).catch(() => undefined); // The rows stay as they are.
   const unknown = paths.find((one) => !glances.has(one));
   useEffect(() => {
@@ -50,7 +50,7 @@ export function TreeList({ folders, path, onChoose }) {
   }, [unknown, span.first]);
   useRepeated(look, GLANCE_MS);
 
-  const more = visible.find((row) => row.isMore && !folders.folder(row.path)?.error);
+  const more = drawn.find((row) => row.isMore && !folders.folder(row.path)?.error);
   useEffect(() => {
     if (more) void folders.loadMore(more.path);
   }, [more, rows.length]);
@@ -77,7 +77,7 @@ export function TreeList({ folders, path, onChoose }) {
       },
     },
     h("div", { role: "none", style: { height: span.above } }),
-    visible.map((row, index) =>
+    drawn.map((row, index) =>
       row.isMore
         ? h(More, { key: `${row.path}/`, folders, row })
         : h(Line, {
@@ -166,7 +166,7 @@ function Line({ folders, row, id, glance, isChosen, onChoose }) {
       class: "row",
       role: "treeitem",
       style: { "--depth": row.depth },
-      title: row.path,
+      title: visible(row.path),
       "aria-level": row.depth + 1,
       "aria-posinset": row.position,
       "aria-setsize": row.path === "/" ? 1 : Math.max(siblings ?? 0, row.position),
@@ -175,11 +175,12 @@ function Line({ folders, row, id, glance, isChosen, onChoose }) {
       onClick: onChoose,
     },
     h("span", { class: `twist${isFolder ? (isOpen ? " open" : " closed") : ""}`, onClick: toggle }),
-    h("span", { class: "name" }, row.name),
+    h("span", { class: "name" }, visible(row.name)),
     glance?.isChanged && !isChosen && h("span", { class: "badge news" }, "changed"),
     glance?.isForbidden && h("span", { class: "badge" }, "no right"),
     glance?.stat?.kind === "NODE_KIND_EPHEMERAL" && h("span", { class: "badge" }, "ephemeral"),
-    !!glance?.stat?.numChildren && h("span", { class: "quiet" }, count(glance.stat.numChildren)),
+    !!glance?.stat?.numChildren &&
+      h("span", { class: "children quiet" }, counted(glance.stat.numChildren, "child", "children")),
   );
 }
 
@@ -194,7 +195,7 @@ function More({ folders, row }) {
     "div",
     { class: "row", role: "treeitem", "aria-level": row.depth + 1, style: { "--depth": row.depth } },
     folder?.error
-      ? h("span", { class: "name quiet", title: folder.error.message }, sentence(folder.error.message))
+      ? h("span", { class: "name quiet", title: sentence(folder.error.message) }, sentence(folder.error.message))
       : h("span", { class: "quiet" }, `${count((folder?.total ?? 0) - (folder?.rows.length ?? 0) || "")} more …`),
   );
 }

@@ -1,7 +1,7 @@
 import { h } from "preact";
 import { useState } from "preact/hooks";
 import { call } from "../../base/api.js";
-import { commandLine } from "../../base/text.js";
+import { commandLine, visible } from "../../base/text.js";
 import { Actions, Dialog } from "../../parts/dialog.js";
 import { Command, Notice, Problem } from "../../parts/small.js";
 
@@ -42,7 +42,7 @@ export function QuotaDialog({ path, usage, onClose, reload }) {
   const flags = given.flatMap(({ name, flag }) => [flag, quota[name] ?? ""]);
   return h(
     Dialog,
-    { title: `Quota of ${path}`, onClose },
+    { title: `Quota of ${visible(path)}`, onClose },
     h("p", null, "It holds for the znode and everything below it. Without any number the quota is removed."),
     fields.map(({ name, text }) =>
       h(

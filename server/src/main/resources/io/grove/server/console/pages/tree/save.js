@@ -2,9 +2,11 @@ import { h } from "preact";
 import { useState } from "preact/hooks";
 import { call, Refusal } from "../../base/api.js";
 import { fromBase64, hexDigits, textOf, toBase64 } from "../../base/data.js";
+import { visible, parentOf } from "../../base/text.js";
 import { Actions, Dialog } from "../../parts/dialog.js";
 import { Difference } from "../../parts/difference.js";
 import { Notice, Problem } from "../../parts/small.js";
+import { useNewAcl } from "./acl.js";
 
 /** @import { GetResponse } from "../../base/protocol.js" */
 
@@ -17,10 +19,20 @@ import { Notice, Problem } from "../../parts/small.js";
  * }} properties `node`: the newest known state, without `stat` if the znode does not exist; `base`: the one from
  *   which the user has begun
  */
-export function SaveDialog({ path, node, base = node, data, title = `Save ${path}`, onClose, onSaved, reload }) {
+export function SaveDialog({
+  path,
+  node,
+  base = node,
+  data,
+  title = `Save ${visible(path)}`,
+  onClose,
+  onSaved,
+  reload,
+}) {
   const [compared, setCompared] = useState(base);
   const [error, setError] = useState(/** @type {Error | undefined} */ (undefined));
   const [isBusy, setBusy] = useState(false);
+  const { acl, fields } = useNewAcl(compared.stat ? undefined : parentOf(path));
   // While the write is on its way, the change may be its own.
   const isOvertaken = !isBusy && node.stat?.mzxid !== compared.stat?.mzxid;
   const isRefused = error instanceof Refusal && ["BAD_VERSION", "NO_NODE", "NODE_EXISTS"].includes(error.reason);
@@ -29,7 +41,7 @@ export function SaveDialog({ path, node, base = node, data, title = `Save ${path
     setBusy(true);
     setError(undefined);
     try {
-      await write(path, compared, data);
+      await write(path, compared, data, acl);
       onSaved?.();
       onClose();
     } catch (failure) {
@@ -43,7 +55,10 @@ export function SaveDialog({ path, node, base = node, data, title = `Save ${path
     Dialog,
     { title, onClose, isWide: true },
     h(Difference, { before, after, label: "Changes" }),
-    !compared.stat && h(Notice, { kind: "warning" }, "The znode is created again: persistent, and open to everyone."),
+    !compared.stat && [
+      h(Notice, { kind: "warning" }, "The znode is created again: persistent, and with this list."),
+      fields,
+    ],
     isRefused || (isOvertaken && !error)
       ? h(
           Notice,
@@ -64,7 +79,13 @@ export function SaveDialog({ path, node, base = node, data, title = `Save ${path
             ),
         )
       : error && h(Problem, { error, isWrite: true }),
-    h(Actions, { action: "Save", isBusy, isDisabled: isOvertaken || isRefused, onAct: save, onClose }),
+    h(Actions, {
+      action: "Save",
+      isBusy,
+      isDisabled: isOvertaken || isRefused || (!compared.stat && !acl),
+      onAct: save,
+      onClose,
+    }),
   );
 }
 
@@ -72,8 +93,9 @@ export function SaveDialog({ path, node, base = node, data, title = `Save ${path
  * @param {string} path
  * @param {GetResponse} compared
  * @param {Uint8Array} data
+ * @param {object | undefined} acl for a znode that is created
  */
-function write(path, { stat }, data) {
+function write(path, { stat }, data, acl) {
   return stat
     ? call("TreeService/Set", {
         path,
@@ -82,7 +104,7 @@ function write(path, { stat }, data) {
         // A znode that was deleted and created again may have the same version.
         expectedMzxid: stat.mzxid ?? "0",
       })
-    : call("TreeService/Create", { path, data: toBase64(data) });
+    : call("TreeService/Create", { path, data: toBase64(data), acl });
 }
 
 /**

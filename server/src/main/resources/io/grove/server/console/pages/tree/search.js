@@ -3,7 +3,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { events } from "../../base/events.js";
 import { useKey } from "../../base/hooks.js";
 import { address, go } from "../../base/route.js";
-import { count, shellWord } from "../../base/text.js";
+import { count, naturally, readable, shellWord, visible } from "../../base/text.js";
 import { Command, Notice, Problem } from "../../parts/small.js";
 
 /** @import { Route } from "../../base/route.js" */
@@ -113,18 +113,20 @@ export function SearchResults({ route }) {
     h(
       "ul",
       null,
-      matches.map(({ path, snippet }) =>
-        h(
-          "li",
-          { key: path },
+      matches
+        .toSorted((one, other) => naturally(one.path, other.path))
+        .map(({ path, snippet }) =>
           h(
-            "a",
-            { href: address("tree", path, route.query), "aria-current": path === route.path ? "true" : undefined },
-            h(Marked, { text: path, part: find }),
-            snippet && h("span", { class: "snippet" }, h(Marked, { text: snippet, part: find })),
+            "li",
+            { key: path },
+            h(
+              "a",
+              { href: address("tree", path, route.query), "aria-current": path === route.path ? "true" : undefined },
+              h(Marked, { text: visible(path), part: readable(find) }),
+              snippet && h("span", { class: "snippet" }, h(Marked, { text: readable(snippet), part: readable(find) })),
+            ),
           ),
         ),
-      ),
     ),
     summary?.more && h(Notice, null, `There are more than ${MATCHES_MAX}. A longer text finds fewer.`),
     h(Command, { command: `grove scan / --data | grep -iF -- ${shellWord(find)}` }),

@@ -6,7 +6,7 @@ import { useLoaded, useRepeated } from "../../base/hooks.js";
 import { address } from "../../base/route.js";
 import { editing } from "../../base/self.js";
 import { useStore } from "../../base/store.js";
-import { childOf } from "../../base/text.js";
+import { childOf, visible } from "../../base/text.js";
 import { watch } from "../../base/watch.js";
 import { Loading, Notice, Problem } from "../../parts/small.js";
 import { AccessTab } from "./access.js";
@@ -58,7 +58,7 @@ export function Znode({ route }) {
   const isGone = error instanceof Refusal && error.reason === "NO_NODE";
   return h(
     "section",
-    { class: "znode", "aria-label": `Znode ${path}` },
+    { class: "znode", "aria-label": `Znode ${visible(path)}` },
     h(Head, { path, node: error ? undefined : node }),
     h(
       "nav",
@@ -80,7 +80,7 @@ export function Znode({ route }) {
       ? h(
           Notice,
           { kind: "warning" },
-          `There is no znode ${path}. `,
+          `There is no znode ${visible(path)}. `,
           h("a", { href: address("audit", path) }, "Who deleted it?"),
         )
       : error && h(Problem, { error }),
@@ -89,7 +89,7 @@ export function Znode({ route }) {
       ? h(/** @type {any} */ (tab).content, { path, node, reload })
       : isGone && (tab === tabs["history"] || tab === tabs["changes"])
         ? h(/** @type {any} */ (tab).content, { path, node: {}, reload })
-        : !error && h(Loading, { what: path }),
+        : !error && h(Loading, { what: visible(path) }),
   );
 }
 
@@ -122,7 +122,7 @@ function Head({ path, node }) {
       h("a", { href: address("tree", "/") }, "/"),
       parts.map((name, at) => {
         parent = childOf(parent, name);
-        return [at > 0 && "/", h("a", { key: parent, href: address("tree", parent) }, name)];
+        return [at > 0 && "/", h("a", { key: parent, href: address("tree", parent) }, visible(name))];
       }),
     ),
     (node?.isStale || isOutage) && h("span", { class: "badge news" }, "no leader: may be old"),
@@ -136,6 +136,7 @@ function Head({ path, node }) {
         path !== "/" && h("button", { type: "button", onClick: () => setDialog("delete") }, "Delete …"),
       ),
     dialog === "create" && h(CreateDialog, { parent: path, onClose: close }),
-    dialog === "delete" && node && h(DeleteDialog, { path, node, onClose: close }),
+    // It stays when the znode cannot be read any more, to say what it has deleted.
+    dialog === "delete" && h(DeleteDialog, { path, node, onClose: close }),
   );
 }

@@ -1,0 +1,99 @@
+import { call, Refusal } from "../../base/api.js";
+import { childOf } from "../../base/text.js";
+
+/** The largest number of znodes that the ensemble deletes at once. */
+export const AT_ONCE_MAX = 10_000;
+
+/** The number of siblings in a part, so that other writes hardly wait for it. */
+const SIBLINGS = 500;
+
+/**
+ * The number of znodes at and below a path, and the size of their data.
+ *
+ * @param {string} path
+ */
+export async function contentAt(path) {
+  /** @type {{ descendants?: string, dataBytes?: string }} */
+  const { descendants = "0", dataBytes = "0" } = await call("TreeService/CountDescendants", { path });
+  return { znodes: Number(descendants) + 1, dataBytes };
+}
+
+/**
+ * Deletes a tree that is too large to go at once: part after part, the top last. It stops when the top has changed, or
+ * when more znodes are left than the user has agreed to.
+ */
+export class Removal {
+  #top;
+  #left;
+  #signal;
+  #onDeleted;
+
+  /**
+   * @param {{ path: string, expectedMzxid: string }} top
+   * @param {number} znodes the number to which the user has agreed
+   * @param {AbortSignal} signal stops it before the next part
+   * @param {(znodes: number) => void} onDeleted called for each part that the ensemble has confirmed
+   */
+  constructor(top, znodes, signal, onDeleted) {
+    this.#top = top;
+    this.#left = znodes;
+    this.#signal = signal;
+    this.#onDeleted = onDeleted;
+  }
+
+  /** It tries the whole tree first: if the top may not be deleted, nothing is. */
+  run() {
+    return this.#delete([this.#top.path]);
+  }
+
+  /**
+   * Deletes siblings with their descendants: together, or else in halves, or else the children first.
+   *
+   * @param {string[]} paths
+   * @returns {Promise<void>}
+   */
+  async #delete(paths) {
+    while (!(await this.#tryPart(paths))) {
+      if (paths.length > 1) {
+        const half = Math.ceil(paths.length / 2);
+        await this.#delete(paths.slice(0, half));
+        return this.#delete(paths.slice(half));
+      }
+      await this.#deleteChildren(paths[0] ?? "");
+    }
+  }
+
+  /** @param {string} path */
+  async #deleteChildren(path) {
+    for (;;) {
+      /** @type {{ names?: string[] }} */
+      const { names = [] } = await call("TreeService/ListChildren", { path, pageSize: SIBLINGS });
+      if (!names.length) return;
+      await this.#delete(names.map((name) => childOf(path, name)));
+    }
+  }
+
+  /**
+   * @param {string[]} paths
+   * @returns {Promise<boolean>} false if they are too large; true also if the caller has to list them again
+   */
+  async #tryPart(paths) {
+    const { znodes } = await contentAt(this.#top.path);
+    this.#signal.throwIfAborted();
+    if (znodes > this.#left) throw new Error("Other clients have created znodes here since they were counted");
+    const limit = Math.floor(AT_ONCE_MAX / paths.length);
+    const operations = [{ check: this.#top }, ...paths.map((path) => ({ deleteTree: { path, limit } }))];
+    try {
+      /** @type {{ results: { deleteTree?: { deleted: number } }[] }} */
+      const { results } = await call("TreeService/Commit", { operations });
+      const deleted = results.reduce((sum, { deleteTree }) => sum + (deleteTree?.deleted ?? 0), 0);
+      this.#left -= deleted;
+      this.#onDeleted(deleted);
+      return true;
+    } catch (error) {
+      // NO_NODE: another client has deleted one of them.
+      if (!(error instanceof Refusal) || !["NOT_EMPTY", "TOO_LARGE", "NO_NODE"].includes(error.reason)) throw error;
+      return error.reason === "NO_NODE";
+    }
+  }
+}
