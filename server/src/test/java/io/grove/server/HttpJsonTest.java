@@ -80,6 +80,16 @@ class HttpJsonTest {
         assertThat(answer("TreeService/Get", "{\"path\":\"/both\"}").body()).contains("\"data\":\"djE=\"");
     }
 
+    @Test
+    void theVersionOfANewZnodeCanBePassedOn() throws Exception {
+        answer("TreeService/Create", "{\"path\":\"/new\"}");
+
+        assertThat(answer("TreeService/Get", "{\"path\":\"/new\"}").body())
+                .contains("\"version\":\"0\"", "\"aversion\":\"0\"")
+                .as("no data is not empty data")
+                .doesNotContain("\"data\"");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The fields of an answer in JSON, which leaves out those that have their default. */
+/** The fields of an answer in JSON, in which earlier releases leave out those that have their default. */
 final class JsonFields {
     private static final JsonFields NONE = new JsonFields(Map.of());
 

@@ -48,7 +48,7 @@ async function follow(path, { recursive = false, after = "", onChange, onProgres
         after = change.header?.zxid ?? after;
         if (signal.aborted) return;
         noteZxid(change.zxid);
-        if (change.type) onChange(change);
+        if (change.type !== "EVENT_TYPE_UNSPECIFIED") onChange(change);
         onProgress?.(after);
       }
     } catch (error) {

@@ -21,7 +21,9 @@ import java.util.regex.Pattern;
 
 /** The status of a call as the error of the Connect protocol: a status of HTTP, and JSON with the same details. */
 final class ConnectError {
-    private static final JsonFormat.Printer PRINTER = JsonFormat.printer().omittingInsignificantWhitespace();
+    /** A version of 0 has to be in the answer: a client that passes on a missing one writes without a condition. */
+    private static final JsonFormat.Printer PRINTER =
+            JsonFormat.printer().alwaysPrintFieldsWithNoPresence().omittingInsignificantWhitespace();
 
     /** Each escape in JSON; the group has the digits of those that only pages in HTML need. */
     private static final Pattern ESCAPE = Pattern.compile("\\\\(?:u00(26|27|3[cde])|.)");

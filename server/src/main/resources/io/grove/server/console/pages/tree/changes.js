@@ -85,8 +85,8 @@ export function ChangesTab({ path, node, reload }) {
           {
             name: "Znode",
             leastRem: 8,
-            cell: (/** @type {Change} */ { path: changed = "/" }) =>
-              h("a", { href: address("tree", changed) }, visible(changed)),
+            cell: (/** @type {Change} */ { path: changed }) =>
+              h("a", { href: address("tree", changed || "/") }, visible(changed || "/")),
           },
           {
             name: "Size",
