@@ -61,6 +61,25 @@ visit("a write is not sent again without the login that has ended", async (tab) 
   assert.equal(await grove.get("/ended"), "original");
 });
 
+visit("a login holds in a new tab and after a reload, but not with the cookie alone", async (tab) => {
+  await grove.create("/tabs", "for ann alone", { acl: listFor("ann") });
+  await tab.go("tree/tabs");
+  await tab.logIn("ann");
+  await tab.see("for ann alone");
+  await tab.page.reload();
+  await tab.see("for ann alone");
+  const other = await tab.page.context().newPage();
+  try {
+    await other.goto(tab.page.url());
+    await other.getByText("for ann alone").waitFor();
+  } finally {
+    await other.close();
+  }
+  const [{ name, value }] = await tab.page.context().cookies();
+  const { user } = await (await fetch(`${tab.base}api/self`, { headers: { Cookie: `${name}=${value}` } })).json();
+  assert.equal(user, "");
+});
+
 visit("it works below the path of a proxy, and loads nothing from elsewhere", async (tab, context) => {
   const { base, strays } = await proxyTo(tab.base, context);
   tab.page.on("request", (request) => request.url().startsWith(base) || strays.push(request.url()));

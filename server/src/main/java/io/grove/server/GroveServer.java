@@ -23,6 +23,7 @@ import io.grove.server.endpoint.AuditedRequests;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.EndpointTls;
 import io.grove.server.endpoint.grpc.GrpcEndpoint;
+import io.grove.server.endpoint.grpc.json.PageGuard;
 import io.grove.server.endpoint.zookeeper.ZooKeeperEndpoint;
 import io.grove.server.members.ConfigText;
 import io.grove.server.members.KnownHosts;
@@ -363,6 +364,7 @@ public final class GroveServer implements AutoCloseable {
                 registry::scrape, liveness, readiness, config.servesZooKeeper() ? zookeeperEndpoint::command : null);
         AdminGuard guard = new AdminGuard(
                 config.get(Settings.ADMIN_TLS) ? tls : null,
+                PageGuard.of(config),
                 config.get(Settings.ADMIN_PASSWORD),
                 auditedRequests::refusedPage);
         bind(

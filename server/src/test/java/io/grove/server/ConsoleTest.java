@@ -101,6 +101,7 @@ class ConsoleTest {
 
         HttpResponse<String> wrong = browser.logIn("root", "guess");
         assertThat(wrong.statusCode()).isEqualTo(401);
+        assertThat(wrong.headers().firstValue("WWW-Authenticate")).contains("Grove-Console");
         assertThat(wrong.body()).contains("this is not the password of root", "AUTH_FAILED");
         assertThat(browser.load().get("user").getAsString()).isEmpty();
 
@@ -125,17 +126,41 @@ class ConsoleTest {
         assertThat(refused.statusCode()).isEqualTo(403);
         assertThat(refused.body()).contains("api/self");
 
-        String anonymous = browser.load().get("token").getAsString();
         browser.logIn("ann", "secret");
-        HttpRequest.Builder stolen = browser.request(path)
+        HttpRequest.Builder guessed = browser.request(path)
                 .header("Content-Type", "application/json")
-                .header("Grove-Console-Token", anonymous)
+                .setHeader(Browser.TOKEN, "guessed")
                 .POST(HttpRequest.BodyPublishers.ofString("{\"path\":\"/forged\"}"));
-        assertThat(browser.send(stolen).statusCode()).isEqualTo(403);
-        browser.load();
+        assertThat(browser.send(guessed).statusCode()).isEqualTo(403);
         assertThat(browser.post("api/call/grove.v1.TreeService/Exists", "{\"path\":\"/forged\"}")
                         .body())
                 .doesNotContain("stat");
+    }
+
+    /** Another port of the host receives the cookie, too. */
+    @Test
+    void neitherTheCookieNorTheTokenIsALogin() throws Exception {
+        Browser root = new Browser(PORT);
+        HttpResponse<String> login = root.logIn("root", "secret");
+        String cookie = login.headers().firstValue("Set-Cookie").orElseThrow().split(";", 2)[0];
+        String token = login.headers().firstValue(Browser.TOKEN).orElseThrow();
+        String anonymous = new Browser(PORT).load().get("token").getAsString();
+        String self = "GET /api/self HTTP/1.0\r\nHost: localhost\r\n";
+
+        assertThat(raw(self + "Cookie: " + cookie + "\r\n\r\n"))
+                .contains("\"user\":\"\"")
+                .doesNotContain(token);
+        assertThat(raw(self + Browser.TOKEN + ": " + token + "\r\n\r\n")).contains("\"user\":\"\"");
+        assertThat(root.send(root.request("api/call/grove.v1.SessionService/WhoAmI")
+                                .header("Content-Type", "application/json")
+                                .setHeader(Browser.TOKEN, anonymous)
+                                .POST(HttpRequest.BodyPublishers.ofString("{}")))
+                        .body())
+                .contains("\"ip\"")
+                .doesNotContain("super");
+        String planted = cookie.split("=", 2)[0] + "=planted; ";
+        assertThat(raw(self + "Cookie: " + planted + cookie + "\r\n" + Browser.TOKEN + ": " + token + "\r\n\r\n"))
+                .contains("\"user\":\"root\"");
     }
 
     @ParameterizedTest

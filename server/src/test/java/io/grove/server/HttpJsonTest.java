@@ -139,6 +139,7 @@ class HttpJsonTest {
         HttpResponse<String> refused =
                 HTTP.send(request.setHeader("Authorization", "Bearer x").build(), BodyHandlers.ofString());
         assertThat(refused.statusCode()).isEqualTo(401);
+        assertThat(refused.headers().firstValue("WWW-Authenticate")).contains("Basic realm=\"grove\"");
         assertThat(refused.body()).contains("AUTH_FAILED");
     }
 
@@ -172,23 +173,18 @@ class HttpJsonTest {
         assertThat(answer("TreeService/Set", "{\"data\":\"" + "A".repeat(120_000) + "\",\"path\":\"/\"}")
                         .body())
                 .contains("TOO_LARGE");
-        assertThat(raw("POST /grove.v1.TreeService/Set HTTP/1.1\r\nContent-Type: application/json\r\n"
-                        + "Content-Length: 300000\r\n\r\n" + " ".repeat(250_000)))
+        assertThat(raw("POST /grove.v1.TreeService/Set HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\n"
+                        + "Transfer-Encoding: chunked\r\n\r\n50000\r\n" + " ".repeat(250_000)))
                 .startsWith("HTTP/1.1 413")
                 .contains("TOO_LARGE");
     }
 
     @Test
     void aBodyThatDoesNotComeIsGivenUp() throws Exception {
-        assertThat(raw("POST /grove.v1.TreeService/Get HTTP/1.1\r\nContent-Type: application/json\r\n"
+        assertThat(raw("POST /grove.v1.TreeService/Get HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\n"
                         + "Content-Length: 20\r\n\r\n{\"path\""))
                 .startsWith("HTTP/1.1 408")
                 .contains("nothing was done");
-    }
-
-    @Test
-    void whatIsNoHttpIsRefused() throws Exception {
-        assertThat(raw("hello\r\n\r\n")).startsWith("HTTP/1.1 400");
     }
 
     /** What the member sends until it closes the connection. */
@@ -213,7 +209,7 @@ class HttpJsonTest {
 
         HttpResponse<String> unknown =
                 HTTP.send(asking.setHeader("Origin", "https://evil.example").build(), BodyHandlers.ofString());
-        assertThat(unknown.statusCode()).isEqualTo(405);
+        assertThat(unknown.statusCode()).isEqualTo(403);
         assertThat(unknown.headers().firstValue("Access-Control-Allow-Origin")).isEmpty();
     }
 }

@@ -1,9 +1,10 @@
 package io.grove.server.admin;
 
 import io.grove.server.endpoint.EndpointTls;
+import io.grove.server.endpoint.grpc.json.HttpQuestion;
+import io.grove.server.endpoint.grpc.json.HttpRefusal;
+import io.grove.server.endpoint.grpc.json.PageGuard;
 import io.grpc.netty.shaded.io.netty.channel.ChannelPipeline;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaderNames;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpRequest;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
 import io.grpc.netty.shaded.io.netty.handler.ssl.OptionalSslHandler;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
@@ -12,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Base64;
+import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import javax.net.ssl.SSLException;
@@ -20,12 +22,13 @@ import org.jspecify.annotations.Nullable;
 /** TLS and the password of the HTTP port. Probes need no password: what calls them can often send none. */
 public final class AdminGuard {
     /** Everybody may see everything, in plain text. */
-    static final AdminGuard OPEN = new AdminGuard(null, "", (client, page) -> {});
+    static final AdminGuard OPEN = new AdminGuard(null, new PageGuard(List.of(), ""), "", (client, page) -> {});
 
     private static final Set<String> PROBES = Set.of("/livez", "/readyz");
     private static final String SCHEME = "Basic ";
 
     private final @Nullable SslContext tls;
+    private final PageGuard pages;
     private final byte[] password;
     private final BiConsumer<String, String> onWrongPassword;
 
@@ -33,10 +36,13 @@ public final class AdminGuard {
      * Creates it.
      *
      * @param tls the certificate; null for plain text
+     * @param pages refuses foreign web pages
      * @param password empty for none
      * @param onWrongPassword receives the address of a client without the password, and the page that it requested
      */
-    public AdminGuard(@Nullable EndpointTls tls, String password, BiConsumer<String, String> onWrongPassword) {
+    public AdminGuard(
+            @Nullable EndpointTls tls, PageGuard pages, String password, BiConsumer<String, String> onWrongPassword) {
+        this.pages = pages;
         this.onWrongPassword = onWrongPassword;
         this.tls = tls == null ? null : context(tls);
         this.password = password.getBytes(StandardCharsets.UTF_8);
@@ -58,13 +64,16 @@ public final class AdminGuard {
     }
 
     /** Why a request is not answered; null if it is. */
-    @Nullable Answer refusal(ChannelPipeline connection, HttpRequest request, String path) {
+    @Nullable
+    Answer refusal(ChannelPipeline connection, HttpQuestion request, String path) {
         if (tls != null && connection.get(SslHandler.class) == null) {
             return Answer.line(Answer.BAD_REQUEST, "this port speaks TLS only: use https://");
         }
-        if (password.length == 0
-                || PROBES.contains(path)
-                || isRight(request.headers().get(HttpHeaderNames.AUTHORIZATION))) {
+        HttpRefusal ofPage = pages.refusal(request);
+        if (ofPage != null) {
+            return Answer.line(ofPage.status(), ofPage.message());
+        }
+        if (password.length == 0 || PROBES.contains(path) || isRight(request.header("authorization"))) {
             return null;
         }
         if (connection.channel().remoteAddress() instanceof InetSocketAddress client) {

@@ -1,5 +1,6 @@
 package io.grove.server.admin;
 
+import io.grove.server.endpoint.grpc.json.Http1Connection;
 import io.grove.server.time.Workers;
 import io.grpc.netty.shaded.io.netty.bootstrap.ServerBootstrap;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
@@ -9,7 +10,6 @@ import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpServerCodec;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -133,7 +133,10 @@ public final class AdminHttp implements AutoCloseable {
             connections.remove(channel);
         });
         guard.secure(channel.pipeline());
-        channel.pipeline().addLast(new HttpServerCodec(), new AdminRequest(this::page, guard));
+        Http1Connection.addAfter(
+                channel.pipeline(),
+                channel.pipeline().lastContext().name(),
+                new AdminRequest(this::page, guard, channel));
     }
 
     private static void end(Channel channel) {

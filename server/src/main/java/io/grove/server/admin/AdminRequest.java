@@ -1,88 +1,96 @@
 package io.grove.server.admin;
 
-import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
-import io.grpc.netty.shaded.io.netty.channel.ChannelFutureListener;
-import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
-import io.grpc.netty.shaded.io.netty.channel.SimpleChannelInboundHandler;
-import io.grpc.netty.shaded.io.netty.handler.codec.DecoderException;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultFullHttpResponse;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.FullHttpResponse;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaderNames;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaderValues;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpMethod;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpObject;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpRequest;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpResponseStatus;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpVersion;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.LastHttpContent;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.QueryStringDecoder;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.concurrent.Future;
+import com.google.protobuf.ByteString;
+import io.grove.server.endpoint.grpc.json.HttpAnswer;
+import io.grove.server.endpoint.grpc.json.HttpExchange;
+import io.grove.server.endpoint.grpc.json.HttpQuestion;
+import io.grove.server.endpoint.grpc.json.HttpRefusal;
+import io.grove.server.endpoint.grpc.json.HttpService;
+import io.grpc.Attributes;
+import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
+import io.grpc.netty.shaded.io.netty.channel.Channel;
+import io.grpc.netty.shaded.io.netty.channel.EventLoop;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The one request of a connection, which is closed after the answer. Used by the connection's thread. */
-final class AdminRequest extends SimpleChannelInboundHandler<HttpObject> {
+/** Serves the one request of a connection, which is closed after the answer. Used by the connection's thread. */
+final class AdminRequest implements HttpService {
     private static final Logger LOG = LoggerFactory.getLogger(AdminRequest.class);
 
     private final Function<String, @Nullable Page> pages;
     private final AdminGuard guard;
-    private @Nullable HttpRequest request;
-    private boolean isAnswered;
+    private final Channel channel;
 
-    AdminRequest(Function<String, @Nullable Page> pages, AdminGuard guard) {
+    AdminRequest(Function<String, @Nullable Page> pages, AdminGuard guard, Channel channel) {
         this.pages = pages;
         this.guard = guard;
+        this.channel = channel;
     }
 
-    /** Answers only a complete request: a client that is disconnected while it sends would see no answer. */
     @Override
-    protected void channelRead0(ChannelHandlerContext context, HttpObject part) {
-        if (isAnswered) {
-            return;
-        }
-        if (part.decoderResult().isFailure()) {
-            isAnswered = true;
-            send(context, Answer.line(Answer.BAD_REQUEST, "the request is malformed"));
-            return;
-        }
-        if (part instanceof HttpRequest head) {
-            request = head;
-        }
-        HttpRequest asked = request;
-        if (part instanceof LastHttpContent && asked != null) {
-            isAnswered = true;
-            answer(context, asked);
+    public HttpAnswer malformed(HttpQuestion question, HttpRefusal why) {
+        return http(Answer.line(why.status(), why.message()));
+    }
+
+    @Override
+    public HttpExchange begin(
+            HttpQuestion question, Attributes connection, EventLoop loop, Consumer<HttpAnswer> receiver) {
+        return new HttpExchange() {
+            /** The limits of the port close a connection at once, also one that waits for its page. */
+            @Override
+            public boolean isAwaited() {
+                return false;
+            }
+
+            @Override
+            public void read(ByteBuf part) {
+                // No page takes a body.
+            }
+
+            @Override
+            public void complete() {
+                answer(question, receiver);
+            }
+
+            @Override
+            public void end() {
+                // A page that is made later finds the connection closed.
+            }
+        };
+    }
+
+    private void answer(HttpQuestion question, Consumer<HttpAnswer> receiver) {
+        String path = "/" + question.call();
+        Answer refusal = guard.refusal(channel.pipeline(), question, path);
+        Page page = pages.apply(path);
+        if (refusal != null) {
+            receiver.accept(http(refusal));
+        } else if (!question.isGet()) {
+            receiver.accept(http(Answer.line(Answer.METHOD_NOT_ALLOWED, "only GET and HEAD")));
+        } else if (page == null) {
+            receiver.accept(http(Answer.line(
+                    Answer.NOT_FOUND, "there are /metrics, /livez, /readyz, and /commands/ for those of ZooKeeper")));
+        } else {
+            page.executor().execute(() -> make(page, receiver));
         }
     }
 
-    private void answer(ChannelHandlerContext context, HttpRequest asked) {
-        String path = new QueryStringDecoder(asked.uri()).rawPath();
-        Answer refusal = guard.refusal(context.pipeline(), asked, path);
-        if (refusal != null) {
-            send(context, refusal);
+    /** On the thread of the page. */
+    private void make(Page page, Consumer<HttpAnswer> receiver) {
+        if (!channel.isActive()) {
             return;
         }
-        if (!asked.method().equals(HttpMethod.GET) && !asked.method().equals(HttpMethod.HEAD)) {
-            send(context, Answer.line(Answer.METHOD_NOT_ALLOWED, "only GET and HEAD"));
-            return;
-        }
-        Page page = pages.apply(path);
-        if (page == null) {
-            send(
-                    context,
-                    Answer.line(
-                            Answer.NOT_FOUND,
-                            "there are /metrics, /livez, /readyz, and /commands/ for those of ZooKeeper"));
-        } else {
-            page.executor().execute(() -> {
-                if (context.channel().isActive()) {
-                    send(context, made(page));
-                }
-            });
+        HttpAnswer answer = http(made(page));
+        try {
+            channel.eventLoop().execute(() -> receiver.accept(answer));
+        } catch (RejectedExecutionException ended) {
+            // The member stops, and the connection is gone, too.
         }
     }
 
@@ -95,30 +103,14 @@ final class AdminRequest extends SimpleChannelInboundHandler<HttpObject> {
         }
     }
 
-    /** From any thread. */
-    private static void send(ChannelHandlerContext context, Answer answer) {
-        FullHttpResponse response = new DefaultFullHttpResponse(
-                HttpVersion.HTTP_1_1,
-                HttpResponseStatus.valueOf(answer.status()),
-                Unpooled.copiedBuffer(answer.text(), StandardCharsets.UTF_8));
-        response.headers()
-                .set(HttpHeaderNames.CONTENT_TYPE, answer.type())
-                .set(HttpHeaderNames.CONTENT_LENGTH, response.content().readableBytes())
-                .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
+    private static HttpAnswer http(Answer answer) {
+        Map<String, String> headers = new HashMap<>(Map.of("content-type", answer.type(), "connection", "close"));
         if (answer.status() == Answer.METHOD_NOT_ALLOWED) {
-            response.headers().set(HttpHeaderNames.ALLOW, "GET, HEAD");
+            headers.put("allow", "GET, HEAD");
         }
         if (answer.status() == Answer.UNAUTHORIZED) {
-            response.headers().set(HttpHeaderNames.WWW_AUTHENTICATE, "Basic realm=\"grove\"");
+            headers.put("www-authenticate", "Basic realm=\"grove\"");
         }
-        Future<?> unused = context.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
-    }
-
-    @Override
-    public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
-        if (!(failure instanceof IOException || failure instanceof DecoderException)) {
-            LOG.error("event=defect what=admin_request", failure);
-        }
-        Future<?> unused = context.close();
+        return new HttpAnswer(answer.status(), headers, ByteString.copyFromUtf8(answer.text()));
     }
 }

@@ -146,8 +146,8 @@ public final class Settings {
             "console.host",
             "[a-z0-9._-]+",
             "host names, separated by commas, or nothing",
-            "Names under which browsers reach the console besides `localhost`, addresses, and the names in `members`:"
-                    + " that of a proxy, for example."));
+            "Names under which browsers reach the console and the admin port besides `localhost`, addresses, and the"
+                    + " names in `members`: that of a proxy, for example."));
 
     public static final Setting<Boolean> CONSOLE_READ_ONLY = ROWS.add(yesOrNo(
             "console.read.only", "false", "Whether the console refuses to change anything, even for the superuser."));

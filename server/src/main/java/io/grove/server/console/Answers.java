@@ -40,6 +40,8 @@ final class Answers {
                 "cache-control",
                 "no-store"));
         headers.putAll(answer.headers());
+        // For the scheme Basic, a browser would show its own dialog.
+        headers.replace("www-authenticate", "Grove-Console");
         return new HttpAnswer(answer.status(), headers, answer.body(), answer.rest());
     }
 }

@@ -8,8 +8,10 @@ import io.grove.server.endpoint.grpc.GrpcEndpoint;
 import io.grove.server.endpoint.grpc.json.HttpAnswer;
 import io.grove.server.endpoint.grpc.json.HttpExchange;
 import io.grove.server.endpoint.grpc.json.HttpQuestion;
+import io.grove.server.endpoint.grpc.json.HttpRefusal;
 import io.grove.server.endpoint.grpc.json.HttpService;
 import io.grove.server.endpoint.grpc.json.JsonCalls;
+import io.grove.server.endpoint.grpc.json.Refused;
 import io.grove.server.members.MemberAdministration;
 import io.grove.server.peer.PeerCalls;
 import io.grove.server.pipeline.MemberCore;
@@ -92,7 +94,7 @@ final class ConsoleService implements HttpService, AutoCloseable {
     }
 
     @Override
-    public HttpAnswer malformed(HttpQuestion question, Throwable why) {
+    public HttpAnswer malformed(HttpQuestion question, HttpRefusal why) {
         return Answers.guarded(calls.malformed(question, why));
     }
 
@@ -121,8 +123,9 @@ final class ConsoleService implements HttpService, AutoCloseable {
             return refusal;
         }
         String method = route == null ? Route.POST : route.method();
-        if (!question.method().equals(method)) {
-            return refusals.wrongMethod(question, method);
+        boolean isGet = method.equals(Route.GET);
+        if (isGet ? !question.isGet() : !question.method().equals(method)) {
+            return refusals.wrongMethod(question, isGet ? "GET, HEAD" : method);
         }
         boolean isOpen = route != null && route.isOpen();
         if (!isOpen && entrance.isClosed(connection, login != null && login.isSuper())) {

@@ -4,17 +4,18 @@ import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
 import io.grove.server.endpoint.grpc.json.HttpAnswer;
 import io.grove.server.endpoint.grpc.json.HttpQuestion;
+import io.grove.server.endpoint.grpc.json.HttpRefusal;
+import io.grove.server.endpoint.grpc.json.PageGuard;
 import io.grove.server.security.CertificateIdentity;
 import io.grove.server.security.ClientAuth;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.cookie.Cookie;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.cookie.CookieHeaderNames.SameSite;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.cookie.DefaultCookie;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.cookie.ServerCookieDecoder;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.cookie.ServerCookieEncoder;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
+import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Decides which requests are served, before their bodies are read. */
@@ -23,7 +24,7 @@ final class Entrance {
 
     private final Logins logins;
     private final Refusals refusals;
-    private final HostNames names;
+    private final PageGuard pages;
     private final boolean needsCertificates;
 
     /** Cookies count for all ports of a host, so that each member needs its own. */
@@ -32,43 +33,46 @@ final class Entrance {
     Entrance(GroveConfig config, Logins logins, Refusals refusals) {
         this.logins = logins;
         this.refusals = refusals;
-        names = new HostNames(config);
+        pages = PageGuard.of(config);
         GroveConfig.Tls tls = config.clientTls();
         needsCertificates = tls != null && tls.clientAuth() == ClientAuth.REQUIRED;
         cookieName = "grove-console-" + config.get(Settings.CONSOLE_PORT);
     }
 
-    /** Who has sent a request; null if nobody is logged in. */
-    @Nullable Login login(HttpQuestion question) {
-        String header = question.header("cookie");
-        return header == null
+    /**
+     * Who has sent a request; null if no user is logged in. A login needs its cookie and its token: the browser sends
+     * the cookie to each port of the host, and scripts of the console's origin can read the token.
+     */
+    @Nullable
+    Login login(HttpQuestion question) {
+        String cookies = question.header("cookie");
+        String token = token(question);
+        return cookies == null || token == null
                 ? null
-                : ServerCookieDecoder.STRICT.decode(header).stream()
+                : ServerCookieDecoder.STRICT.decodeAll(cookies).stream()
                         .filter(cookie -> cookie.name().equals(cookieName))
-                        .map(Cookie::value)
+                        .map(cookie -> logins.find(cookie.value(), token))
+                        .filter(Objects::nonNull)
                         .findFirst()
-                        .map(logins::find)
                         .orElse(null);
     }
 
-    /** The answer to a request that is not served; null if it is. */
-    @Nullable HttpAnswer refusal(HttpQuestion question, @Nullable Login login) {
-        if (!names.allow(question.header("host"))) {
-            return refusals.wrongHost(question);
-        }
-        if (question.call().startsWith("api/") && "cross-site".equals(question.header("sec-fetch-site"))) {
-            return refusals.fromElsewhere(question);
-        }
-        return question.method().equals("POST") && !hasToken(question, login) ? refusals.wrongToken(question) : null;
+    private static @Nullable String token(HttpQuestion question) {
+        return question.header(TOKEN.toLowerCase(Locale.ROOT));
     }
 
-    /** Pages from elsewhere can make the browser send its cookies, but not this header. */
-    private boolean hasToken(HttpQuestion question, @Nullable Login login) {
-        String token = question.header("grove-console-token");
-        return token != null
-                && MessageDigest.isEqual(
-                        token.getBytes(StandardCharsets.UTF_8),
-                        logins.token(login).getBytes(StandardCharsets.UTF_8));
+    /** The answer to a request that is not served; null if it is. */
+    @Nullable
+    HttpAnswer refusal(HttpQuestion question, @Nullable Login login) {
+        String token = token(question);
+        HttpRefusal ofPage = pages.refusalAtConsole(question, question.call().startsWith("api/"), token != null);
+        if (ofPage != null) {
+            return refusals.foreignPage(question, ofPage);
+        }
+        // The page of a login that has ended must not make changes as an anonymous user.
+        return question.method().equals("POST") && !logins.token(login).equals(token)
+                ? refusals.wrongToken(question)
+                : null;
     }
 
     /**

@@ -131,6 +131,7 @@ final class LoginPage implements Page {
         HttpAnswer answer = Answers.nothing();
         Login login = logins.begin(user, authorization, isSuper);
         answer.headers().put("set-cookie", entrance.cookie(login, visit.isEncrypted()));
+        answer.headers().put(Entrance.TOKEN, login.token());
         return answer;
     }
 

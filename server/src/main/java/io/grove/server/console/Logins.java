@@ -46,10 +46,10 @@ final class Logins {
         return login;
     }
 
-    /** The login with this id; null if there is none, or if it was not used for a long time. */
-    synchronized @Nullable Login find(@Nullable String id) {
-        Used used = id == null ? null : byId.get(id);
-        if (used == null) {
+    /** The login with this id and token; null if there is none, or if it was not used for a long time. */
+    synchronized @Nullable Login find(String id, String token) {
+        Used used = byId.get(id);
+        if (used == null || !used.login().hasToken(token)) {
             return null;
         }
         long now = ticker.nanos();

@@ -30,11 +30,14 @@ final class PageExchange implements HttpExchange {
         this.refusals = refusals;
         this.receiver = receiver;
         limit = visit.loop().schedule(() -> answer(refusals.late(visit.question())), BODY_MS, TimeUnit.MILLISECONDS);
+        if (visit.question().isLongerThan(BODY_BYTES_MAX)) {
+            answer(refusals.tooLarge(visit.question(), BODY_BYTES_MAX));
+        }
     }
 
     @Override
-    public boolean isAnswered() {
-        return isAnswered;
+    public boolean isAwaited() {
+        return !isAnswered;
     }
 
     @Override
@@ -71,7 +74,7 @@ final class PageExchange implements HttpExchange {
     }
 
     @Override
-    public void cancel() {
+    public void end() {
         isAnswered = true;
         limit.cancel(false);
     }

@@ -2,6 +2,7 @@ package io.grove.server.console;
 
 import io.grove.server.endpoint.grpc.json.HttpAnswer;
 import io.grove.server.endpoint.grpc.json.HttpQuestion;
+import io.grove.server.endpoint.grpc.json.HttpRefusal;
 import io.grove.server.endpoint.grpc.json.JsonCalls;
 import io.grpc.Metadata;
 import io.grpc.Status.Code;
@@ -42,10 +43,8 @@ final class Refusals {
                 "the header " + Entrance.TOKEN + " is not the token of api/self");
     }
 
-    /** Other pages could not read the answer, but make the member work for it. */
-    HttpAnswer fromElsewhere(HttpQuestion question) {
-        return calls.refused(
-                question, 403, Code.PERMISSION_DENIED, AUTH_FAILED, "only pages of the console may ask for this");
+    HttpAnswer foreignPage(HttpQuestion question, HttpRefusal why) {
+        return calls.foreignPage(question, why);
     }
 
     HttpAnswer readOnly(HttpQuestion question) {
@@ -71,15 +70,6 @@ final class Refusals {
                 question, 405, Code.UNIMPLEMENTED, "UNIMPLEMENTED", "this address takes " + allowed + " only");
         answer.headers().put("allow", allowed);
         return answer;
-    }
-
-    HttpAnswer wrongHost(HttpQuestion question) {
-        return calls.refused(
-                question,
-                421,
-                Code.PERMISSION_DENIED,
-                AUTH_FAILED,
-                "the console is not known as '" + question.header("host") + "': add this name to console.host");
     }
 
     HttpAnswer tooLarge(HttpQuestion question, int bytesMax) {

@@ -31,7 +31,7 @@ public final class PlainTextRefusal {
     public static void sendHttp1(ChannelHandlerContext context) {
         String body = "{\"code\":\"permission_denied\",\"message\":\"" + WHY + "\"}";
         String answer = "HTTP/1.1 403 Forbidden\r\nContent-Type: application/json\r\nContent-Length: " + body.length()
-                + "\r\nConnection: close\r\n\r\n" + body;
+                + "\r\nDate: " + HttpDate.now() + "\r\nConnection: close\r\n\r\n" + body;
         send(context, Unpooled.copiedBuffer(answer, StandardCharsets.US_ASCII));
     }
 

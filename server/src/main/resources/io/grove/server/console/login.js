@@ -5,6 +5,7 @@ import { askSelf, loggedOut } from "./base/self.js";
 import { settings } from "./base/settings.js";
 import { useStore } from "./base/store.js";
 import { visible } from "./base/text.js";
+import { keepLoginToken } from "./base/token.js";
 import { Dialog } from "./parts/dialog.js";
 import { Notice, Problem } from "./parts/small.js";
 
@@ -60,6 +61,7 @@ export function User({ me }) {
   const close = () => setOpen(false);
   const logout = async () => {
     await post("api/logout", {}).catch(() => undefined);
+    keepLoginToken("");
     await askSelf();
     loggedOut.set("");
     close();

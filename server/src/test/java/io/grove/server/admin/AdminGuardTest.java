@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.server.config.GroveConfig;
 import io.grove.server.endpoint.EndpointTls;
+import io.grove.server.endpoint.grpc.json.PageGuard;
 import io.grove.server.security.CertificateWatch;
 import io.grove.server.security.ClientAuth;
 import io.grove.server.security.TlsFiles;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.util.Base64;
+import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.Test;
@@ -29,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class AdminGuardTest {
     private static final String PASSWORD = "grün: und lang";
+    private static final PageGuard PAGES = new PageGuard(List.of(), "");
 
     private static AdminHttp start(AdminGuard guard) throws Exception {
         return AdminHttp.start(
@@ -56,7 +59,7 @@ class AdminGuardTest {
     @Test
     void everythingButProbesNeedsThePassword() throws Exception {
         HttpClient client = HttpClient.newHttpClient();
-        try (AdminHttp admin = start(new AdminGuard(null, PASSWORD, (address, page) -> {}))) {
+        try (AdminHttp admin = start(new AdminGuard(null, PAGES, PASSWORD, (address, page) -> {}))) {
             String url = "http://127.0.0.1:" + admin.port();
             for (String path : new String[] {"/metrics", "/commands/srvr", "/other"}) {
                 for (String wrong : new String[] {
@@ -83,7 +86,7 @@ class AdminGuardTest {
         try (CertificateWatch certificates = new CertificateWatch(new SystemTicker())) {
             EndpointTls tls = new EndpointTls(new GroveConfig.Tls(files, ClientAuth.REQUIRED, 10_000), certificates);
             certificates.start();
-            try (AdminHttp admin = start(new AdminGuard(tls, "", (address, page) -> {}))) {
+            try (AdminHttp admin = start(new AdminGuard(tls, PAGES, "", (address, page) -> {}))) {
                 HttpClient client = HttpClient.newBuilder()
                         .sslContext(trusting(files.trust()))
                         .build();

@@ -19,6 +19,9 @@ import java.nio.charset.StandardCharsets;
 
 /** A browser at the console of a member: keeps its cookie, and the token of its page. */
 public final class Browser {
+    /** The header with the token. */
+    public static final String TOKEN = "Grove-Console-Token";
+
     private final HttpClient http;
     private final URI console;
     private String cookie = "";
@@ -40,6 +43,9 @@ public final class Browser {
     public HttpRequest.Builder request(String path) {
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(URI.create(console + path)).timeout(LONG);
+        if (!token.isEmpty()) {
+            request.header(TOKEN, token);
+        }
         return cookie.isEmpty() ? request : request.header("Cookie", cookie);
     }
 
@@ -47,6 +53,7 @@ public final class Browser {
     public HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
         HttpResponse<String> answer = http.send(request.build(), BodyHandlers.ofString());
         answer.headers().firstValue("Set-Cookie").ifPresent(header -> cookie = header.split(";", 2)[0]);
+        answer.headers().firstValue(TOKEN).ifPresent(header -> token = header);
         return answer;
     }
 
@@ -57,10 +64,7 @@ public final class Browser {
 
     /** Sends JSON with the token of the page. */
     public HttpResponse<String> post(String path, String json) throws Exception {
-        return send(request(path)
-                .header("Content-Type", "application/json")
-                .header("Grove-Console-Token", token)
-                .POST(BodyPublishers.ofString(json)));
+        return send(request(path).header("Content-Type", "application/json").POST(BodyPublishers.ofString(json)));
     }
 
     /** Makes a call, and returns the body of the answer. */

@@ -114,12 +114,14 @@ public final class TestEnsemble implements AutoCloseable {
                 "--members=" + members,
                 "--data=" + folder.resolve(id),
                 "--listen.host=127.0.0.1",
-                "--admin.port=0",
                 "--zookeeper.port=" + zookeeperPort(id),
                 "--session.timeout.min=500ms",
                 "--tick=50ms",
                 "--container.empty.max=50ms"));
         flags.addAll(extraFlags);
+        if (extraFlags.stream().noneMatch(flag -> flag.startsWith("--admin.port="))) {
+            flags.add("--admin.port=0");
+        }
         return flags;
     }
 

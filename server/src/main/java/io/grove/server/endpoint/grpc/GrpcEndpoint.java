@@ -15,6 +15,7 @@ import io.grove.server.endpoint.EventLoops;
 import io.grove.server.endpoint.grpc.json.ClientPortPlain;
 import io.grove.server.endpoint.grpc.json.ClientPortTls;
 import io.grove.server.endpoint.grpc.json.JsonCalls;
+import io.grove.server.endpoint.grpc.json.PageGuard;
 import io.grove.server.time.ScheduledTask;
 import io.grove.server.time.Workers;
 import io.grove.server.tracing.Spans;
@@ -100,10 +101,10 @@ public final class GrpcEndpoint implements AutoCloseable {
         if (spans != null) {
             interceptors.add(new TracedCalls(spans));
         }
-        consoleCalls = json(config, own, interceptors, limits, "");
+        consoleCalls = json(config, own, interceptors, limits, new PageGuard(List.of(), ""));
         // The console's calls are exempt: their password has passed the guard at the login.
         interceptors.add(interceptors.indexOf(limits), new PasswordCalls(services, loops::current));
-        JsonCalls json = json(config, own, interceptors, limits, config.get(Settings.HTTP_ORIGINS));
+        JsonCalls json = json(config, own, interceptors, limits, PageGuard.of(config));
         NettyServerBuilder builder = builder(config, credentials(tls, json));
         interceptors.forEach(builder::intercept);
         own.forEach(builder::addService);
@@ -121,7 +122,7 @@ public final class GrpcEndpoint implements AutoCloseable {
             List<ServerServiceDefinition> services,
             List<ServerInterceptor> interceptors,
             ClientLimits limits,
-            String origins) {
+            PageGuard guard) {
         return new JsonCalls(
                 services.stream()
                         .map(service -> ServerInterceptors.intercept(service, interceptors))
@@ -131,7 +132,7 @@ public final class GrpcEndpoint implements AutoCloseable {
                         messageBytesMax(config),
                         config.get(Settings.BYTES_IN_FLIGHT_MAX),
                         config.get(Settings.REQUEST_TIMEOUT)),
-                origins);
+                guard);
     }
 
     private static ServerCredentials credentials(@Nullable EndpointTls tls, JsonCalls json) {

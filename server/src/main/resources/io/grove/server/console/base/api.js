@@ -1,5 +1,6 @@
 import { lost, reportLost, returns } from "./member.js";
 import { ANSWER_MS, askSelf, self } from "./self.js";
+import { keepLoginToken, TOKEN_HEADER } from "./token.js";
 
 /** @import { Header } from "./protocol.js" */
 
@@ -72,13 +73,9 @@ export async function readHere(method, request) {
 export function post(address, body) {
   return send(address, {
     method: "POST",
-    headers: headers(),
+    headers: { "Content-Type": "application/json" },
     body: JSON.stringify(body),
   });
-}
-
-function headers() {
-  return { "Content-Type": "application/json", "Grove-Console-Token": self.value?.token ?? "" };
 }
 
 /**
@@ -103,8 +100,10 @@ async function send(address, request) {
       throw error;
     await askSelf();
     if (self.value?.user !== user) throw new Error("Your login has ended, so nothing was done", { cause: error });
-    return open(address, { ...request, headers: headers() });
+    return open(address, request);
   });
+  const token = answer.headers.get(TOKEN_HEADER);
+  if (token !== null) keepLoginToken(token);
   const text = await answer.text();
   return text === "" ? undefined : JSON.parse(text);
 }
@@ -121,7 +120,9 @@ export async function open(address, request) {
   // A machine that hangs or has lost its network refuses no connection.
   const doubt = setTimeout(() => void askSelf().then((isAnswered) => isAnswered || reportLost()), ANSWER_MS);
   try {
-    answer = await fetch(address, request);
+    const headers = new Headers(request.headers);
+    headers.set(TOKEN_HEADER, self.value?.token ?? "");
+    answer = await fetch(address, { ...request, headers });
   } catch (error) {
     if (request.signal?.aborted) throw error;
     reportLost();

@@ -1,4 +1,5 @@
 import { Store } from "./store.js";
+import { loginToken, onOtherLogin, TOKEN_HEADER } from "./token.js";
 
 /** @import { Self } from "./protocol.js" */
 
@@ -18,6 +19,8 @@ export const editing = new Store(false);
 /** The user whose login has ended; empty while there is none. */
 export const loggedOut = new Store("");
 
+onOtherLogin(() => void askSelf());
+
 /** @param {Self | undefined} me */
 export function mayEdit(me) {
   return !!me && !me.readOnly && me.editable !== false;
@@ -30,9 +33,12 @@ export function mayEdit(me) {
  */
 export async function askSelf() {
   try {
-    const answer = await fetch("api/self", { signal: AbortSignal.timeout(ANSWER_MS) });
+    const token = loginToken();
+    const headers = { [TOKEN_HEADER]: token };
+    const answer = await fetch("api/self", { headers, signal: AbortSignal.timeout(ANSWER_MS) });
     if (!answer.ok) return false;
     const me = /** @type {Self} */ (await answer.json());
+    if (token !== loginToken()) return await askSelf();
     if (!mayEdit(me) || me.user !== self.value?.user) editing.set(false);
     loggedOut.set(me.user ? "" : self.value?.user || loggedOut.value);
     self.set(me);

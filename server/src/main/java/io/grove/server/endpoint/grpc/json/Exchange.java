@@ -108,16 +108,16 @@ final class Exchange implements HttpExchange {
     }
 
     @Override
-    public void cancel() {
+    public void end() {
         if (!isAnswered) {
             isAnswered = true;
-            end();
+            abort();
         }
     }
 
     @Override
-    public boolean isAnswered() {
-        return isAnswered;
+    public boolean isAwaited() {
+        return !isAnswered;
     }
 
     private void ended(JsonCall.Outcome outcome) {
@@ -130,7 +130,7 @@ final class Exchange implements HttpExchange {
     private void answerWithoutCall(HttpAnswer answer) {
         if (!isAnswered) {
             answer(answer);
-            end();
+            abort();
         }
     }
 
@@ -145,7 +145,7 @@ final class Exchange implements HttpExchange {
         }
     }
 
-    private void end() {
+    private void abort() {
         bodyEnded();
         if (call != null) {
             call.cancel();

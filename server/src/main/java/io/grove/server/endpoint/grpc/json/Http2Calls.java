@@ -1,5 +1,6 @@
 package io.grove.server.endpoint.grpc.json;
 
+import io.grove.server.endpoint.HttpDate;
 import io.grpc.Attributes;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
@@ -17,6 +18,8 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Stream;
 import io.grpc.netty.shaded.io.netty.util.AsciiString;
 import io.grpc.netty.shaded.io.netty.util.collection.IntObjectHashMap;
 import io.grpc.netty.shaded.io.netty.util.collection.IntObjectMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Takes the streams of a gRPC connection that are no calls of gRPC, which would refuse them. */
@@ -25,11 +28,22 @@ final class Http2Calls extends Http2FrameListenerDecorator {
     private static final AsciiString CONTENT_TYPE = AsciiString.of("content-type");
     private static final AsciiString METHOD = AsciiString.of(":method");
     private static final AsciiString PATH = AsciiString.of(":path");
+    private static final AsciiString ORIGIN = AsciiString.of("origin");
     private static final String GRPC = "application/grpc";
+
+    /** How long a client may take to read an answer, and to end its request. */
+    private static final long ANSWERED_MS = 60_000;
+
+    /** Beyond this number of such streams, a connection gets no new one. */
+    private static final int ANSWERED_MAX = 1_000;
 
     private final JsonCalls calls;
     private final GrpcHttp2ConnectionHandler grpc;
     private final IntObjectMap<HttpExchange> exchanges = new IntObjectHashMap<>();
+
+    /** The time limits of the streams that have their answer, but are still open. */
+    private final IntObjectMap<Future<?>> answered = new IntObjectHashMap<>();
+
     private @Nullable Attributes connection;
 
     private Http2Calls(JsonCalls calls, GrpcHttp2ConnectionHandler grpc, Http2FrameListener next) {
@@ -47,7 +61,11 @@ final class Http2Calls extends Http2FrameListenerDecorator {
             public void onStreamClosed(Http2Stream stream) {
                 HttpExchange exchange = listener.exchanges.remove(stream.id());
                 if (exchange != null) {
-                    exchange.cancel();
+                    exchange.end();
+                }
+                Future<?> limit = listener.answered.remove(stream.id());
+                if (limit != null) {
+                    limit.cancel(false);
                 }
             }
         });
@@ -80,11 +98,11 @@ final class Http2Calls extends Http2FrameListenerDecorator {
     private boolean isTaken(ChannelHandlerContext context, int id, Http2Headers headers, boolean isEnd) {
         HttpExchange known = exchanges.get(id);
         if (known == null) {
-            CharSequence type = headers.get(CONTENT_TYPE);
-            if (headers.get(METHOD) == null || (type != null && type.toString().startsWith(GRPC))) {
+            if (headers.get(METHOD) == null || isForGrpc(headers)) {
                 return false;
             }
-            known = begin(context, id, headers);
+            known = answered.size() < ANSWERED_MAX ? begin(context, id, headers) : refuse(context, id);
+            exchanges.put(id, known);
         }
         if (isEnd) {
             known.complete();
@@ -92,20 +110,37 @@ final class Http2Calls extends Http2FrameListenerDecorator {
         return true;
     }
 
+    /** A foreign web page gets its refusal from here, whatever it sends. */
+    private boolean isForGrpc(Http2Headers headers) {
+        CharSequence type = headers.get(CONTENT_TYPE);
+        return type != null
+                && type.toString().startsWith(GRPC)
+                && (headers.get(ORIGIN) == null || calls.guard().refusal(question(headers)) == null);
+    }
+
+    private HttpExchange refuse(ChannelHandlerContext context, int id) {
+        context.executor().execute(() -> reset(context, id, Http2Error.REFUSED_STREAM));
+        return Refused.EXCHANGE;
+    }
+
     private HttpExchange begin(ChannelHandlerContext context, int id, Http2Headers headers) {
         if (connection == null) {
             connection = Connections.opened(calls, context.channel());
         }
-        HttpQuestion question = new HttpQuestion(
-                String.valueOf(headers.get(METHOD)), String.valueOf(headers.get(PATH)), name -> text(headers, name));
-        HttpExchange exchange = calls.begin(
+        HttpQuestion question = question(headers);
+        return calls.begin(
                 question,
                 connection,
                 context.channel().eventLoop(),
                 // Later, when the stream has taken note of this frame.
-                answer -> context.executor().execute(() -> answer(context, id, answer)));
-        exchanges.put(id, exchange);
-        return exchange;
+                answer -> context.executor().execute(() -> answer(context, id, answer, question.isHead())));
+    }
+
+    private static HttpQuestion question(Http2Headers headers) {
+        return new HttpQuestion(
+                String.valueOf(headers.get(METHOD)),
+                String.valueOf(headers.get(PATH)),
+                name -> text(headers, name.equals("host") ? ":authority" : name));
     }
 
     private static @Nullable String text(Http2Headers headers, String name) {
@@ -135,24 +170,34 @@ final class Http2Calls extends Http2FrameListenerDecorator {
         }
     }
 
-    private void answer(ChannelHandlerContext context, int id, HttpAnswer answer) {
-        Http2Stream stream = grpc.connection().stream(id);
-        if (stream == null) {
+    /** The rest of a request is read and dropped: curl and Node lose an early answer if a reset follows at once. */
+    private void answer(ChannelHandlerContext context, int id, HttpAnswer answer, boolean isHead) {
+        if (grpc.connection().stream(id) == null) {
             return;
         }
         Http2Headers headers = new DefaultHttp2Headers().status(String.valueOf(answer.status()));
         answer.headers().forEach(headers::set);
-        ByteBuf body = Unpooled.wrappedBuffer(answer.body().asReadOnlyByteBuffer());
-        ChannelPromise sent = context.newPromise();
-        if (stream.state() != Http2Stream.State.HALF_CLOSED_REMOTE) {
-            // The client need not send the rest.
-            sent.addListener(done -> {
-                grpc.encoder().writeRstStream(context, id, Http2Error.NO_ERROR.code(), context.newPromise());
-                grpc.flush(context);
-            });
+        headers.set("date", HttpDate.now());
+        if (answer.hasLength()) {
+            headers.setInt("content-length", answer.body().size());
         }
-        grpc.encoder().writeHeaders(context, id, headers, 0, false, context.newPromise());
-        grpc.encoder().writeData(context, id, body, 0, true, sent);
+        ChannelPromise sent = context.newPromise();
+        if (isHead || answer.body().isEmpty()) {
+            grpc.encoder().writeHeaders(context, id, headers, 0, true, sent);
+        } else {
+            ByteBuf body = Unpooled.wrappedBuffer(answer.body().asReadOnlyByteBuffer());
+            grpc.encoder().writeHeaders(context, id, headers, 0, false, context.newPromise());
+            grpc.encoder().writeData(context, id, body, 0, true, sent);
+        }
+        grpc.flush(context);
+        if (grpc.connection().stream(id) != null) {
+            Runnable late = () -> reset(context, id, sent.isSuccess() ? Http2Error.NO_ERROR : Http2Error.CANCEL);
+            answered.put(id, context.executor().schedule(late, ANSWERED_MS, TimeUnit.MILLISECONDS));
+        }
+    }
+
+    private void reset(ChannelHandlerContext context, int id, Http2Error why) {
+        grpc.encoder().writeRstStream(context, id, why.code(), context.newPromise());
         grpc.flush(context);
     }
 }

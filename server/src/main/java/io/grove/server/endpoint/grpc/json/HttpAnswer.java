@@ -23,4 +23,9 @@ public record HttpAnswer(
     public HttpAnswer(int status, Map<String, String> headers, ByteString body) {
         this(status, headers, body, null);
     }
+
+    /** Whether it states the length of its body: these two have none, and a 0 would describe the file of a 304. */
+    boolean hasLength() {
+        return status != 204 && status != 304;
+    }
 }

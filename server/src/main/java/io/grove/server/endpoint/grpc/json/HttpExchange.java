@@ -4,8 +4,8 @@ import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 
 /** One request and its answer. Used by the loop of its connection only. */
 public interface HttpExchange {
-    /** Whether the answer was given, or is no longer wanted. */
-    boolean isAnswered();
+    /** Whether a member that stops keeps the connection open for the answer. */
+    boolean isAwaited();
 
     /** A part of the body. */
     void read(ByteBuf part);
@@ -13,6 +13,6 @@ public interface HttpExchange {
     /** The body is complete. */
     void complete();
 
-    /** The client has gone. */
-    void cancel();
+    /** The answer is sent, or is no longer wanted. Harmless when repeated. */
+    void end();
 }

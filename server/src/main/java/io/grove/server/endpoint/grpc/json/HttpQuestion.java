@@ -16,6 +16,21 @@ public record HttpQuestion(String method, String target, UnaryOperator<@Nullable
         return headers.apply(name);
     }
 
+    /** Whether the method is GET, or HEAD, which gets the same answer without its body. */
+    public boolean isGet() {
+        return method.equals("GET") || isHead();
+    }
+
+    boolean isHead() {
+        return method.equals("HEAD");
+    }
+
+    /** Whether the head announces a body of more bytes than this. */
+    public boolean isLongerThan(int bytes) {
+        String length = header("content-length");
+        return length != null && length.matches("[0-9]{1,18}") && Long.parseLong(length) > bytes;
+    }
+
     /** The path without the first slash: of a call the service and the method, as gRPC names them. */
     public String call() {
         int query = target.indexOf('?');

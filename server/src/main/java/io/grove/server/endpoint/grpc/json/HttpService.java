@@ -7,10 +7,12 @@ import java.util.function.Consumer;
 /** Serves the requests of connections. Thread-safe. */
 public interface HttpService {
     /** A connection has opened; returns what its requests shall know about it. */
-    Attributes opened(Attributes connection);
+    default Attributes opened(Attributes connection) {
+        return connection;
+    }
 
     /** It has ended. */
-    void closed(Attributes connection);
+    default void closed(Attributes connection) {}
 
     /**
      * Begins with the head of a request.
@@ -21,5 +23,5 @@ public interface HttpService {
     HttpExchange begin(HttpQuestion question, Attributes connection, EventLoop loop, Consumer<HttpAnswer> receiver);
 
     /** The answer to something that is no request. */
-    HttpAnswer malformed(HttpQuestion question, Throwable why);
+    HttpAnswer malformed(HttpQuestion question, HttpRefusal why);
 }

@@ -29,7 +29,7 @@ public final class JsonCalls implements HttpService {
     private final Map<String, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
     private final ServerTransportFilter connections;
     private final Limits limits;
-    private final Origins origins;
+    private final PageGuard guard;
     private final AtomicLong waitingBytes = new AtomicLong();
 
     /**
@@ -46,15 +46,19 @@ public final class JsonCalls implements HttpService {
      *
      * @param services the services with all their interceptors
      * @param connections receives each connection, as it does from gRPC
-     * @param origins origins of web pages that may make calls, separated by commas
+     * @param guard decides which web pages may make calls
      */
     public JsonCalls(
-            List<ServerServiceDefinition> services, ServerTransportFilter connections, Limits limits, String origins) {
+            List<ServerServiceDefinition> services, ServerTransportFilter connections, Limits limits, PageGuard guard) {
         services.forEach(service -> service.getMethods()
                 .forEach(method -> methods.put(method.getMethodDescriptor().getFullMethodName(), method)));
         this.connections = connections;
         this.limits = limits;
-        this.origins = new Origins(origins);
+        this.guard = guard;
+    }
+
+    PageGuard guard() {
+        return guard;
     }
 
     Limits limits() {
@@ -103,12 +107,16 @@ public final class JsonCalls implements HttpService {
 
     /** The answer to a request whose head shows that it is no call, or empty. */
     Optional<HttpAnswer> refusal(HttpQuestion question) {
+        HttpRefusal ofPage = guard.refusal(question);
+        if (ofPage != null) {
+            return Optional.of(foreignPage(question, ofPage));
+        }
         ServerMethodDefinition<?, ?> method = methods.get(question.call());
         if (method == null) {
             String message = "there is no method '" + question.call() + "'; one is 'grove.v1.TreeService/Get'";
             return Optional.of(error(question, 404, Code.UNIMPLEMENTED, message));
         }
-        if (Origins.isAsking(question) && origins.allow(question)) {
+        if (Origins.isAsking(question)) {
             return Optional.of(answer(question, 204, ByteString.EMPTY));
         }
         if (!question.method().equals("POST")) {
@@ -137,7 +145,7 @@ public final class JsonCalls implements HttpService {
             return Optional.of(error(
                     question, 400, Code.INVALID_ARGUMENT, TIMEOUT + " is '" + timeout + "', not up to 10 digits"));
         }
-        return Optional.empty();
+        return question.isLongerThan(limits.bodyBytesMax()) ? Optional.of(tooLarge(question)) : Optional.empty();
     }
 
     /** The method of a request that was not refused. */
@@ -175,8 +183,13 @@ public final class JsonCalls implements HttpService {
     }
 
     @Override
-    public HttpAnswer malformed(HttpQuestion question, Throwable why) {
-        return error(question, 400, Code.INVALID_ARGUMENT, "this is no request of HTTP: " + why.getMessage());
+    public HttpAnswer malformed(HttpQuestion question, HttpRefusal why) {
+        return error(question, why.status(), Code.INVALID_ARGUMENT, why.message());
+    }
+
+    /** The answer to a request that the {@link PageGuard} refuses. */
+    public HttpAnswer foreignPage(HttpQuestion question, HttpRefusal why) {
+        return refused(question, why.status(), Code.PERMISSION_DENIED, "AUTH_FAILED", why.message());
     }
 
     HttpAnswer late(HttpQuestion question) {
@@ -212,7 +225,10 @@ public final class JsonCalls implements HttpService {
     }
 
     HttpAnswer answer(HttpQuestion question, int status, ByteString body) {
-        Map<String, String> headers = origins.headers(question);
+        Map<String, String> headers = guard.origins().headers(question);
+        if (status == 401) {
+            headers.put("www-authenticate", "Basic realm=\"grove\"");
+        }
         if (!body.isEmpty()) {
             headers.put("content-type", JSON);
         }

@@ -40,6 +40,7 @@ final class Origins {
         }
         if (origin != null && isAllowed(origin)) {
             headers.put("access-control-allow-origin", origin);
+            headers.put("access-control-expose-headers", "retry-after");
             if (isAsking(question)) {
                 headers.put("access-control-allow-methods", "POST");
                 headers.put(

@@ -1,32 +1,22 @@
-package io.grove.server.console;
+package io.grove.server.endpoint.grpc.json;
 
-import io.grove.server.config.GroveConfig;
-import io.grove.server.config.MemberAddress;
-import io.grove.server.config.Settings;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The names under which browsers may reach the console. A page from elsewhere can have its own name lead to this
- * member, and its scripts would then count as those of the console; but that name stands in the {@code Host} header.
- * Addresses are no names, so that they are always allowed.
- */
+/** The names under which browsers may reach a member. DNS cannot rebind an address, so each address is allowed. */
 final class HostNames {
     private static final Pattern ADDRESS = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}|\\[[0-9a-f:.]+(%25.*)?]");
     private static final Pattern PORT = Pattern.compile(":[0-9]{0,5}$");
     private static final String LOCAL = "localhost";
 
-    private final Set<String> names = new HashSet<>();
+    private final Set<String> names;
 
-    HostNames(GroveConfig config) {
-        config.ensemble().members().stream()
-                .map(MemberAddress::host)
-                .map(HostNames::plain)
-                .forEach(names::add);
-        config.get(Settings.CONSOLE_HOST).stream().map(HostNames::plain).forEach(names::add);
+    HostNames(List<String> hosts) {
+        names = hosts.stream().map(HostNames::plain).collect(Collectors.toUnmodifiableSet());
     }
 
     /** Whether a request with this {@code Host} header may be served. */

@@ -1,15 +1,14 @@
-package io.grove.server.console;
+package io.grove.server.endpoint.grpc.json;
 
-import io.grove.server.endpoint.grpc.json.HttpExchange;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 
 /** A request that was answered by its head. */
-enum Refused implements HttpExchange {
+public enum Refused implements HttpExchange {
     EXCHANGE;
 
     @Override
-    public boolean isAnswered() {
-        return true;
+    public boolean isAwaited() {
+        return false;
     }
 
     @Override
@@ -23,7 +22,7 @@ enum Refused implements HttpExchange {
     }
 
     @Override
-    public void cancel() {
+    public void end() {
         // There is nothing to end.
     }
 }

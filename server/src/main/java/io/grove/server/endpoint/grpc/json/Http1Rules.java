@@ -1,0 +1,114 @@
+package io.grove.server.endpoint.grpc.json;
+
+import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpDecoderConfig;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaderNames;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaders;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeadersFactory;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpRequest;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpServerCodec;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpVersion;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.TooLongHttpHeaderException;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.TooLongHttpLineException;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The limits of Netty's codec, and the rules of RFC 9112 for the head of a request that the codec does not check. */
+final class Http1Rules {
+    /** Largest first line, and largest size of all headers: a path may be long, with several letters for each byte. */
+    private static final int HEAD_BYTES_MAX = 32 << 10;
+
+    /** A short header takes far more memory than it has bytes. */
+    private static final int HEADERS_MAX = 200;
+
+    private static final Pattern ABSOLUTE = Pattern.compile("(?is)https?://([^/?#]*)/?(.*)");
+    private static final Pattern HOST = Pattern.compile("[\\w.~%!$&'()*+,;=:\\[\\]-]*");
+    private static final String CHUNKED = "chunked";
+
+    private static final HttpHeadersFactory FEW_HEADERS = new HttpHeadersFactory() {
+        @Override
+        public HttpHeaders newHeaders() {
+            return new FewHeaders();
+        }
+
+        @Override
+        public HttpHeaders newEmptyHeaders() {
+            return new FewHeaders();
+        }
+    };
+
+    private Http1Rules() {}
+
+    private static final class FewHeaders extends DefaultHttpHeaders {
+        @Override
+        public HttpHeaders add(CharSequence name, Object value) {
+            if (size() >= HEADERS_MAX) {
+                throw new TooLongHttpHeaderException("there are more than " + HEADERS_MAX + " headers");
+            }
+            return super.add(name, value);
+        }
+    }
+
+    static HttpServerCodec codec() {
+        return new HttpServerCodec(new HttpDecoderConfig()
+                .setMaxInitialLineLength(HEAD_BYTES_MAX)
+                .setMaxHeaderSize(HEAD_BYTES_MAX)
+                .setHeadersFactory(FEW_HEADERS)
+                .setTrailersFactory(FEW_HEADERS));
+    }
+
+    /** The head as services see it. The host of a target in absolute form replaces the {@code Host} header. */
+    static HttpQuestion question(HttpRequest request) {
+        HttpHeaders headers = request.headers();
+        Matcher absolute = ABSOLUTE.matcher(request.uri());
+        if (!absolute.matches()) {
+            return new HttpQuestion(request.method().name(), request.uri(), headers::get);
+        }
+        String host = absolute.group(1);
+        return new HttpQuestion(
+                request.method().name(),
+                "/" + absolute.group(2),
+                name -> name.equals("host") ? host : headers.get(name));
+    }
+
+    /** Why a head is no request; null if it is one. */
+    static @Nullable HttpRefusal refusal(HttpRequest request) {
+        if (request.decoderResult().isFailure()) {
+            Throwable why = request.decoderResult().cause();
+            int status = why instanceof TooLongHttpLineException
+                    ? 414
+                    : why instanceof TooLongHttpHeaderException ? 431 : 400;
+            return new HttpRefusal(status, "this is no request of HTTP: " + why.getMessage());
+        }
+        HttpVersion version = request.protocolVersion();
+        if (!version.protocolName().equals("HTTP") || version.majorVersion() != 1) {
+            return new HttpRefusal(505, "the version is " + version + ", not HTTP/1.1");
+        }
+        List<String> hosts = request.headers().getAll(HttpHeaderNames.HOST);
+        if (hosts.size() > 1 || (hosts.isEmpty() && version.minorVersion() > 0)) {
+            return new HttpRefusal(400, "a request has one Host header, not " + hosts.size());
+        }
+        if (!hosts.isEmpty() && !HOST.matcher(hosts.get(0)).matches()) {
+            return new HttpRefusal(400, "the Host header is no host with a port");
+        }
+        String expected = request.headers().get(HttpHeaderNames.EXPECT);
+        if (expected != null && !expected.isEmpty() && !expected.equalsIgnoreCase("100-continue")) {
+            return new HttpRefusal(417, "a request can only expect 100-continue");
+        }
+        return refusalOfCodings(request.headers().getAll(HttpHeaderNames.TRANSFER_ENCODING));
+    }
+
+    /** If the last coding is not chunked, the end of the body is unknown. */
+    private static @Nullable HttpRefusal refusalOfCodings(List<String> headers) {
+        String codings = String.join(",", headers).toLowerCase(Locale.ROOT);
+        if (headers.isEmpty() || codings.equals(CHUNKED)) {
+            return null;
+        }
+        boolean isEndKnown =
+                codings.substring(codings.lastIndexOf(',') + 1).strip().equals(CHUNKED);
+        return new HttpRefusal(isEndKnown ? 501 : 400, "the transfer-encoding is '" + codings + "', not " + CHUNKED);
+    }
+}

@@ -1,0 +1,101 @@
+package io.grove.server.endpoint.grpc.json;
+
+import io.grove.server.config.GroveConfig;
+import io.grove.server.config.MemberAddress;
+import io.grove.server.config.Settings;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps foreign web pages from using a member through the browser of their visitor, at the client, console and admin
+ * port. A page either calls from its own origin, which the browser then names in {@code Origin}. Or it lets its own
+ * host name lead to the member (DNS rebinding), and the browser names that in {@code Host}. Thread-safe.
+ */
+public final class PageGuard {
+    private static final String ORIGIN = "origin";
+
+    private final HostNames names;
+    private final Origins origins;
+
+    /**
+     * Creates it.
+     *
+     * @param hosts the names under which browsers may reach the member, besides localhost and addresses
+     * @param origins the value of {@code http.origins}
+     */
+    public PageGuard(List<String> hosts, String origins) {
+        this.names = new HostNames(hosts);
+        this.origins = new Origins(origins);
+    }
+
+    /** The guard of a member. */
+    public static PageGuard of(GroveConfig config) {
+        return new PageGuard(
+                Stream.concat(
+                                config.ensemble().members().stream().map(MemberAddress::host),
+                                config.get(Settings.CONSOLE_HOST).stream())
+                        .toList(),
+                config.get(Settings.HTTP_ORIGINS));
+    }
+
+    Origins origins() {
+        return origins;
+    }
+
+    /** Why a request at the client or admin port is not served; null if it is. Programs may use any host name. */
+    public @Nullable HttpRefusal refusal(HttpQuestion question) {
+        String origin = question.header(ORIGIN);
+        if (origin != null) {
+            return origins.allow(question)
+                    ? null
+                    : new HttpRefusal(403, "pages of '" + origin + "' may not call this member: see http.origins");
+        }
+        // Browsers send Origin with all other methods.
+        if (!question.isGet() || !isFromBrowser(question)) {
+            return null;
+        }
+        return isFromOtherOrigin(question) && !"navigate".equals(question.header("sec-fetch-mode"))
+                ? new HttpRefusal(403, "other pages may link to this address, but not load it")
+                : refusalOfHost(question);
+    }
+
+    /**
+     * Why a request at the console is not served; null if it is. All its clients count as browsers.
+     *
+     * @param isApi whether the request makes the member work, unlike one for a file
+     * @param hasOwnHeader whether it has a header that a browser lets only pages of the same origin send here; behind
+     *     a proxy, their {@code Origin} need not match {@code Host}
+     */
+    public @Nullable HttpRefusal refusalAtConsole(HttpQuestion question, boolean isApi, boolean hasOwnHeader) {
+        HttpRefusal refusal = refusalOfHost(question);
+        boolean isForeign = isFromOtherOrigin(question) || (question.header(ORIGIN) != null && !hasOwnHeader);
+        return refusal == null && isApi && isForeign
+                ? new HttpRefusal(403, "only pages of the console may ask for this")
+                : refusal;
+    }
+
+    private @Nullable HttpRefusal refusalOfHost(HttpQuestion question) {
+        String host = question.header("host");
+        return names.allow(host)
+                ? null
+                : new HttpRefusal(
+                        421, "browsers may not reach this member as '" + host + "': add this name to console.host");
+    }
+
+    /**
+     * Browsers send {@code Sec-Fetch-*} only to HTTPS and to localhost, so a rebound page has none. Its script can
+     * change {@code User-Agent}, but can neither remove {@code Accept-Language} nor add {@code Sec-Fetch-Mode}, which
+     * Node's {@code fetch} sends with it.
+     */
+    private static boolean isFromBrowser(HttpQuestion question) {
+        return question.header("sec-fetch-site") != null
+                || (question.header("accept-language") != null && question.header("sec-fetch-mode") == null);
+    }
+
+    /** Another port of the same host is the same site. */
+    private static boolean isFromOtherOrigin(HttpQuestion question) {
+        String site = question.header("sec-fetch-site");
+        return "cross-site".equals(site) || "same-site".equals(site);
+    }
+}

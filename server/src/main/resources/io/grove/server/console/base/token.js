@@ -1,0 +1,35 @@
+/**
+ * The half of a login that only this origin holds: the browser sends the cookie to every port of the host, too. All
+ * tabs share the token. Below the paths of a proxy, each console has its own.
+ */
+
+export const TOKEN_HEADER = "Grove-Console-Token";
+
+const KEY = `grove.token ${new URL(".", location.href).pathname}`;
+
+/** Without storage, a login lasts until the page is closed. */
+let unstored = "";
+
+/** The token of the last login; empty if there was none. */
+export function loginToken() {
+  try {
+    return unstored || (localStorage.getItem(KEY) ?? "");
+  } catch {
+    return "";
+  }
+}
+
+/** @param {string} token empty after a logout */
+export function keepLoginToken(token) {
+  try {
+    localStorage.setItem(KEY, token);
+    unstored = "";
+  } catch {
+    unstored = token;
+  }
+}
+
+/** @param {() => void} listener runs when another tab has logged in or out */
+export function onOtherLogin(listener) {
+  addEventListener("storage", (event) => event.key === KEY && listener());
+}
