@@ -157,3 +157,13 @@ groups:
           summary: "{{ $labels.job }} has almost as many sessions as it allows"
           description: "{{ $value | humanizePercentage }} of sessions.max. At the limit no client can open one."
           runbook_url: docs/runbook.md#grovesessionsnearlimit
+
+      - alert: GroveStateNearLimit
+        expr: max by (job, namespace) (grove_state_bytes / grove_state_limit_bytes) > 0.8
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.job }} has almost as much data as it allows"
+          description: "{{ $value | humanizePercentage }} of state.bytes.max. At the limit, writes that add data fail."
+          runbook_url: docs/runbook.md#grovestatenearlimit

@@ -349,3 +349,27 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 16m
         exp_samples: []
+  - name: "GroveStateNearLimit fires"
+    interval: 30s
+    input_series:
+      - series: 'grove_state_bytes{job="grove", instance="m1"}'
+        values: '81000x40'
+      - series: 'grove_state_limit_bytes{job="grove", instance="m1"}'
+        values: '100000x40'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 6m
+        exp_samples:
+          - labels: '{alertname="GroveStateNearLimit"}'
+            value: 1
+  - name: "GroveStateNearLimit is silent"
+    interval: 30s
+    input_series:
+      - series: 'grove_state_bytes{job="grove", instance="m1"}'
+        values: '79000x40'
+      - series: 'grove_state_limit_bytes{job="grove", instance="m1"}'
+        values: '100000x40'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 6m
+        exp_samples: []

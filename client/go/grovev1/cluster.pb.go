@@ -1015,7 +1015,12 @@ type GetStatusResponse struct {
 	// Signs of trouble at this member. Not set by members of earlier versions.
 	Health *Health `protobuf:"bytes,20,opt,name=health,proto3" json:"health,omitempty"`
 	// The random id of this life of the ensemble. Empty while the member does not know it, and from earlier versions.
-	Ensemble      string `protobuf:"bytes,21,opt,name=ensemble,proto3" json:"ensemble,omitempty"`
+	Ensemble string `protobuf:"bytes,21,opt,name=ensemble,proto3" json:"ensemble,omitempty"`
+	// Memory that the replicated state needs, in bytes, computed from its content. 0 from members of earlier versions.
+	StateBytes int64 `protobuf:"varint,22,opt,name=state_bytes,json=stateBytes,proto3" json:"state_bytes,omitempty"`
+	// Writes that grow the state beyond this size are refused: the smallest `state.bytes.max` of any member, as far as
+	// this member knows. 0 from members of earlier versions.
+	StateBytesMax int64 `protobuf:"varint,23,opt,name=state_bytes_max,json=stateBytesMax,proto3" json:"state_bytes_max,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1195,6 +1200,20 @@ func (x *GetStatusResponse) GetEnsemble() string {
 		return x.Ensemble
 	}
 	return ""
+}
+
+func (x *GetStatusResponse) GetStateBytes() int64 {
+	if x != nil {
+		return x.StateBytes
+	}
+	return 0
+}
+
+func (x *GetStatusResponse) GetStateBytesMax() int64 {
+	if x != nil {
+		return x.StateBytesMax
+	}
+	return 0
 }
 
 // What a member has noticed of itself: the figures behind the alerts.
@@ -2471,7 +2490,7 @@ const file_grove_v1_cluster_proto_rawDesc = "" +
 	"\x02id\x18\x01 \x01(\tR\x02id\"f\n" +
 	"\x1aTransferLeadershipResponse\x120\n" +
 	"\x06header\x18\x01 \x01(\v2\x18.grove.v1.ResponseHeaderR\x06header\x12\x16\n" +
-	"\x06leader\x18\x02 \x01(\tR\x06leader\"\x96\x06\n" +
+	"\x06leader\x18\x02 \x01(\tR\x06leader\"\xdf\x06\n" +
 	"\x11GetStatusResponse\x120\n" +
 	"\x06header\x18\x01 \x01(\v2\x18.grove.v1.ResponseHeaderR\x06header\x12*\n" +
 	"\amembers\x18\x02 \x03(\v2\x10.grove.v1.MemberR\amembers\x12\"\n" +
@@ -2495,7 +2514,10 @@ const file_grove_v1_cluster_proto_rawDesc = "" +
 	"\n" +
 	"open_ports\x18\x13 \x03(\v2\x12.grove.v1.OpenPortR\topenPorts\x12(\n" +
 	"\x06health\x18\x14 \x01(\v2\x10.grove.v1.HealthR\x06health\x12\x1a\n" +
-	"\bensemble\x18\x15 \x01(\tR\bensemble\"\xe7\x04\n" +
+	"\bensemble\x18\x15 \x01(\tR\bensemble\x12\x1f\n" +
+	"\vstate_bytes\x18\x16 \x01(\x03R\n" +
+	"stateBytes\x12&\n" +
+	"\x0fstate_bytes_max\x18\x17 \x01(\x03R\rstateBytesMax\"\xe7\x04\n" +
 	"\x06Health\x121\n" +
 	"\x06period\x18\x01 \x01(\v2\x19.google.protobuf.DurationR\x06period\x12\x1c\n" +
 	"\telections\x18\x02 \x01(\x05R\telections\x12\x1b\n" +

@@ -270,8 +270,8 @@ const (
 	ErrorReason_ERROR_REASON_INVALID_ACL ErrorReason = 22
 	// The credential was not accepted. A session stream ends, but the session continues. gRPC status UNAUTHENTICATED.
 	ErrorReason_ERROR_REASON_AUTH_FAILED ErrorReason = 23
-	// A quota of the znode or of an ancestor, or the session's limit of ephemerals, would be exceeded. Nothing was done.
-	// gRPC status RESOURCE_EXHAUSTED.
+	// A quota of the znode or of an ancestor, the session's limit of ephemerals, or the setting `state.bytes.max` would
+	// be exceeded. Nothing was done. gRPC status RESOURCE_EXHAUSTED.
 	ErrorReason_ERROR_REASON_QUOTA_EXCEEDED ErrorReason = 24
 	// The state at the requested zxid is no longer kept; the metadata contains the oldest available one as `oldest_zxid`.
 	// gRPC status OUT_OF_RANGE.

@@ -131,6 +131,8 @@ public record MemberStatus(
      * @param watches number of watches at this member
      * @param featureLevel feature level of the ensemble
      * @param knownFeatureLevel the highest one that the member's program knows
+     * @param bytes memory that the state needs, computed from its content; 0 from members of old versions
+     * @param bytesMax the smallest {@code state.bytes.max} of any member; 0 from members of old versions
      */
     public record State(
             long zxid,
@@ -140,7 +142,22 @@ public record MemberStatus(
             long connections,
             long watches,
             int featureLevel,
-            int knownFeatureLevel) {}
+            int knownFeatureLevel,
+            long bytes,
+            long bytesMax) {
+        /** Without its size. */
+        public State(
+                long zxid,
+                String digest,
+                long znodes,
+                long sessions,
+                long connections,
+                long watches,
+                int featureLevel,
+                int knownFeatureLevel) {
+            this(zxid, digest, znodes, sessions, connections, watches, featureLevel, knownFeatureLevel, 0, 0);
+        }
+    }
 
     /**
      * What the member's process has used.

@@ -16,6 +16,7 @@ import java.util.List;
  * @param result the result, that of the first time for a repeated write
  * @param changes the znode events in order; empty for a refused or a repeated command
  * @param explanation what a refusal is about; that of a repeated one is forgotten
+ * @param releasedBytes the footprint of what the command has deleted or replaced, which earlier states keep alive
  */
 public record Applied(
         MachineState next,
@@ -23,14 +24,15 @@ public record Applied(
         long writeZxid,
         Result result,
         List<Change> changes,
-        Explanation explanation) {
+        Explanation explanation,
+        long releasedBytes) {
     /** Copies the list. */
     public Applied {
         changes = List.copyOf(changes);
     }
 
-    /** Without an explanation. */
+    /** Without an explanation and released memory. */
     public Applied(MachineState next, CommandEnvelope envelope, long writeZxid, Result result, List<Change> changes) {
-        this(next, envelope, writeZxid, result, changes, Explanation.NONE);
+        this(next, envelope, writeZxid, result, changes, Explanation.NONE, 0);
     }
 }

@@ -107,6 +107,13 @@ public final class CoordinationMachine {
     }
 
     private static Applied applied(Draft draft, CommandEnvelope envelope, Result result) {
-        return new Applied(draft.finish(), envelope, draft.zxid(), result, draft.changes(), draft.explanation());
+        return new Applied(
+                draft.finish(),
+                envelope,
+                draft.zxid(),
+                result,
+                draft.changes(),
+                draft.explanation(),
+                draft.releasedBytes());
     }
 }

@@ -24,9 +24,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state while one command is applied. Handlers read and change it through methods that keep tree, sessions, digest
- * and changes consistent. The operations of a multi share one draft, so each sees those before it. A draft lives for
- * one call of {@link CoordinationMachine#apply}, on its thread.
+ * The state while one command is applied. Handlers read and change it through methods that keep tree, sessions, digest,
+ * footprint and changes consistent. The operations of a multi share one draft, so each sees those before it. A draft
+ * lives for one call of {@link CoordinationMachine#apply}, on its thread.
  */
 final class Draft {
     /**
@@ -50,6 +50,8 @@ final class Draft {
     private int levelsOfTrees;
     private long contentDigest;
     private int featureLevel;
+    private Footprint footprint;
+    private long releasedBytes;
     private final List<Change> changes = new ArrayList<>(1);
     private Explanation explanation = Explanation.NONE;
 
@@ -63,6 +65,7 @@ final class Draft {
         this.quotas = before.quotas();
         this.contentDigest = before.contentDigest();
         this.featureLevel = before.featureLevel();
+        this.footprint = before.footprint();
     }
 
     /** The zxid of the command. */
@@ -120,11 +123,17 @@ final class Draft {
         return explanation;
     }
 
+    /** The footprint of what the command has deleted or replaced. */
+    long releasedBytes() {
+        return releasedBytes;
+    }
+
     List<Change> changes() {
         return changes;
     }
 
-    @Nullable Znode find(ZnodePath path) {
+    @Nullable
+    Znode find(ZnodePath path) {
         return tree.find(path);
     }
 
@@ -160,6 +169,9 @@ final class Draft {
         tree = tree.create(path, znode, zxid);
         contentDigest += StateDigest.metadata(parent, existing(parent));
         contentDigest += StateDigest.znode(path, znode);
+        footprint = footprint
+                .plus(kind, HeapBytes.ofZnode(path, znode))
+                .plusParents(parentBefore.children().isEmpty() ? 1 : 0);
         if (!znode.owner().isNone()) {
             sessions = sessions.withEphemeral(znode.owner(), path);
         }
@@ -180,6 +192,8 @@ final class Draft {
         tree = tree.delete(path, zxid);
         Znode parentAfter = existing(parent);
         contentDigest += StateDigest.metadata(parent, parentAfter);
+        resize(znode, HeapBytes.ofZnode(path, znode), 0);
+        footprint = footprint.plusParents(parentAfter.children().isEmpty() ? -1 : 0);
         if (!znode.owner().isNone()) {
             sessions = sessions.withoutEphemeral(znode.owner(), path);
         }
@@ -192,28 +206,41 @@ final class Draft {
         Znode znode = existing(path);
         contentDigest -= StateDigest.znode(path, old);
         contentDigest += StateDigest.znode(path, znode);
+        resize(old, HeapBytes.ofData(old.data()), HeapBytes.ofData(data));
         changes.add(new Change.DataChanged(path, old.acl()));
         return znode;
     }
 
     /** Sets the access control list of a znode that exists. */
     Znode setAcl(ZnodePath path, Acl acl) {
-        contentDigest -= StateDigest.metadata(path, existing(path));
+        Znode old = existing(path);
+        contentDigest -= StateDigest.metadata(path, old);
+        resize(old, HeapBytes.ofAcl(old.acl()), HeapBytes.ofAcl(acl));
         tree = tree.setAcl(path, acl);
         Znode znode = existing(path);
         contentDigest += StateDigest.metadata(path, znode);
         return znode;
     }
 
+    /** Counts that a part of a znode is replaced by one of another size. */
+    private void resize(Znode znode, long bytesBefore, long bytesAfter) {
+        footprint = footprint.plus(znode.kind(), bytesAfter - bytesBefore);
+        releasedBytes += bytesBefore;
+    }
+
     /** Sets or removes the quota of a path. */
     void setQuota(ZnodePath path, Quota quota) {
         contentDigest -= StateDigest.quota(path, quotas.find(path));
+        int countBefore = quotas.quotas().size();
         quotas = quotas.with(path, quota);
+        footprint = footprint.plusLasting((quotas.quotas().size() - countBefore) * HeapBytes.ofQuota(path));
+        releasedBytes += HeapBytes.ofQuota(path);
         contentDigest += StateDigest.quota(path, quotas.find(path));
     }
 
     void open(Session session) {
         sessions = sessions.with(session);
+        footprint = footprint.plus(session, 1);
         contentDigest += StateDigest.session(session) + StateDigest.writes(session);
     }
 
@@ -231,15 +258,22 @@ final class Draft {
     /** Closes a session whose ephemerals have been deleted. */
     void close(Session session) {
         sessions = sessions.without(session.id());
+        Footprint rest = footprint.plus(session, -1);
+        releasedBytes += footprint.bytes() - rest.bytes();
+        footprint = rest;
         contentDigest -= StateDigest.session(session) + StateDigest.writes(session);
     }
 
     /** Records the result of a session's next write, and forgets the results that the client has acknowledged. */
     void record(Session session, long acknowledged, Result result) {
         WriteWindow window = session.window();
+        long forgottenBytes = 0;
         for (Map.Entry<Long, RecordedWrite> write : window.acknowledgedBy(acknowledged)) {
             contentDigest -= StateDigest.write(session.id(), write.getKey(), write.getValue());
+            forgottenBytes += HeapBytes.ofRecorded(write.getValue().result());
         }
+        footprint = footprint.plusResults(HeapBytes.ofRecorded(result) - forgottenBytes);
+        releasedBytes += forgottenBytes;
         RecordedWrite write = new RecordedWrite(zxid, result);
         Session after = session.withWindow(window.plus(acknowledged, write));
         replace(session, after);
@@ -253,10 +287,12 @@ final class Draft {
         quotas = before.quotas();
         contentDigest = before.contentDigest();
         featureLevel = before.featureLevel();
+        footprint = before.footprint();
+        releasedBytes = 0;
         changes.clear();
     }
 
     MachineState finish() {
-        return new MachineState(tree, sessions, quotas, zxid, timeMs, contentDigest, featureLevel);
+        return new MachineState(tree, sessions, quotas, zxid, timeMs, contentDigest, featureLevel, footprint);
     }
 }

@@ -26,6 +26,10 @@ public final class Invariants {
                 state.digest() == StateDigest.recompute(state),
                 "APPLY_IS_DETERMINISTIC",
                 () -> "the digest kept by the commands is not that of the state");
+        require(
+                state.footprint().equals(Footprint.of(state.tree(), state.sessions(), state.quotas())),
+                "APPLY_IS_DETERMINISTIC",
+                () -> "the footprint kept by the commands is not that of the state");
     }
 
     /** Checks one step, and the state after it. */

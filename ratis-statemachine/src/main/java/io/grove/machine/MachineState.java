@@ -16,6 +16,7 @@ import io.grove.tree.ZnodeTree;
  * @param timeMs time of the last applied command, milliseconds since 1970 by the log's clock (TIME_MONOTONIC)
  * @param contentDigest digest of tree and sessions, kept up to date by each command; see {@link StateDigest}
  * @param featureLevel what the log may contain, see {@link FeatureLevel}
+ * @param footprint the memory that tree, sessions and quotas need, kept up to date by each command
  */
 public record MachineState(
         ZnodeTree tree,
@@ -24,10 +25,23 @@ public record MachineState(
         long zxid,
         long timeMs,
         long contentDigest,
-        int featureLevel) {
+        int featureLevel,
+        Footprint footprint) {
     /** The state before the first command: the initial tree, no session, no quota. */
     public static final MachineState EMPTY =
             restored(ZnodeTree.initial(), SessionTable.empty(), QuotaTable.EMPTY, 0, 0);
+
+    /** Computes the footprint, in time proportional to the size. */
+    public MachineState(
+            ZnodeTree tree,
+            SessionTable sessions,
+            QuotaTable quotas,
+            long zxid,
+            long timeMs,
+            long contentDigest,
+            int featureLevel) {
+        this(tree, sessions, quotas, zxid, timeMs, contentDigest, featureLevel, Footprint.of(tree, sessions, quotas));
+    }
 
     /**
      * A state from its parts, as a snapshot contains them. Computes the digest, in time proportional to the size.

@@ -65,6 +65,7 @@ public final class Restoration {
                 zxid,
                 state.timeMs(),
                 state.contentDigest(),
-                state.featureLevel());
+                state.featureLevel(),
+                state.footprint());
     }
 }

@@ -8,6 +8,7 @@ import io.grove.ratis.LogCheck.Checked;
 import io.grove.ratis.LogCheck.Rest;
 import io.grove.ratis.LogFiles.LogFile;
 import io.grove.ratis.transport.LogCut;
+import io.grove.snapshot.HeapTooSmallException;
 import io.grove.snapshot.SnapshotReader;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -137,8 +138,8 @@ final class FolderReader {
             } catch (NewerVersionException e) {
                 throw new FolderRefusedException(
                         Reason.NEWER_VERSION, "snapshot " + snapshot.path() + ": " + e.getMessage());
-            } catch (FileSystemException e) {
-                // It could not be opened, which says nothing about its content.
+            } catch (FileSystemException | HeapTooSmallException e) {
+                // It could not be opened or held, which says nothing about its content.
                 throw e;
             } catch (IOException e) {
                 damage.add("snapshot " + snapshot.path() + " cannot be read: " + e.getMessage());

@@ -1,11 +1,9 @@
 package io.grove.ratis;
 
-import io.grove.codec.NewerVersionException;
 import io.grove.machine.MachineState;
 import io.grove.ratis.transport.SnapshotSource;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -131,8 +129,8 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
         Files.createDirectories(where);
         folder = where;
         restoreInto(where);
-        SnapshotFiles.Loaded newest = readNewest(where);
         Path log = raftStorage.getStorageDir().getCurrentDir().toPath();
+        SnapshotFiles.Loaded newest = readNewest(where, log);
         logFolder = log;
         try {
             LogFiles.checkReaches(log, newest == null ? -1 : newest.at().getIndex());
@@ -160,25 +158,14 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
         }
     }
 
-    private SnapshotFiles.@Nullable Loaded readNewest(Path where) throws IOException {
+    private SnapshotFiles.@Nullable Loaded readNewest(Path where, Path log) throws IOException {
         for (SingleFileSnapshotInfo info : SnapshotFiles.list(where)) {
-            try {
-                SnapshotFiles.Loaded loaded = SnapshotFiles.read(info, knownFeatureLevel);
+            SnapshotFiles.Loaded loaded = SnapshotFiles.readOrSetAside(info, knownFeatureLevel, log);
+            if (loaded != null) {
                 latest = info;
                 latestState = new WeakReference<>(loaded.state());
                 knownToRatis = info.getIndex();
                 return loaded;
-            } catch (NewerVersionException e) {
-                // The snapshot is intact, and an older one in its place would be a step back.
-                throw new IOException(new StartRefusedException(
-                        StartRefusedException.Reason.UNUSABLE_DATA,
-                        "snapshot " + info.getFile().getPath() + ": " + e.getMessage()));
-            } catch (FileSystemException e) {
-                // It could not be opened, as when too many files are open: that says nothing about its content.
-                throw e;
-            } catch (IOException | RuntimeException e) {
-                LOG.error("event=snapshot_set_aside index={} reason=\"{}\"", info.getIndex(), e.toString());
-                SnapshotFiles.setAside(info.getFile().getPath());
             }
         }
         return null;

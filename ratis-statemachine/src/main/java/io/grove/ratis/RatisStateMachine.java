@@ -10,8 +10,11 @@ import io.grove.machine.CoordinationMachine;
 import io.grove.machine.MachineState;
 import io.grove.ratis.transport.SnapshotPartner;
 import io.grove.replication.AppliedListener;
+import io.grove.snapshot.HeapRoom;
+import io.grove.snapshot.HeapTooSmallException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -59,6 +62,8 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
     private final Runnable leadershipMayHaveChanged;
     private final int knownFeatureLevel;
     private final AtomicBoolean isLeaderMissed = new AtomicBoolean();
+    private final HeapRoom room = new HeapRoom();
+
     private volatile MachineState state = MachineState.EMPTY;
     private volatile @Nullable RaftStorage storage;
     private volatile Runnable beforeFlush = () -> {};
@@ -133,6 +138,9 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
                     "event=snapshot_installed index={} zxid={}",
                     loaded.at().getIndex(),
                     loaded.state().zxid());
+        } catch (HeapTooSmallException e) {
+            failStop.stop(String.valueOf(e.getMessage()), null);
+            throw e;
         } catch (IOException | RuntimeException | Error e) {
             failStop.stop("the snapshot of the leader could not be installed", e);
             throw e;
@@ -199,10 +207,25 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
             apply(batch);
             updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
             snapshots.applied(entry.getSerializedSize());
+            requireRoom(entry.getIndex());
             return APPLIED;
-        } catch (FormatException | RuntimeException | Error e) {
+        } catch (IOException | RuntimeException | Error e) {
             failStop.stop("entry " + entry.getIndex() + " of the log could not be applied", e);
             throw new IllegalStateException("entry " + entry.getIndex() + " could not be applied", e);
+        }
+    }
+
+    /** The log may have been written with more memory, or under a leader that knew no limit of this member. */
+    private void requireRoom(long index) throws IOException {
+        long bytes = state.footprint().bytes();
+        if (!room.fits(bytes)) {
+            Path log = Objects.requireNonNull(storage, "not initialized")
+                    .getStorageDir()
+                    .getCurrentDir()
+                    .toPath();
+            String advice = HeapNeed.advice(bytes, index, log);
+            failStop.stop(advice, null);
+            throw new IOException(advice);
         }
     }
 

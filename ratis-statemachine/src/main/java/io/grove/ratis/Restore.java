@@ -4,6 +4,7 @@ import io.grove.codec.FormatException;
 import io.grove.machine.MachineState;
 import io.grove.machine.Restoration;
 import io.grove.ratis.StartRefusedException.Reason;
+import io.grove.snapshot.HeapTooSmallException;
 import io.grove.snapshot.SnapshotReader;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -87,7 +88,7 @@ final class Restore {
     MachineState verified() throws StartRefusedException {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES)) {
             return SnapshotReader.read(in, knownFeatureLevel);
-        } catch (FormatException e) {
+        } catch (FormatException | HeapTooSmallException e) {
             throw new StartRefusedException(Reason.BAD_BACKUP, "backup " + file + ": " + e.getMessage(), e);
         } catch (IOException e) {
             throw new StartRefusedException(

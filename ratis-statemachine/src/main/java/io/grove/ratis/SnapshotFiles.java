@@ -3,6 +3,7 @@ package io.grove.ratis;
 import io.grove.codec.FormatException;
 import io.grove.codec.NewerVersionException;
 import io.grove.machine.MachineState;
+import io.grove.snapshot.HeapTooSmallException;
 import io.grove.snapshot.SnapshotReader;
 import io.grove.snapshot.SnapshotWriter;
 import java.io.BufferedInputStream;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
@@ -30,6 +32,7 @@ import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.apache.ratis.util.FileUtils;
 import org.apache.ratis.util.MD5FileUtil;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -125,6 +128,30 @@ final class SnapshotFiles {
         } catch (IOException e) {
             LOG.warn("event=snapshot_skipped file={} reason=\"{}\"", file, e.toString());
             return Optional.empty();
+        }
+    }
+
+    /** Reads a snapshot when the member starts. A damaged one is set aside, and the result is null. */
+    static @Nullable Loaded readOrSetAside(SingleFileSnapshotInfo info, int knownFeatureLevel, Path logFolder)
+            throws IOException {
+        try {
+            return read(info, knownFeatureLevel);
+        } catch (NewerVersionException e) {
+            // The snapshot is intact, and an older one in its place would be a step back.
+            throw new IOException(new StartRefusedException(
+                    StartRefusedException.Reason.UNUSABLE_DATA,
+                    "snapshot " + info.getFile().getPath() + ": " + e.getMessage()));
+        } catch (HeapTooSmallException e) {
+            throw new IOException(new StartRefusedException(
+                    StartRefusedException.Reason.HEAP_TOO_SMALL,
+                    HeapNeed.advice(e.stateBytes(), info.getIndex(), logFolder)));
+        } catch (FileSystemException e) {
+            // It could not be opened, as when too many files are open: that says nothing about its content.
+            throw e;
+        } catch (IOException | RuntimeException e) {
+            LOG.error("event=snapshot_set_aside index={} reason=\"{}\"", info.getIndex(), e.toString());
+            setAside(info.getFile().getPath());
+            return null;
         }
     }
 

@@ -44,6 +44,8 @@ public final class StartRefusedException extends Exception {
         FOLDER_IN_USE,
         /** There is too little free space. */
         DISK_FULL,
+        /** The state in the folder does not fit into the heap. */
+        HEAP_TOO_SMALL,
         /** The Raft port is in use, or its address does not belong to this machine. */
         PORT_IN_USE,
         /** The class path has another version of Ratis than the tested one. */

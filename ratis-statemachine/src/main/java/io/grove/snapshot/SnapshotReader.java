@@ -6,6 +6,8 @@ import io.grove.codec.SnapshotItem;
 import io.grove.collection.PersistentSortedMap;
 import io.grove.command.FeatureLevel;
 import io.grove.machine.ContentCheck;
+import io.grove.machine.Footprint;
+import io.grove.machine.HeapBytes;
 import io.grove.machine.MachineState;
 import io.grove.machine.StateDigest;
 import io.grove.session.RecordedWrite;
@@ -15,6 +17,7 @@ import io.grove.session.WriteWindow;
 import io.grove.tree.Quota;
 import io.grove.tree.QuotaTable;
 import io.grove.tree.SessionId;
+import io.grove.tree.Stat;
 import io.grove.tree.SystemPaths;
 import io.grove.tree.TreeLoader;
 import io.grove.tree.ZnodePath;
@@ -33,6 +36,8 @@ public final class SnapshotReader {
     private final StateDigest.OfZnodes znodeTerms = new StateDigest.OfZnodes();
     private SessionTable sessions = SessionTable.empty();
     private QuotaTable quotas = QuotaTable.EMPTY;
+    private final HeapRoom room = new HeapRoom();
+    private Footprint footprint = Footprint.NONE;
     private long writeCount;
     private long znodeCount;
 
@@ -48,6 +53,7 @@ public final class SnapshotReader {
      * Reads a snapshot up to the end of the stream, which stays open.
      *
      * @throws FormatException if the bytes are not a complete and intact snapshot of a known version
+     * @throws HeapTooSmallException if the state does not fit into the heap
      * @throws IOException if the stream cannot be read
      */
     public static MachineState read(InputStream in) throws IOException {
@@ -80,6 +86,7 @@ public final class SnapshotReader {
         item = next();
         readQuotas();
         readSessions();
+        footprint = Footprint.of(sessions, quotas);
         ContentCheck contents = new ContentCheck(header.zxid(), header.timeMs());
         TreeLoader loader = new TreeLoader((path, znode) -> {
             znodeTerms.visit(path, znode);
@@ -100,7 +107,14 @@ public final class SnapshotReader {
         ZnodeTree tree = finished(loader);
         long contentDigest = StateDigest.contentOf(znodeTerms, sessions, quotas);
         MachineState state = new MachineState(
-                tree, sessions, quotas, header.zxid(), header.timeMs(), contentDigest, header.featureLevel());
+                tree,
+                sessions,
+                quotas,
+                header.zxid(),
+                header.timeMs(),
+                contentDigest,
+                header.featureLevel(),
+                footprint);
         if (state.digest() != header.digest()) {
             throw new FormatException(String.format(
                     "the digest of the state is %016x, but should be %016x", state.digest(), header.digest()));
@@ -173,9 +187,22 @@ public final class SnapshotReader {
 
     private void readZnodes(TreeLoader loader) throws IOException {
         List<ZnodePath> ancestors = new ArrayList<>();
+        boolean fits = true;
         while (item instanceof SnapshotItem.OfZnode znode) {
-            add(loader, path(znode, ancestors), znode);
+            ZnodePath path = path(znode, ancestors);
+            Stat stat = znode.stat();
+            footprint = footprint
+                    .plus(stat.kind(), HeapBytes.ofZnode(path, stat.kind(), znode.acl(), znode.data()))
+                    .plusParents(stat.numChildren() > 0 ? 1 : 0);
+            // Once the heap is full, the remaining znodes are only measured.
+            fits = fits && room.fits(footprint.bytes());
+            if (fits) {
+                add(loader, path, znode);
+            }
             item = next();
+        }
+        if (!fits) {
+            throw new HeapTooSmallException(room.advice(footprint.bytes()), footprint.bytes());
         }
     }
 

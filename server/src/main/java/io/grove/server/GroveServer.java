@@ -171,7 +171,7 @@ public final class GroveServer implements AutoCloseable {
                 peerTls,
                 log.recognition(),
                 peerService,
-                new DigestGrpcService(() -> log.groupId().toString(), marks, knownFeatureLevel),
+                digestService(knownFeatureLevel),
                 new ConnectionGrpcService(core::connectionsHere),
                 new ConsoleGrpcService(
                         () -> grpcEndpoint().status(), request -> grpcEndpoint().auditRecords(request)));
@@ -238,13 +238,20 @@ public final class GroveServer implements AutoCloseable {
     }
 
     private DigestExchange digestExchange(int knownFeatureLevel) {
-        return new DigestExchange(
+        DigestExchange exchange = new DigestExchange(
                 config.ensemble().self(),
                 marks,
                 peerDigests,
                 () -> Divergence.ensemble(log, log),
                 knownFeatureLevel,
                 log::quarantine);
+        core.stateLimit().follow(exchange::smallestStateLimit);
+        return exchange;
+    }
+
+    private DigestGrpcService digestService(int knownFeatureLevel) {
+        return new DigestGrpcService(
+                () -> log.groupId().toString(), marks, knownFeatureLevel, config.get(Settings.STATE_BYTES_MAX));
     }
 
     private MembershipParts membershipParts(Consumer<MemberEnd> failStop) {

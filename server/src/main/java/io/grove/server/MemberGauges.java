@@ -46,6 +46,8 @@ final class MemberGauges {
         meters.gauge(ServerMeter.WATCH_STREAMS, grpcEndpoint::watchStreamCount);
         meters.gauge(ServerMeter.SESSIONS, () -> core.state().sessions().clientCount());
         meters.gauge(ServerMeter.ZNODES, () -> core.state().tree().znodeCount());
+        meters.gauge(ServerMeter.STATE_BYTES, () -> core.state().footprint().bytes());
+        meters.gauge(ServerMeter.STATE_LIMIT, () -> core.stateLimit().bytesMax());
         meters.gauge(ServerMeter.SOFT_QUOTAS_EXCEEDED, core::softQuotasExceeded);
         meters.counter(ServerMeter.CLOCK_JUMPS, core::clockJumps);
         meters.gauge(ServerMeter.LOG_CLOCK_AHEAD, () -> core.logClockAheadMs() / 1_000.0);

@@ -16,6 +16,7 @@ final class HealthRules {
     /** Fewer slow writes than this say nothing about a disk. */
     private static final int SLOW_SYNCS_MIN = 10;
 
+    private static final double STATE_SHARE_MAX = 0.8;
     private static final long DISK_FREE_MIN = 256L << 20;
     private static final Duration CERTIFICATE_MIN = Duration.ofDays(14);
 
@@ -33,6 +34,7 @@ final class HealthRules {
         rules.events();
         rules.disk();
         rules.limits();
+        rules.memory();
         rules.backups();
         return rules.findings.stream();
     }
@@ -102,6 +104,17 @@ final class HealthRules {
                     "GroveSessionsNearLimit",
                     "has " + sessions + " sessions, and opens none beyond " + health.sessionsMax(),
                     Next.grove("sessions list"));
+        }
+    }
+
+    private void memory() {
+        MemberStatus.State state = status.state();
+        if (state.bytesMax() > 0 && state.bytes() > STATE_SHARE_MAX * state.bytesMax()) {
+            add(
+                    "GroveStateNearLimit",
+                    "has a state of " + 100 * state.bytes() / state.bytesMax() + " % of state.bytes.max ("
+                            + state.bytesMax() + " bytes); writes beyond it are refused",
+                    Next.grove("top"));
         }
     }
 

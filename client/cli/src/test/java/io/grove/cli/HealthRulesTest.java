@@ -82,14 +82,31 @@ class HealthRulesTest {
                         "m1 has seen no new backup for 40 min, and there should be one every 60 s");
     }
 
+    @Test
+    void aStateAboveFourFifthsOfItsLimitIsReported() {
+        assertThat(HealthRules.findings(
+                        status(Health.UNKNOWN, new MemberStatus.State(7, "00", 1, 0, 0, 0, 1, 1, 800, 1_000))))
+                .isEmpty();
+        assertThat(HealthRules.findings(
+                        status(Health.UNKNOWN, new MemberStatus.State(7, "00", 1, 0, 0, 0, 1, 1, 810, 1_000))))
+                .extracting(finding -> finding.name() + ": " + finding.sentence())
+                .containsExactly(
+                        "GroveStateNearLimit: m1 has a state of 81 % of state.bytes.max (1000 bytes); writes beyond it"
+                                + " are refused");
+    }
+
     private static MemberStatus status(Health health, long sessions) {
+        return status(health, new MemberStatus.State(7, "00", 1, sessions, 0, 0, 1, 1));
+    }
+
+    private static MemberStatus status(Health health, MemberStatus.State state) {
         return new MemberStatus(
                 "grove",
                 "one",
                 "m1",
                 "test",
                 new MemberStatus.Raft(MemberRole.LEADER, "m1", 1, 7, 7, Map.of("m1", "m1:1"), Set.of("m1")),
-                new MemberStatus.State(7, "00", 1, sessions, 0, 0, 1, 1),
+                state,
                 new MemberStatus.Usage(Duration.ZERO, Duration.ZERO),
                 "",
                 List.of(),

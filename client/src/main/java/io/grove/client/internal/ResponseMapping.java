@@ -170,7 +170,9 @@ final class ResponseMapping {
                         status.getConnections(),
                         status.getWatches(),
                         status.getFeatureLevel(),
-                        status.getKnownFeatureLevel()),
+                        status.getKnownFeatureLevel(),
+                        status.getStateBytes(),
+                        status.getStateBytesMax()),
                 new MemberStatus.Usage(duration(status.getProcessCpuTime()), duration(status.getUptime())),
                 status.getNotReady(),
                 status.getOpenPortsList().stream()

@@ -11,6 +11,8 @@ import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
 import io.grove.server.audit.AuditRecord.Client;
 import io.grove.server.metrics.Operation;
+import io.grove.server.session.Reply;
+import io.grove.server.session.StateFull;
 import io.grove.session.Session;
 import io.grove.tree.SessionId;
 import io.grove.tree.Znode;
@@ -169,19 +171,44 @@ record ChangeRecords(String member) {
 
     private AuditRecord refused(Applied applied, Client client, Result.Failure failure) {
         Command command = applied.envelope().command();
+        StateFull.Refused write = StateFull.refusedBy(command);
+        Reply.Refusal full = write == null ? null : StateFull.refusal(failure, "");
+        if (write != null && full != null) {
+            return refused(
+                    applied,
+                    client,
+                    operation(write),
+                    write.target(),
+                    full.reason().name(),
+                    full.message());
+        }
         String path = failure.path().isEmpty() ? command.target() : failure.path();
         // The explanation of a refused list names its entries, and with them hashes of passwords.
         String why = failure.code() == ErrorCode.INVALID_ACL
                 ? ""
                 : applied.explanation().text();
+        return refused(applied, client, operation(command), path, failure.code().name(), why);
+    }
+
+    private static String operation(StateFull.Refused write) {
+        return OPERATIONS.entrySet().stream()
+                .filter(known -> known.getKey().getSimpleName().equals(write.kind()))
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .orElse(Operation.UNKNOWN)
+                .label();
+    }
+
+    private AuditRecord refused(
+            Applied applied, Client client, String operation, String path, String result, String why) {
         return new AuditRecord(
                 applied.next().timeMs(),
                 applied.next().zxid(),
                 member,
                 client,
-                operation(command),
+                operation,
                 path.isEmpty() ? List.of() : List.of(path),
-                failure.code().name(),
+                result,
                 why);
     }
 

@@ -55,6 +55,8 @@ public final class ConfigLoader {
             }
         }
         refuseIfAny(values);
+        HeapShare.makeRoom(Settings.BYTES_IN_FLIGHT_MAX, Settings.REQUEST_BYTES_MAX, values, read);
+        HeapShare.makeRoom(Settings.OUTBOXES_BYTES_MAX, Settings.OUTBOX_BYTES_MAX, values, read);
         GroveConfig config = new GroveConfig(read);
         checkTogether(config, values);
         refuseIfAny(values);

@@ -219,6 +219,10 @@ public final class Settings {
             "Concurrent calls on one connection, streams included; more are refused with OVERLOADED. 0: any"
                     + " number."));
 
+    public static final Setting<Long> STATE_BYTES_MAX = ROWS.add(HeapShare.STATE.largeLimit(
+            "state.bytes.max",
+            "Memory for znodes and sessions. Writes that grow them beyond the smallest value of any member are refused"
+                    + " with QUOTA_EXCEEDED."));
     public static final Setting<Integer> DATA_BYTES_MAX =
             ROWS.add(bytes("data.bytes.max", "1MiB", 1 << 10, 7 << 20, "Largest data of a znode."));
     public static final Setting<Integer> REQUEST_BYTES_MAX =
@@ -230,12 +234,8 @@ public final class Settings {
             1_000_000,
             "Requests of all clients in flight at this member; more are refused with OVERLOADED. One client"
                     + " may use no more than is free ([overload](overload.md))."));
-    public static final Setting<Integer> BYTES_IN_FLIGHT_MAX = ROWS.add(bytes(
-            "bytes.in.flight.max",
-            "256MiB",
-            128 << 10,
-            1 << 30,
-            "Total size of these requests, shared in the same way."));
+    public static final Setting<Integer> BYTES_IN_FLIGHT_MAX = ROWS.add(HeapShare.REQUESTS.limit(
+            "bytes.in.flight.max", 128 << 10, "Total size of these requests, shared in the same way."));
     public static final Setting<Integer> WRITES_IN_FLIGHT_MAX =
             ROWS.add(count("writes.in.flight.max", "1000", 1, 100_000, "Unanswered writes of one session."));
     public static final Setting<Integer> OUTBOX_BYTES_MAX = ROWS.add(bytes(
@@ -245,19 +245,15 @@ public final class Settings {
             256 << 20,
             "Data that may wait to be sent to one client; beyond it the stream ends. Not for clients of ZooKeeper,"
                     + " which cannot read a long list in pages."));
-    public static final Setting<Integer> OUTBOXES_BYTES_MAX = ROWS.add(bytes(
+    public static final Setting<Integer> OUTBOXES_BYTES_MAX = ROWS.add(HeapShare.OUTBOXES.limit(
             "outboxes.bytes.max",
-            "128MiB",
             128 << 10,
-            1 << 30,
             "Data that may wait to be sent to all clients. One client may use no more than is free."));
     public static final Setting<Integer> WATCHES_MAX =
             ROWS.add(count("watches.max", "100000", 1, 10_000_000, "Watches of one session stream."));
-    public static final Setting<Integer> WATCHES_BYTES_MAX = ROWS.add(bytes(
+    public static final Setting<Integer> WATCHES_BYTES_MAX = ROWS.add(HeapShare.WATCHES.limit(
             "watches.bytes.max",
-            "128MiB",
             64 << 10,
-            1 << 30,
             "Estimated memory for the watches of all clients, about 300 bytes and the path for each; more are"
                     + " refused with OVERLOADED. One client may use no more than is free."));
     public static final Setting<Integer> READ_COST_MAX = ROWS.add(count(
@@ -273,11 +269,9 @@ public final class Settings {
             0,
             10_000_000,
             "Changes kept so that watches can resume after a reconnect."));
-    public static final Setting<Integer> HISTORY_BYTES_MAX = ROWS.add(bytes(
+    public static final Setting<Integer> HISTORY_BYTES_MAX = ROWS.add(HeapShare.CHANGES.limit(
             "watch.history.bytes.max",
-            "64MiB",
             0,
-            1 << 30,
             "Estimated memory for these changes: their paths and access control lists, not the data."));
     public static final Setting<Integer> BATCH_COMMANDS_MAX =
             ROWS.add(count("batch.commands.max", "1000", 1, 100_000, "Commands in one log entry."));
@@ -289,11 +283,9 @@ public final class Settings {
             1_000_000,
             "Recent states kept, one for each zxid, for reads of the past and for further pages."));
 
-    public static final Setting<Integer> HISTORY_STATES_BYTES_MAX = ROWS.add(bytes(
+    public static final Setting<Integer> HISTORY_STATES_BYTES_MAX = ROWS.add(HeapShare.PAST_STATES.limit(
             "history.states.bytes.max",
-            "64MiB",
             0,
-            1 << 30,
             "Estimated memory for these states: the data that was replaced or deleted since, and some KiB for"
                     + " each change."));
 

@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The forms that values come in: each makes a {@link Setting} whose parser and whose description agree. */
 final class ValueForms {
-    /** Twelve digits times the largest unit stay within a long. */
     private static final Pattern NUMBER = Pattern.compile("(\\d{1,12})\\s*([a-zA-Z]*)");
 
     /** As Java and ZooKeeper's guide spell them: SHA1, SHA-256, SHA3-512. */
@@ -23,7 +22,8 @@ final class ValueForms {
 
     private static final Map<String, Long> DURATION_UNITS =
             Map.of("ms", 1L, "s", 1_000L, "m", 60_000L, "h", 3_600_000L);
-    private static final Map<String, Long> BYTE_UNITS = Map.of("", 1L, "kib", 1L << 10, "mib", 1L << 20);
+    private static final Map<String, Long> BYTE_UNITS =
+            Map.of("", 1L, "kib", 1L << 10, "mib", 1L << 20, "gib", 1L << 30);
 
     private ValueForms() {}
 
@@ -77,6 +77,11 @@ final class ValueForms {
     static Setting<Integer> bytes(String key, String byDefault, int min, int max, String meaning) {
         Range range = new Range(BYTE_UNITS, min, max, ValueForms::bytesText);
         return number(key, byDefault, range, Math::toIntExact, meaning);
+    }
+
+    static Setting<Long> manyBytes(String key, String byDefault, long min, long max, String meaning) {
+        Range range = new Range(BYTE_UNITS, min, max, ValueForms::bytesText);
+        return number(key, byDefault, range, bytes -> bytes, meaning);
     }
 
     static Setting<Long> duration(String key, String byDefault, long minMs, long maxMs, String meaning) {
@@ -169,6 +174,9 @@ final class ValueForms {
 
     /** The shortest exact form, such as {@code 1MiB}. */
     static String bytesText(long bytes) {
+        if (bytes % (1L << 30) == 0 && bytes > 1L << 30) {
+            return (bytes >> 30) + "GiB";
+        }
         if (bytes % (1L << 20) == 0 && bytes > 0) {
             return (bytes >> 20) + "MiB";
         }
@@ -187,9 +195,9 @@ final class ValueForms {
             if (unit == null) {
                 throw new IllegalArgumentException(text);
             }
-            long number = Long.parseLong(matcher.group(1)) * unit;
-            require(number >= min && number <= max, text);
-            return number;
+            long count = Long.parseLong(matcher.group(1));
+            require(count <= max / unit && count * unit >= min, text);
+            return count * unit;
         }
     }
 }

@@ -15,6 +15,7 @@ final class MemberCheck {
     private static final long DISK_FREE_MIN = 256L << 20;
     private static final long CERTIFICATE_MIN_SECONDS = 14 * 86_400;
     private static final double SESSIONS_SHARE_MAX = 0.9;
+    private static final double STATE_SHARE_MAX = 0.8;
     private static final double BACKUP_LATE_FACTOR = 1.1;
 
     private final GetStatusResponse status;
@@ -102,6 +103,13 @@ final class MemberCheck {
                 "GroveSessionsNearLimit",
                 "has " + status.getSessions() + " sessions, and opens none beyond " + health.getSessionsMax(),
                 "grove sessions list");
+        long bytesMax = status.getStateBytesMax();
+        add(
+                bytesMax > 0 && status.getStateBytes() > STATE_SHARE_MAX * bytesMax,
+                "GroveStateNearLimit",
+                "has a state of " + 100 * status.getStateBytes() / Math.max(1, bytesMax) + " % of state.bytes.max ("
+                        + bytesMax + " bytes); writes beyond it are refused",
+                "grove top");
     }
 
     private void backups() {

@@ -61,6 +61,10 @@ public enum ServerMeter {
     SESSIONS_LIMIT("grove.sessions.limit", "", "The setting `sessions.max`."),
     /** Znodes in the state. */
     ZNODES("grove.znodes", "", "Znodes in this member's state."),
+    /** The footprint of the state. */
+    STATE_BYTES("grove.state.bytes", "bytes", "Memory for znodes and sessions, computed from the state."),
+    /** How far it may grow. */
+    STATE_LIMIT("grove.state.limit", "bytes", "The smallest `state.bytes.max` of any member."),
     /** Soft quotas. */
     SOFT_QUOTAS_EXCEEDED(
             "grove.quota.soft.exceeded",

@@ -14,9 +14,11 @@ public final class DigestGrpcService extends DigestServiceGrpc.DigestServiceImpl
     private final Supplier<String> group;
     private final DigestMarks marks;
     private final int knownFeatureLevel;
+    private final long stateBytesMax;
 
     /** Creates the service. Each call reads the group, because it is known only once the log runs. */
-    public DigestGrpcService(Supplier<String> group, DigestMarks marks, int knownFeatureLevel) {
+    public DigestGrpcService(Supplier<String> group, DigestMarks marks, int knownFeatureLevel, long stateBytesMax) {
+        this.stateBytesMax = stateBytesMax;
         this.knownFeatureLevel = knownFeatureLevel;
         this.group = group;
         this.marks = marks;
@@ -27,7 +29,8 @@ public final class DigestGrpcService extends DigestServiceGrpc.DigestServiceImpl
         CompareDigestsResponse.Builder response = CompareDigestsResponse.newBuilder()
                 .setGroup(group.get())
                 .setDigestVersion(StateDigest.VERSION)
-                .setKnownFeatureLevel(knownFeatureLevel);
+                .setKnownFeatureLevel(knownFeatureLevel)
+                .setStateBytesMax(stateBytesMax);
         if (request.getGroup().equals(response.getGroup())
                 && request.getDigestVersion() == response.getDigestVersion()) {
             marks.at(request.getZxidsList())

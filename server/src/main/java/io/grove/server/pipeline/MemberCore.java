@@ -71,6 +71,7 @@ public final class MemberCore {
     private final LocalState state;
     private final LogClock clock;
     private final ClockWatch clockWatch;
+    private final StateLimit stateLimit;
     private final ProposalBatcher batcher;
     private final Forwarder forwarder;
     private final WritePath writes;
@@ -114,12 +115,8 @@ public final class MemberCore {
         clock = new LogClock(ports.ticker());
         clockWatch = new ClockWatch(ports.ticker());
         int writesInFlightMax = config.get(Settings.WRITES_IN_FLIGHT_MAX);
-        batcher = new ProposalBatcher(
-                clock,
-                ports.batcher(),
-                ports.scheduler(),
-                config.get(Settings.BATCH_COMMANDS_MAX),
-                QUEUE_FACTOR * (config.get(Settings.REQUESTS_IN_FLIGHT_MAX) + writesInFlightMax));
+        stateLimit = new StateLimit(config.get(Settings.STATE_BYTES_MAX));
+        batcher = newBatcher(writesInFlightMax);
         forwarder = new Forwarder(
                 self,
                 batcher,
@@ -154,6 +151,16 @@ public final class MemberCore {
         state.observe(new ApplyFanout(writes, registry, List.of(internal, sessionless), expirer, reaper, clock));
     }
 
+    private ProposalBatcher newBatcher(int writesInFlightMax) {
+        return new ProposalBatcher(
+                clock,
+                new StateGate(state::current, stateLimit),
+                ports.batcher(),
+                ports.scheduler(),
+                config.get(Settings.BATCH_COMMANDS_MAX),
+                QUEUE_FACTOR * (config.get(Settings.REQUESTS_IN_FLIGHT_MAX) + writesInFlightMax));
+    }
+
     private Confirmations newConfirmations(ConfirmationTimes times, long probeMs) {
         return new Confirmations(
                 forwarder,
@@ -183,6 +190,7 @@ public final class MemberCore {
                 costlyReads,
                 admission,
                 outboxes,
+                stateLimit,
                 new RequestRules(config, ports.authenticator().extensions()),
                 contact,
                 ports.scheduler(),
@@ -360,6 +368,11 @@ public final class MemberCore {
     /** The guard that each port asks about a password. */
     public PasswordGuard passwords() {
         return passwords;
+    }
+
+    /** How far the state may grow. */
+    public StateLimit stateLimit() {
+        return stateLimit;
     }
 
     /** The recent states that this member keeps, the current one included; oldest first. */

@@ -25,6 +25,7 @@ record PipelineParts(
         CostlyReads costlyReads,
         AdmissionController admission,
         OutboxRoom outboxes,
+        StateLimit stateLimit,
         RequestRules rules,
         ContactMonitor contact,
         Scheduler scheduler,

@@ -51,6 +51,7 @@ public final class ProposalBatcher {
     private record Queued(CommandEnvelope envelope, Runnable onLost, long bytes) {}
 
     private final LogClock clock;
+    private final StateGate gate;
     private final Executor executor;
     private final @Nullable Scheduler scheduler;
     private final int commandsMax;
@@ -93,7 +94,7 @@ public final class ProposalBatcher {
     }
 
     /**
-     * A batcher that does not lead, and lets no command wait for a second one.
+     * A batcher that does not lead, lets no command wait for a second one, and refuses none for its size.
      *
      * @param clock stamps the entries
      * @param executor one thread, in order
@@ -101,12 +102,19 @@ public final class ProposalBatcher {
      * @param queueMax commands that may wait
      */
     public ProposalBatcher(LogClock clock, Executor executor, int commandsMax, int queueMax) {
-        this(clock, executor, null, commandsMax, queueMax);
+        this(clock, StateGate.open(), executor, null, commandsMax, queueMax);
     }
 
-    /** The same with a timer, so that commands may wait for a second one. */
-    ProposalBatcher(LogClock clock, Executor executor, @Nullable Scheduler scheduler, int commandsMax, int queueMax) {
+    /** The same with a gate, and with a timer, so that commands may wait for a second one. */
+    ProposalBatcher(
+            LogClock clock,
+            StateGate gate,
+            Executor executor,
+            @Nullable Scheduler scheduler,
+            int commandsMax,
+            int queueMax) {
         this.clock = clock;
+        this.gate = gate;
         this.scheduler = scheduler;
         this.executor = executor;
         this.commandsMax = commandsMax;
@@ -131,6 +139,7 @@ public final class ProposalBatcher {
             endWait();
             queue.drain().forEach(queued -> losers.add(queued.onLost()));
         }
+        gate.releaseAll();
         losers.forEach(Runnable::run);
     }
 
@@ -273,9 +282,9 @@ public final class ProposalBatcher {
      * Converts an exception of the log to a refusal. Otherwise this batch would be in flight forever, and the others
      * would wait.
      */
-    private static CompletableFuture<Void> proposed(ReplicatedLog target, Batch batch) {
+    private CompletableFuture<Void> proposed(ReplicatedLog target, Batch batch) {
         try {
-            return target.propose(batch);
+            return gate.pass(batch, target::propose);
         } catch (RuntimeException defect) {
             LOG.error("event=batch_refused commands={}", batch.envelopes().size(), defect);
             return CompletableFuture.failedFuture(defect);

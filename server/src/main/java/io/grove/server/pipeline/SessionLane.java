@@ -131,6 +131,11 @@ final class SessionLane {
         acknowledged.accumulateAndGet(writeNumber, Math::max);
     }
 
+    /** The client has all results up to this number. */
+    long acknowledged() {
+        return acknowledged.get();
+    }
+
     /** Adds a write of a caller; it may complete within this call, if it was already applied. */
     void write(MachineState current, long writeNumber, Caller caller, Command command, WriteCompletion completion) {
         CommandEnvelope envelope =
@@ -226,7 +231,7 @@ final class SessionLane {
         Result result = recorded == null ? Result.Failure.of(ErrorCode.DUPLICATE_WRITE, "") : recorded.result();
         long writeZxid = recorded == null ? current.zxid() : recorded.zxid();
         write.completion.applied(
-                new Applied(current, write.envelope, writeZxid, result, List.of(), explanationOf(write.envelope)));
+                new Applied(current, write.envelope, writeZxid, result, List.of(), explanationOf(write.envelope), 0));
     }
 
     private Explanation explanationOf(CommandEnvelope write) {

@@ -15,7 +15,6 @@ import io.grove.server.session.RefusalReason;
 import io.grove.server.session.Reply;
 import io.grove.server.session.SessionConnection;
 import io.grove.server.state.LocalState;
-import io.grove.session.Session;
 import io.grove.tree.Caller;
 import java.util.List;
 import java.util.Optional;
@@ -44,12 +43,6 @@ final class StreamRequests {
     /** Most identities of a stream: they travel with each of its writes. */
     static final int IDENTITIES_MAX = 32;
 
-    /**
-     * Every member keeps the results that a client has not acknowledged. One that acknowledges with each frame has no
-     * more of them than twice the writes that it may have in flight.
-     */
-    private static final int UNACKNOWLEDGED_FACTOR = 4;
-
     private static final String OVERTAKEN =
             "this member was brought up to date by a snapshot, which may show writes that came after the read";
 
@@ -64,6 +57,7 @@ final class StreamRequests {
     private final long lastWriteNumber;
     private final AdmissionController.Share share;
     private final int writesInFlightMax;
+    private final WriteRoom writeRoom;
     private final long requestTimeoutMs;
     private final Consumer<Reply.Refusal> end;
 
@@ -101,6 +95,7 @@ final class StreamRequests {
         this.lastWriteNumber = lastWriteNumber;
         this.share = share;
         this.writesInFlightMax = parts.config().get(Settings.WRITES_IN_FLIGHT_MAX);
+        this.writeRoom = new WriteRoom(writesInFlightMax, parts.stateLimit());
         this.requestTimeoutMs = parts.config().get(Settings.REQUEST_TIMEOUT);
         this.end = end;
         if (numbering == Numbering.BY_MEMBER) {
@@ -164,7 +159,7 @@ final class StreamRequests {
             return Optional.empty();
         }
         long bytes = command.encodedBytesMax();
-        Reply.Refusal overload = overload(bytes);
+        Reply.Refusal overload = overload(writeNumber, bytes);
         if (overload != null) {
             return overloaded(overload, this::endBehindWrites);
         }
@@ -194,22 +189,9 @@ final class StreamRequests {
         end.accept(refusal);
     }
 
-    private Reply.@Nullable Refusal overload(long bytes) {
-        if (lane.writes() >= writesInFlightMax) {
-            return Reply.Refusal.overloaded(
-                    Overload.WRITES,
-                    "the stream has " + lane.writes() + " writes in flight, as many as it may",
-                    RETRY_AFTER_MS);
-        }
-        Session session = state.current().sessions().find(connection.sessionId());
-        int kept = session == null ? 0 : session.window().recorded().size();
-        return kept >= UNACKNOWLEDGED_FACTOR * writesInFlightMax
-                ? Reply.Refusal.overloaded(
-                        Overload.UNACKNOWLEDGED,
-                        "the client has not acknowledged the answers of " + kept
-                                + " writes, which the ensemble has to keep for it",
-                        RETRY_AFTER_MS)
-                : share.admit(bytes);
+    private Reply.@Nullable Refusal overload(long writeNumber, long bytes) {
+        Reply.Refusal refusal = writeRoom.check(state.current(), lane, writeNumber);
+        return refusal == null ? share.admit(bytes) : refusal;
     }
 
     private Reply.Refusal outOfOrder(long writeNumber) {

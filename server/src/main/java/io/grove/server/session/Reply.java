@@ -299,10 +299,14 @@ public sealed interface Reply {
 
         /** A refusal by the state machine. */
         public static Refusal of(Result.Failure failure) {
-            return of(failure, Explanation.NONE, 0);
+            return of(failure, Explanation.NONE, 0, "");
         }
 
-        private static Refusal of(Result.Failure failure, Explanation explanation, int operations) {
+        private static Refusal of(Result.Failure failure, Explanation explanation, int operations, String target) {
+            Refusal full = StateFull.refusal(failure, target);
+            if (full != null) {
+                return full;
+            }
             String path = failure.path();
             Map<String, String> metadata = new HashMap<>();
             explanation.facts().forEach(fact -> metadata.put(fact.name(), fact.value()));
@@ -348,7 +352,11 @@ public sealed interface Reply {
                 ? multi.operations().size()
                 : 0;
         return applied.result() instanceof Result.Failure failure
-                ? Refusal.of(failure, applied.explanation(), operations)
+                ? Refusal.of(
+                        failure,
+                        applied.explanation(),
+                        operations,
+                        applied.envelope().command().target())
                 : new Written(applied.result());
     }
 

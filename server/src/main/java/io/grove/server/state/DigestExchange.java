@@ -45,6 +45,11 @@ public final class DigestExchange {
     private final Consumer<String> whenWrong;
     private final int ownFeatureLevel;
     private Map<MemberId, Integer> knownLevels = Map.of();
+
+    /** The last limit of each other member. It also counts while the member is down, because the member will return. */
+    private final Map<MemberId, Long> stateLimits = new TreeMap<>(BY_ID);
+
+    private volatile long smallestStateLimit = Long.MAX_VALUE;
     private Set<MemberId> differing = Set.of();
     private String doubt = "";
     private long agreedZxid;
@@ -68,8 +73,14 @@ public final class DigestExchange {
      *
      * @param digests its digests by zxid, as far as it has them
      * @param knownFeatureLevel the highest feature level that its program knows
+     * @param stateBytesMax its limit of the state, 0 if it reports none
      */
-    public record Answer(Map<Long, Long> digests, int knownFeatureLevel) {}
+    public record Answer(Map<Long, Long> digests, int knownFeatureLevel, long stateBytesMax) {
+        /** Without a limit. */
+        public Answer(Map<Long, Long> digests, int knownFeatureLevel) {
+            this(digests, knownFeatureLevel, 0);
+        }
+    }
 
     /**
      * The current members.
@@ -148,6 +159,7 @@ public final class DigestExchange {
         synchronized (this) {
             isAsking = false;
             knownLevels = levels(now, answers);
+            noteStateLimits(now, answers);
             if (isWrong || !marks.isOf(shown)) {
                 return;
             }
@@ -178,6 +190,20 @@ public final class DigestExchange {
         answers.forEach((member, answer) -> levels.put(member, answer.knownFeatureLevel()));
         levels.put(self, ownFeatureLevel);
         return Collections.unmodifiableMap(levels);
+    }
+
+    private void noteStateLimits(Ensemble now, Map<MemberId, Answer> answers) {
+        answers.forEach((member, answer) -> stateLimits.put(member, answer.stateBytesMax()));
+        stateLimits.keySet().retainAll(now.members());
+        smallestStateLimit = stateLimits.values().stream()
+                .filter(bytes -> bytes > 0)
+                .min(Comparator.naturalOrder())
+                .orElse(Long.MAX_VALUE);
+    }
+
+    /** The smallest limit of the state that another member has reported; {@link Long#MAX_VALUE} if none has. */
+    public long smallestStateLimit() {
+        return smallestStateLimit;
     }
 
     /** Why this member has to stop; empty when it need not. */

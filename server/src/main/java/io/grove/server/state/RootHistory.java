@@ -1,5 +1,6 @@
 package io.grove.server.state;
 
+import io.grove.command.Change;
 import io.grove.command.Command;
 import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
@@ -8,9 +9,8 @@ import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
 import io.grove.server.past.Deletions;
 import io.grove.server.past.KeptState;
-import io.grove.server.session.ReplyWeight;
 import io.grove.server.time.Ticker;
-import io.grove.tree.Znode;
+import io.grove.tree.ZnodePath;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -38,12 +38,19 @@ public final class RootHistory {
     /** Cost of a change besides its data: the copied path from the root to the znode. */
     private static final long CHANGE_BYTES = 2_048;
 
+    /** The same for each level of a deep path. */
+    private static final long LEVEL_BYTES = 384;
+
     /** Pinned states may cost this many times as much as the others, but not more. */
     private static final int PINNED_FACTOR = 8;
 
     private final Ticker ticker;
     private final int statesMax;
     private final long bytesMax;
+
+    /** Limit of the current state and the pinned ones together. */
+    private final long withOldBytesMax;
+
     private final int pinsMax;
     private final long pinMs;
     private final Timeline<Kept> states = new Timeline<>();
@@ -76,6 +83,7 @@ public final class RootHistory {
         this.ticker = ticker;
         statesMax = config.get(Settings.HISTORY_STATES_MAX);
         bytesMax = config.get(Settings.HISTORY_STATES_BYTES_MAX);
+        withOldBytesMax = config.get(Settings.STATE_BYTES_MAX) * 3 / 2;
         pinsMax = config.get(Settings.PINS_MAX);
         pinMs = config.get(Settings.PIN_TIME);
         reset(MachineState.EMPTY);
@@ -83,9 +91,9 @@ public final class RootHistory {
 
     /** Adds the state after a command; zxids come in order. */
     synchronized void record(Applied applied) {
-        MachineState before = states.value(states.size() - 1).state();
-        replacedBytes += replacedBytes(before, applied);
-        pins.values().removeIf(pin -> replacedBytes - pin.replacedBytes() > PINNED_FACTOR * bytesMax);
+        replacedBytes += replacedBytes(applied);
+        long pinnedBytesMax = pinnedBytesMax(applied.next());
+        pins.values().removeIf(pin -> replacedBytes - pin.replacedBytes() > pinnedBytesMax);
         states.add(applied.next().zxid(), new Kept(applied.next(), replacedBytes));
         while (states.size() > statesMax || (bytes() > bytesMax && states.size() > 1)) {
             states.removeFirst();
@@ -100,42 +108,29 @@ public final class RootHistory {
         }
     }
 
-    private static long replacedBytes(MachineState before, Applied applied) {
-        // The result is in the session's window of this state, and is soon removed there.
-        long replaced = COMMAND_BYTES + ReplyWeight.of(applied.result());
-        Command command = applied.envelope().command();
-        if (command instanceof Command.SetAcl setAcl) {
-            replaced += CHANGE_BYTES + ReplyWeight.of(setAcl.acl());
+    /** What old states may cost: the room that the current one leaves, but at least that of the recent ones. */
+    private long pinnedBytesMax(MachineState current) {
+        long free = withOldBytesMax - current.footprint().bytes();
+        return Math.max(bytesMax, Math.min(free, PINNED_FACTOR * bytesMax));
+    }
+
+    private static long replacedBytes(Applied applied) {
+        long replaced = COMMAND_BYTES + applied.releasedBytes();
+        if (applied.envelope().command() instanceof Command.SetAcl setAcl) {
+            replaced += copiedBytes(setAcl.path());
         }
-        if (!applied.changes().isEmpty()) {
-            // Incoming data that does not increase the total has replaced other data. This also counts the data of a
-            // create command that kept the existing znode, which makes the estimate too high, not too low.
-            long data = dataBytes(before) + dataBytes(command) - dataBytes(applied.next());
-            replaced += CHANGE_BYTES * applied.changes().size() + Math.max(0, data);
+        for (Change change : applied.changes()) {
+            replaced += copiedBytes(change.path());
+            if (change instanceof Change.NodeDeleted) {
+                // The record of deletions keeps the whole path.
+                replaced += (long) Character.BYTES * change.path().value().length();
+            }
         }
         return replaced;
     }
 
-    private static long dataBytes(MachineState state) {
-        Znode root = state.tree().root();
-        return root.dataLength() + root.descendantBytes();
-    }
-
-    private static long dataBytes(Command command) {
-        if (command instanceof Command.Multi multi) {
-            long bytes = 0;
-            for (Command.Operation operation : multi.operations()) {
-                bytes += dataBytes(operation);
-            }
-            return bytes;
-        }
-        if (command instanceof Command.Create create) {
-            return ReplyWeight.of(create.data());
-        }
-        if (command instanceof Command.SetData setData) {
-            return ReplyWeight.of(setData.data());
-        }
-        return command instanceof Command.PublishConfig config ? ReplyWeight.of(config.data()) : 0;
+    private static long copiedBytes(ZnodePath path) {
+        return Math.max(CHANGE_BYTES, LEVEL_BYTES * path.depth());
     }
 
     /** The state was replaced; earlier ones are unknown. */

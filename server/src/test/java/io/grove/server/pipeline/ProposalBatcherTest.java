@@ -29,7 +29,7 @@ class ProposalBatcherTest {
     private final SimTime time = new SimTime();
     private final HeldLog log = new HeldLog();
     private final ProposalBatcher batcher =
-            new ProposalBatcher(new LogClock(time), time, time, COMMANDS_MAX, QUEUE_MAX);
+            new ProposalBatcher(new LogClock(time), StateGate.open(), time, time, COMMANDS_MAX, QUEUE_MAX);
     private int losses;
 
     @Test

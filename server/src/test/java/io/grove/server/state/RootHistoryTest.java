@@ -12,6 +12,8 @@ import io.grove.server.config.Settings;
 import io.grove.server.config.TestConfig;
 import io.grove.server.time.Ticker;
 import io.grove.testing.States;
+import io.grove.tree.Caller;
+import io.grove.tree.SessionId;
 import io.grove.tree.ZnodePath;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -158,10 +160,29 @@ class RootHistoryTest {
     void whatAWriteAnsweredCounts() {
         RootHistory roots = history(1_000, LARGE);
         apply(roots, States.create("/a", new byte[400_000]));
+        SessionId session = new SessionId(apply(roots, new Command.OpenSession(1_000, new byte[32], "", false))
+                .zxid());
+        Command read = new Command.Multi(List.of(new Command.ReadData(new ZnodePath("/a"))));
 
-        apply(roots, new Command.Multi(List.of(new Command.ReadData(new ZnodePath("/a")))));
+        apply(roots, new CommandEnvelope(session, 1, 1, 0, Caller.ANONYMOUS, read));
+        apply(roots, new CommandEnvelope(session, 1, 2, 1, Caller.ANONYMOUS, new Command.Barrier()));
 
         assertThat(roots.bytes()).isBetween(400_000L, 420_000L);
+    }
+
+    @Test
+    void deletedNamesAndDeepPathsCount() {
+        RootHistory roots = history(1_000, LARGE);
+        String name = "/" + "n".repeat(100_000);
+        apply(roots, States.create(name, null));
+        apply(roots, new Command.Delete(new ZnodePath(name), Expected.ANY));
+        assertThat(roots.bytes()).isBetween(300_000L, 320_000L);
+
+        for (int depth = 1; depth <= 100; depth++) {
+            apply(roots, States.create("/d".repeat(depth), null));
+        }
+
+        assertThat(roots.bytes()).isGreaterThan(1_500_000);
     }
 
     @Test
@@ -183,7 +204,11 @@ class RootHistoryTest {
     }
 
     private MachineState apply(RootHistory roots, Command command) {
-        Applied applied = CoordinationMachine.apply(state, state.timeMs() + 1, CommandEnvelope.ofEnsemble(command));
+        return apply(roots, CommandEnvelope.ofEnsemble(command));
+    }
+
+    private MachineState apply(RootHistory roots, CommandEnvelope envelope) {
+        Applied applied = CoordinationMachine.apply(state, state.timeMs() + 1, envelope);
         roots.record(applied);
         state = applied.next();
         return state;

@@ -124,6 +124,8 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                 .setCommittedIndex(log.committedIndex())
                 .setAppliedIndex(log.appliedIndex())
                 .setZnodes(state.tree().znodeCount())
+                .setStateBytes(state.footprint().bytes())
+                .setStateBytesMax(services.core().stateLimit().bytesMax())
                 .setSessions(state.sessions().clientCount())
                 .setConnections(counts.connections())
                 .setWatches(counts.watches())

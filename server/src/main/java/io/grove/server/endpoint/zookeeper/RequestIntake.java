@@ -12,6 +12,7 @@ import io.grove.server.session.OutboundFrame;
 import io.grove.server.session.RefusalReason;
 import io.grove.server.session.Reply;
 import io.grove.server.session.Reply.Refusal;
+import io.grove.server.session.StateFull;
 import io.grove.server.time.Ticker;
 import io.grove.tree.Identity;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
@@ -219,7 +220,10 @@ final class RequestIntake {
         if (!(reply instanceof Refusal refusal) || refusal.reason() != RefusalReason.QUOTA_EXCEEDED) {
             return reply;
         }
-        endpoint.connections().quotaRefused(topName(inProgress.paths().get(Math.max(0, refusal.failedOperation()))));
+        if (!StateFull.isReasonOf(refusal)) {
+            String path = inProgress.paths().get(Math.max(0, refusal.failedOperation()));
+            endpoint.connections().quotaRefused(topName(path));
+        }
         return isQuotaEnforced
                 ? refusal
                 : new Refusal(

@@ -1,0 +1,93 @@
+package io.grove.machine;
+
+import io.grove.session.RecordedWrite;
+import io.grove.session.Session;
+import io.grove.session.SessionTable;
+import io.grove.tree.NodeKind;
+import io.grove.tree.QuotaTable;
+import io.grove.tree.TreeWalk;
+import io.grove.tree.Znode;
+import io.grove.tree.ZnodeTree;
+import java.util.Map;
+
+/**
+ * The memory that a state needs, in bytes. It is computed from the content with {@link HeapBytes}, so it is equal on
+ * all members and after a restart. It is stored in no file, is not part of the digest, and no command depends on it.
+ *
+ * @param lasting znodes that stay until a client deletes them or their time to live is over, and quotas
+ * @param passing ephemerals and containers, of which locks consist
+ * @param parents the tables of children, one for each znode that has children
+ * @param sessions open sessions
+ * @param results the results that sessions remember until their clients acknowledge them
+ */
+public record Footprint(long lasting, long passing, long parents, long sessions, long results) {
+    /** No memory. */
+    public static final Footprint NONE = new Footprint(0, 0, 0, 0, 0);
+
+    /** The footprint of a whole state. The time is proportional to its size. */
+    static Footprint of(ZnodeTree tree, SessionTable sessions, QuotaTable quotas) {
+        Footprint sum = of(sessions, quotas);
+        for (TreeWalk walk = tree.walk(); walk.advance(); ) {
+            Znode znode = walk.znode();
+            sum = sum.plus(znode.kind(), HeapBytes.ofZnode(walk.path(), znode))
+                    .plusParents(znode.children().isEmpty() ? 0 : 1);
+        }
+        return sum;
+    }
+
+    /** The footprint of a state without its znodes. */
+    public static Footprint of(SessionTable sessions, QuotaTable quotas) {
+        long quotaBytes = quotas.paths().stream().mapToLong(HeapBytes::ofQuota).sum();
+        Footprint sum = NONE.plusLasting(quotaBytes);
+        for (Session session : sessions) {
+            sum = sum.plus(session, 1);
+        }
+        return sum;
+    }
+
+    /** The sum of all parts. */
+    public long bytes() {
+        return znodes() + sessions + results;
+    }
+
+    /** The sum of the parts that belong to the tree. */
+    public long znodes() {
+        return lasting + passing + parents;
+    }
+
+    /** This footprint with a znode of this kind and size, or without it if the size is negative. */
+    public Footprint plus(NodeKind kind, long bytes) {
+        return kind == NodeKind.EPHEMERAL || kind == NodeKind.CONTAINER
+                ? new Footprint(lasting, passing + bytes, parents, sessions, results)
+                : plusLasting(bytes);
+    }
+
+    /** This footprint with this number of further znodes that have children. */
+    public Footprint plusParents(int count) {
+        return count == 0
+                ? this
+                : new Footprint(lasting, passing, parents + count * HeapBytes.PARENT, sessions, results);
+    }
+
+    /** Adds (sign 1) or removes (sign -1) a session with its results. */
+    Footprint plus(Session session, int sign) {
+        long resultBytes = 0;
+        for (Map.Entry<Long, RecordedWrite> write : session.window().recorded()) {
+            resultBytes += HeapBytes.ofRecorded(write.getValue().result());
+        }
+        return new Footprint(
+                lasting,
+                passing,
+                parents,
+                sessions + sign * HeapBytes.ofSession(session.terms()),
+                results + sign * resultBytes);
+    }
+
+    Footprint plusLasting(long bytes) {
+        return new Footprint(lasting + bytes, passing, parents, sessions, results);
+    }
+
+    Footprint plusResults(long bytes) {
+        return new Footprint(lasting, passing, parents, sessions, results + bytes);
+    }
+}

@@ -1,0 +1,220 @@
+package io.grove.machine;
+
+import io.grove.command.Command;
+import io.grove.command.CommandEnvelope;
+import io.grove.command.Result;
+import io.grove.tree.Acl;
+import io.grove.tree.AclEntry;
+import io.grove.tree.Caller;
+import io.grove.tree.Identity;
+import io.grove.tree.NodeKind;
+import io.grove.tree.Znode;
+import io.grove.tree.ZnodePath;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The sizes of the parts of a state on the heap, rather too large than too small. The constants are those of a 64-bit
+ * Java VM with compressed references and the G1 collector. Objects that several parts share count for each of them.
+ */
+public final class HeapBytes {
+    /** A znode, the numbers of its last write, and its place among its siblings. */
+    private static final int ZNODE = 104;
+
+    /** The table of a znode's children, without their places in it. */
+    static final long PARENT = 144;
+
+    /** Attributes that a znode does not share with all plain ones. */
+    private static final int ATTRIBUTES = 40;
+
+    /** An entry in an index of paths: the ephemerals of a session, the znodes that expire, the quotas. */
+    private static final int INDEXED = 160;
+
+    private static final int LIST = 56;
+    private static final int LIST_ENTRY = 56;
+    private static final int SESSION = 512;
+    private static final int RECORDED = 72;
+    private static final int RESULT = 24;
+    private static final int STAT = 104;
+    private static final int STRING = 24;
+
+    /** The header of an array, and its average padding. */
+    private static final int ARRAY = 20;
+
+    /** G1 gives whole regions to an array of half a region or more. This is the smallest size of a region. */
+    private static final int REGION = 1 << 20;
+
+    /** The digits that a sequential znode adds to its name, at most. */
+    private static final int DIGITS_MAX = 19;
+
+    /** A name of one character in a list costs 49 bytes, but counts as 1 towards the limit of a commit's reads. */
+    private static final long READS_MAX = 50L * ReadHandler.BYTES_MAX;
+
+    private HeapBytes() {}
+
+    static long ofZnode(ZnodePath path, Znode znode) {
+        return ofZnode(path, znode.kind(), znode.acl(), znode.data());
+    }
+
+    /** A znode without its children. */
+    public static long ofZnode(ZnodePath path, NodeKind kind, Acl acl, byte @Nullable [] data) {
+        String text = path.value();
+        long bytes = ZNODE + ofText(text, text.lastIndexOf('/') + 1) + ofData(data);
+        if (kind != NodeKind.PERSISTENT) {
+            bytes += ATTRIBUTES + INDEXED + ofText(text, 0);
+        }
+        return bytes + ofAcl(acl);
+    }
+
+    static long ofData(byte @Nullable [] data) {
+        return data == null ? 0 : ofArray(data.length);
+    }
+
+    static long ofAcl(Acl acl) {
+        if (acl.isOpen()) {
+            return 0;
+        }
+        long bytes = ATTRIBUTES + LIST;
+        for (AclEntry entry : acl.entries()) {
+            bytes += ofEntry(entry.identity());
+        }
+        return bytes;
+    }
+
+    private static long ofEntry(Identity identity) {
+        return LIST_ENTRY + ofText(identity.scheme(), 0) + ofText(identity.id(), 0);
+    }
+
+    static long ofQuota(ZnodePath path) {
+        return INDEXED + ofText(path.value(), 0);
+    }
+
+    /** A session without its results. */
+    static long ofSession(Command.OpenSession terms) {
+        long bytes = SESSION + ofText(terms.clientName(), 0);
+        for (Map.Entry<String, String> label : terms.labels().entrySet()) {
+            bytes += LIST_ENTRY + ofText(label.getKey(), 0) + ofText(label.getValue(), 0);
+        }
+        return bytes;
+    }
+
+    /** A result that a session remembers. */
+    public static long ofRecorded(Result result) {
+        return RECORDED + ofResult(result);
+    }
+
+    private static long ofResult(Result result) {
+        if (result instanceof Result.DataSet || result instanceof Result.AclSet || result instanceof Result.StatRead) {
+            return RESULT + STAT;
+        }
+        if (result instanceof Result.Created created) {
+            return RESULT + STAT + ofText(created.path(), 0);
+        }
+        if (result instanceof Result.Failure failure) {
+            return RESULT + ofText(failure.path(), 0);
+        }
+        if (result instanceof Result.DataRead read) {
+            return RESULT + STAT + ofData(read.data());
+        }
+        if (result instanceof Result.ChildrenRead read) {
+            long names = read.names().stream()
+                    .mapToLong(name -> Integer.BYTES + ofText(name, 0))
+                    .sum();
+            return RESULT + STAT + LIST + names;
+        }
+        if (result instanceof Result.Committed committed) {
+            return LIST
+                    + committed.results().stream()
+                            .mapToLong(HeapBytes::ofResult)
+                            .sum();
+        }
+        return result instanceof Result.SessionAttached ? 2 * RESULT : RESULT;
+    }
+
+    /** The most that a command can add to the footprint of any state. */
+    public static long growthMax(CommandEnvelope envelope) {
+        return contentMax(envelope) + RECORDED + LIST + resultMax(envelope.command());
+    }
+
+    /** The same without the result of the command, which its session soon forgets. */
+    public static long contentMax(CommandEnvelope envelope) {
+        return contentMax(envelope.command(), envelope.caller());
+    }
+
+    private static long contentMax(Command command, Caller caller) {
+        if (command instanceof Command.SetData set) {
+            return ofData(set.data());
+        }
+        if (command instanceof Command.Create create) {
+            return createdMax(create, caller);
+        }
+        if (command instanceof Command.Multi multi) {
+            return multi.operations().stream()
+                    .mapToLong(operation -> contentMax(operation, caller))
+                    .sum();
+        }
+        if (command instanceof Command.SetAcl set) {
+            return aclMax(set.acl(), caller);
+        }
+        if (command instanceof Command.SetQuota set) {
+            return ofQuota(set.path());
+        }
+        if (command instanceof Command.OpenSession open) {
+            return ofSession(open);
+        }
+        return command instanceof Command.PublishConfig config ? ofData(config.data()) : 0;
+    }
+
+    private static long createdMax(Command.Create create, Caller caller) {
+        long znodes = create.parents() == Command.CreateParents.NO
+                ? 1
+                : create.path().chars().filter(next -> next == '/').count();
+        long each = ZNODE + PARENT + ATTRIBUTES + INDEXED + 2 * pathMax(create) + aclMax(create.acl(), caller);
+        return znodes * each + ofData(create.data());
+    }
+
+    /** Each entry {@code auth} becomes one for each identity of the caller. */
+    private static long aclMax(Acl acl, Caller caller) {
+        if (acl.isOpen()) {
+            return 0;
+        }
+        long replaced = acl.entries().stream()
+                .filter(entry -> entry.identity().scheme().equals(Identity.AUTH))
+                .count();
+        return ofAcl(acl)
+                + replaced
+                        * caller.identities().stream()
+                                .mapToLong(HeapBytes::ofEntry)
+                                .sum();
+    }
+
+    private static long resultMax(Command command) {
+        if (command instanceof Command.Multi multi) {
+            long bytes =
+                    multi.operations().stream().mapToLong(HeapBytes::resultMax).sum();
+            boolean reads = multi.operations().stream()
+                    .anyMatch(next -> next instanceof Command.ReadData || next instanceof Command.ReadChildren);
+            return bytes + (reads ? READS_MAX : 0);
+        }
+        return RESULT + STAT + LIST + pathMax(command);
+    }
+
+    private static long pathMax(Command command) {
+        return STRING + ofArray(Character.BYTES * (command.target().length() + (long) DIGITS_MAX));
+    }
+
+    /** The text from a position on. It takes one byte for each character if all are in Latin-1, otherwise two. */
+    private static long ofText(String text, int from) {
+        int bits = 0;
+        for (int i = from; i < text.length(); i++) {
+            bits |= text.charAt(i);
+        }
+        long length = (long) text.length() - from;
+        return STRING + ofArray(bits >> Byte.SIZE == 0 ? length : Character.BYTES * length);
+    }
+
+    private static long ofArray(long length) {
+        long bytes = ARRAY + length;
+        return bytes < REGION / 2 ? bytes : (bytes + REGION - 1) / REGION * REGION;
+    }
+}

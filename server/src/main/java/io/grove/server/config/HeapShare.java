@@ -1,0 +1,64 @@
+package io.grove.server.config;
+
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * The shares of the heap that the limits on bytes have by default. Twice the state with its reserve, as during the
+ * installation of a snapshot, and all other shares are 83 percent. The rest is for the log's caches and the collector.
+ */
+enum HeapShare {
+    STATE(20, Long.MAX_VALUE),
+    REQUESTS(6, 256L << 20),
+    OUTBOXES(10, 128L << 20),
+    WATCHES(10, 128L << 20),
+    CHANGES(3, 64L << 20),
+    PAST_STATES(4, 64L << 20);
+
+    private static final String AUTO = "auto";
+    private static final long STATE_BYTES_MIN = 64 << 10;
+    private static final long STATE_BYTES_MAX = 1L << 40;
+
+    private final int percent;
+    private final long bytesMax;
+
+    HeapShare(int percent, long bytesMax) {
+        this.percent = percent;
+        this.bytesMax = bytesMax;
+    }
+
+    /** The share of a heap of this size, in whole MiB. */
+    long of(long heapBytes) {
+        return Math.min(bytesMax, heapBytes / 100 * percent) >> 20 << 20;
+    }
+
+    /** A limit of up to 1 GiB whose default is this share. */
+    Setting<Integer> limit(String key, int min, String meaning) {
+        return withAuto(ValueForms.bytes(key, AUTO, min, 1 << 30, meaning), Math::toIntExact);
+    }
+
+    /** A limit for a large heap, too. */
+    Setting<Long> largeLimit(String key, String meaning) {
+        return withAuto(ValueForms.manyBytes(key, AUTO, STATE_BYTES_MIN, STATE_BYTES_MAX, meaning), bytes -> bytes);
+    }
+
+    private <T> Setting<T> withAuto(Setting<T> fixed, Function<Long, T> convert) {
+        T share = convert.apply(of(Runtime.getRuntime().maxMemory()));
+        String most = bytesMax == Long.MAX_VALUE ? "" : ", at most " + ValueForms.bytesText(bytesMax);
+        return new Setting<>(
+                fixed.key(),
+                AUTO,
+                fixed.allowed() + ", or `auto`",
+                text -> text.equalsIgnoreCase(AUTO) ? share : fixed.parser().apply(text),
+                fixed.meaning() + " `auto`: " + percent + " % of the [heap](memory.md)" + most + ".");
+    }
+
+    /** Raises a total that is {@code auto} to twice the limit for one, because a client may use half of a total. */
+    static void makeRoom(Setting<Integer> total, Setting<Integer> one, Values values, Map<String, Object> read) {
+        Values.Given given = values.given(total);
+        if (given != null && given.text().equalsIgnoreCase(AUTO)) {
+            GroveConfig config = new GroveConfig(read);
+            read.put(total.key(), Math.max(config.get(total), 2 * config.get(one)));
+        }
+    }
+}

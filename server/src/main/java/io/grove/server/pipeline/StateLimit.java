@@ -1,0 +1,64 @@
+package io.grove.server.pipeline;
+
+import io.grove.machine.Footprint;
+import java.util.function.LongSupplier;
+
+/**
+ * How far the state may grow: to the smallest {@code state.bytes.max} of any member. Beyond it, lasting znodes do not
+ * grow at all. Remembered results, small ephemerals and containers, and sessions may use a reserve each, so that
+ * clients can still connect, lock and delete. A part has room while the part alone is within its reserve, which holds
+ * also for a state that is far above the limit, or while the whole state is within the limit and the reserves up to its
+ * own. So writes take the state no further than five reserves beyond the limit. Thread-safe.
+ */
+public final class StateLimit {
+    /** A command that adds no more than this to the remembered results is never refused for it. */
+    static final long SMALL_RESULT_BYTES = 1 << 10;
+
+    /** A lock with its containers is not larger. */
+    private static final long LOCK_BYTES_MAX = 16 << 10;
+
+    private static final int RESERVES_IN_LIMIT = 20;
+    private static final long RESERVE_BYTES_MIN = 256 << 10;
+
+    private final long ownBytesMax;
+    private volatile LongSupplier othersBytesMax = () -> Long.MAX_VALUE;
+
+    StateLimit(long ownBytesMax) {
+        this.ownBytesMax = ownBytesMax;
+    }
+
+    /** Sets the source of the smallest limit of the other members. */
+    public void follow(LongSupplier smallestOfOthers) {
+        othersBytesMax = smallestOfOthers;
+    }
+
+    /** The limit, in bytes. */
+    public long bytesMax() {
+        return Math.min(ownBytesMax, othersBytesMax.getAsLong());
+    }
+
+    /** Whether a command may change the footprint in this way. */
+    boolean allows(Footprint before, Footprint after) {
+        if (after.bytes() <= bytesMax()) {
+            return true;
+        }
+        long znodeGrowth = after.znodes() - before.znodes();
+        long growth = after.bytes() - before.bytes();
+        long resultGrowth = Math.min(growth, after.results() - before.results());
+        return after.lasting() <= before.lasting()
+                && (resultGrowth <= SMALL_RESULT_BYTES || hasRoomForResults(after))
+                && (znodeGrowth <= 0 || (znodeGrowth <= LOCK_BYTES_MAX && hasRoom(after, after.passing(), 2)))
+                && (after.sessions() <= before.sessions() || hasRoom(after, after.sessions(), 3));
+    }
+
+    /** Whether sessions may remember more results than they have to. */
+    boolean hasRoomForResults(Footprint footprint) {
+        return hasRoom(footprint, footprint.results(), 1);
+    }
+
+    private boolean hasRoom(Footprint whole, long partBytes, int reserves) {
+        long bytesMax = bytesMax();
+        long reserve = Math.max(RESERVE_BYTES_MIN, bytesMax / RESERVES_IN_LIMIT);
+        return partBytes <= reserve || whole.bytes() <= bytesMax + reserves * reserve;
+    }
+}

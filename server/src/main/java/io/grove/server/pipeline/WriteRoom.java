@@ -1,0 +1,45 @@
+package io.grove.server.pipeline;
+
+import io.grove.machine.MachineState;
+import io.grove.server.metrics.Overload;
+import io.grove.server.session.Reply;
+import io.grove.session.Session;
+import org.jspecify.annotations.Nullable;
+
+/** Limits the writes of one session that are in flight, or whose results every member has to remember. */
+record WriteRoom(int writesInFlightMax, StateLimit stateLimit) {
+    /** A client that acknowledges with each frame leaves no more results than twice its writes in flight. */
+    private static final int UNACKNOWLEDGED_FACTOR = 4;
+
+    /** The limit while the state has no room for results. Even a refused write leaves one. */
+    private static final int UNACKNOWLEDGED_MAX_WHEN_FULL = 8;
+
+    private static final long RETRY_AFTER_MS = 100;
+
+    /** Returns null, or why the lane has no room for the write with this number. */
+    Reply.@Nullable Refusal check(MachineState state, SessionLane lane, long writeNumber) {
+        if (lane.writes() >= writesInFlightMax) {
+            return Reply.Refusal.overloaded(
+                    Overload.WRITES,
+                    "the stream has " + lane.writes() + " writes in flight, as many as it may",
+                    RETRY_AFTER_MS);
+        }
+        if (writeNumber - lane.acknowledged() > UNACKNOWLEDGED_MAX_WHEN_FULL
+                && !stateLimit.hasRoomForResults(state.footprint())) {
+            return Reply.Refusal.overloaded(
+                    Overload.UNACKNOWLEDGED,
+                    "the state is beyond state.bytes.max, so a session may have only " + UNACKNOWLEDGED_MAX_WHEN_FULL
+                            + " writes whose answers it has not acknowledged",
+                    RETRY_AFTER_MS);
+        }
+        Session session = state.sessions().find(lane.sessionId());
+        int kept = session == null ? 0 : session.window().recorded().size();
+        return kept >= UNACKNOWLEDGED_FACTOR * writesInFlightMax
+                ? Reply.Refusal.overloaded(
+                        Overload.UNACKNOWLEDGED,
+                        "the client has not acknowledged the answers of " + kept
+                                + " writes, which the ensemble has to keep for it",
+                        RETRY_AFTER_MS)
+                : null;
+    }
+}
