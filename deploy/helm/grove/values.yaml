@@ -21,8 +21,8 @@ cluster: ""
 # one back.
 settings: {}
 
-# Heap of a member, such as 512m or 2g: at most three quarters of its memory.
-heap: 512m
+# Heap of a member, such as 512m or 1.5Gi: at most three quarters of its memory. Empty: about half of its memory.
+heap: ""
 # Memory of a member, as request and as limit.
 memory: 1Gi
 # Processor time that is reserved for a member.

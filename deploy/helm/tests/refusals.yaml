@@ -5,6 +5,8 @@
   says: "at '/storage': additional properties 'sice' not allowed"
 - set: heap=2g
   says: heap is 2g, but memory is 1Gi
+- set: heap=1.5Gi,memory=1.75Gi
+  says: Set memory to at least 2048Mi
 - set: heap=2
   says: 'heap is "2": write it as 512m or 2g'
 - set: memory=lots

@@ -87,8 +87,6 @@ spec:
                 grove-0=grove-0.grove-members.$(POD_NAMESPACE).svc:4101:4102:4103,grove-1=grove-1.grove-members.$(POD_NAMESPACE).svc:4101:4102:4103,grove-2=grove-2.grove-members.$(POD_NAMESPACE).svc:4101:4102:4103
             - name: GROVE_CONFIG
               value: /etc/grove/grove.properties
-            - name: GROVE_HEAP
-              value: 512m
             # Each new pod has a new address, and is not ready as long as the leader remembers the old one.
             - name: GROVE_JAVA_OPTS
               value: "-Dsun.net.inetaddr.ttl=2 -Dsun.net.inetaddr.negative.ttl=2"

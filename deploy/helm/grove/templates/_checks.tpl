@@ -17,7 +17,8 @@
 {{- if regexMatch "[^-_A-Za-z0-9]" $v.cluster -}}
   {{- fail (printf "cluster is %q: use letters, digits, '-' and '_'." $v.cluster) -}}
 {{- end -}}
-{{- $heap := include "grove.mebibytes" (list "heap" $v.heap) | float64 -}}
+{{- $heap := 0.0 -}}
+{{- if $v.heap -}}{{- $heap = include "grove.mebibytes" (list "heap" $v.heap) | float64 -}}{{- end -}}
 {{- $memory := include "grove.mebibytes" (list "memory" $v.memory) | float64 -}}
 {{- if gt $heap (mulf 0.75 $memory) -}}
   {{- fail (printf "heap is %s, but memory is %s: a member needs a quarter of its memory besides the heap, or Kubernetes kills it. Set memory to at least %.0fMi, or a smaller heap." $v.heap $v.memory (ceil (divf $heap 0.75))) -}}
@@ -83,17 +84,17 @@
 {{- $what := index . 0 -}}
 {{- $text := index . 1 | toString -}}
 {{- $units := dict "k" 0.0009765625 "m" 1.0 "g" 1024.0 -}}
-{{- $pattern := "^[1-9][0-9]*[kKmMgG]$" -}}
+{{- $pattern := "^[0-9]+([.][0-9]{1,3})? ?[kKmMgG]i?[bB]?$" -}}
 {{- $example := "512m or 2g" -}}
 {{- if eq $what "memory" -}}
   {{- $units = dict "Mi" 1.0 "Gi" 1024.0 "M" 0.95367431640625 "G" 953.67431640625 -}}
-  {{- $pattern = "^[1-9][0-9]*(Mi|Gi|M|G)$" -}}
+  {{- $pattern = "^[0-9]+([.][0-9]{1,3})?(Mi|Gi|M|G)$" -}}
   {{- $example = "1Gi or 1536Mi" -}}
 {{- end -}}
-{{- if not (regexMatch $pattern $text) -}}
+{{- if not (and (regexMatch $pattern $text) (regexMatch "[1-9]" $text)) -}}
   {{- fail (printf "%s is %q: write it as %s." $what $text $example) -}}
 {{- end -}}
 {{- $unit := regexFind "[A-Za-z]+$" $text -}}
-{{- if eq $what "heap" -}}{{- $unit = lower $unit -}}{{- end -}}
-{{- mulf (regexFind "^[0-9]+" $text | float64) (get $units $unit) -}}
+{{- if eq $what "heap" -}}{{- $unit = lower $unit | trunc 1 -}}{{- end -}}
+{{- mulf (regexFind "^[0-9.]+" $text | float64) (get $units $unit) -}}
 {{- end }}

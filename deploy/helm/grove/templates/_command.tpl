@@ -45,8 +45,10 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.namespace
+        {{- with .Values.heap }}
         - name: GROVE_HEAP
-          value: {{ .Values.heap }}
+          value: {{ . }}
+        {{- end }}
         {{- toYaml $job.env | nindent 8 }}
         {{- if $servers }}
         - name: GROVE_SERVERS

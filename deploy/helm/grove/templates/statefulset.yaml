@@ -109,8 +109,10 @@ spec:
                 {{ include "grove.members" . }}
             - name: GROVE_CONFIG
               value: /etc/grove/grove.properties
+            {{- with .Values.heap }}
             - name: GROVE_HEAP
-              value: {{ .Values.heap }}
+              value: {{ . }}
+            {{- end }}
             # Each new pod has a new address, and is not ready as long as the leader remembers the old one.
             - name: GROVE_JAVA_OPTS
               value: {{ print "-Dsun.net.inetaddr.ttl=2 -Dsun.net.inetaddr.negative.ttl=2 " .Values.javaOptions | trim | quote }}

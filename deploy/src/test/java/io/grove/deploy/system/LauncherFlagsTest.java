@@ -13,6 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The flags with which the launcher starts the Java VM, seen by a program that takes the place of {@code java}. */
@@ -25,12 +26,17 @@ class LauncherFlagsTest {
         for (String folder : List.of("bin", "lib", "java/bin")) {
             Files.createDirectories(home.resolve(folder));
         }
-        Files.copy(Path.of("grove"), home.resolve("bin/grove"));
+        // The launcher finds the files of the kernel in this folder, where the tests describe a machine.
+        String launcher = Files.readString(Path.of("grove")).replaceAll("/proc/|/sys/fs/", home + "$0");
+        assertThat(Files.writeString(home.resolve("bin/grove"), launcher).toFile().setExecutable(true)).isTrue();
+        write("proc/meminfo", "MemTotal:       16777216 kB");
+        write("proc/self/cgroup", "0::/");
         Files.writeString(home.resolve("lib/grove-x.jar"), "");
         useJava("17.0.15");
         Path java = Files.writeString(home.resolve("java/bin/java"), """
                 #!/bin/sh
                 case "$*" in *Rehearsal) env > "$0.env" ;; esac
+                echo "GROVE_HEAP=$GROVE_HEAP"
                 for flag; do
                   case "$flag" in -XX:DumpLoadedClassList=* | -XX:SharedArchiveFile=*) touch "${flag#*=}" ;; esac
                 done
@@ -70,9 +76,98 @@ class LauncherFlagsTest {
         Map<String, String> users = Map.of("GROVE_HEAP", "3g");
 
         for (String command : List.of("server", "snapshot verify x", "backup x --data=y", "backup --data y x")) {
-            assertThat(flags(users, command.split(" "))).contains("-Xmx3g", "-XX:+UseG1GC");
+            assertThat(flags(users, command.split(" "))).contains("-Xmx3072m", "-XX:+UseG1GC");
         }
         assertThat(flags(users, "backup", "x", "--servers=data:1")).contains("-Xmx256m");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"max,512", "402653184,192", "671088640,384", "805306368,512", "1073741824,512", "4294967296,2048"})
+    void theHeapFollowsTheLimitOfTheContainer(String limit, int heap) throws Exception {
+        write("sys/fs/cgroup/memory.max", limit);
+
+        assertThat(heap(Map.of(), "server")).containsExactly("-Xmx" + heap + "m");
+        assertThat(heap(Map.of(), "export")).containsExactly("-Xmx" + heap + "m");
+        assertThat(heap(Map.of(), "get")).containsExactly("-Xmx256m");
+        assertThat(flags(Map.of(), "up")).contains("GROVE_HEAP=512m");
+    }
+
+    @Test
+    void theSmallestLimitAboveTheProcessCountsInBothVersionsOfControlGroups() throws Exception {
+        write("proc/self/cgroup", "0::/a/b");
+        write("sys/fs/cgroup/a/b/memory.max", "max");
+        write("sys/fs/cgroup/a/memory.max", "2147483648");
+        write("sys/fs/cgroup/memory.max", "8589934592");
+        assertThat(heap(Map.of(), "server")).containsExactly("-Xmx1024m");
+
+        write("proc/self/cgroup", "5:cpu,cpuacct:/\n4:memory:/docker/not-visible");
+        write("sys/fs/cgroup/memory/memory.limit_in_bytes", "3221225472");
+        assertThat(heap(Map.of(), "server")).containsExactly("-Xmx1536m");
+        for (String none : List.of("9223372036854771712", "68719476736")) {
+            write("sys/fs/cgroup/memory/memory.limit_in_bytes", none);
+            assertThat(heap(Map.of(), "server")).containsExactly("-Xmx512m");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1Gi,1024", "512Mi,512", "1G,1024", "1.5Gi,1536", "' 2 GB ',2048", "\"0768m\",768", "536870912,512"})
+    void sizesAreWrittenAsKubernetesAndPeopleDo(String size, int heap) throws Exception {
+        assertThat(heap(Map.of("GROVE_HEAP", size), "server")).containsExactly("-Xmx" + heap + "m");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2000", "lots", "-1g", "0", "1,5Gi", "1 2g", "75%", "99999999999999t", "x[$(id)]", "1\ng2"})
+    void aHeapThatIsNoSizeIsRefusedInOneLine(String size) throws Exception {
+        assertThat(printed(2, Map.of("GROVE_HEAP", size), "server"))
+                .singleElement()
+                .asString()
+                .startsWith("grove: GROVE_HEAP is '");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"GROVE_JAVA_OPTS", "JDK_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS"})
+    void flagsOfTheUserSizeTheHeap(String variable) throws Exception {
+        for (String command : List.of("server", "get")) {
+            assertThat(heap(Map.of(variable, "-XX:MaxRAMPercentage=75.0"), command)).isEmpty();
+            assertThat(heap(Map.of(variable, "-Xms512m -Xmx2g"), command)).isSubsetOf("-Xmx2g");
+            assertThat(heap(Map.of(variable, "-Xms1g"), command)).containsExactly("-Xmx1024m");
+        }
+    }
+
+    @Test
+    void theVariablesOfGroveWinOverThoseOfJava() throws Exception {
+        assertThat(heap(Map.of("GROVE_HEAP", "1g", "JAVA_TOOL_OPTIONS", "-Xmx2g"), "server"))
+                .containsExactly("-Xmx1024m");
+        assertThat(heap(Map.of("GROVE_HEAP", "1g", "GROVE_JAVA_OPTS", "-XX:MaxRAMPercentage=50"), "server"))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "GROVE_HEAP,768m,false",
+        "GROVE_HEAP,1Gi,true",
+        "JAVA_TOOL_OPTIONS,-Xmx256m -Xmx2g,true",
+        "GROVE_JAVA_OPTS,-XX:MaxRAMPercentage=75,false",
+        "GROVE_JAVA_OPTS,-XX:MaxRAMPercentage=95,true"
+    })
+    void aHeapThatDoesNotFitTheContainerGetsAWarning(String variable, String value, boolean warns) throws Exception {
+        write("sys/fs/cgroup/memory.max", "1073741824");
+
+        assertThat(flags(Map.of(variable, value), "server"))
+                .filteredOn(line -> line.matches("grove: warning: .* the container has 1024 MiB.*"))
+                .hasSize(warns ? 1 : 0);
+    }
+
+    private void write(String name, String content) throws IOException {
+        Files.createDirectories(home.resolve(name).getParent());
+        Files.writeString(home.resolve(name), content + "\n");
+    }
+
+    /** The flags for the largest heap, and what the launcher says. */
+    private List<String> heap(Map<String, String> variables, String command) throws Exception {
+        return flags(variables, command).stream()
+                .filter(line -> line.startsWith("-Xmx") || line.startsWith("grove:"))
+                .toList();
     }
 
     @Test
@@ -133,6 +228,12 @@ class LauncherFlagsTest {
     }
 
     private List<String> flags(Map<String, String> variables, String... arguments) throws Exception {
+        List<String> flags = printed(0, variables, arguments);
+        assertThat(flags).contains("io.grove.deploy.GroveMain");
+        return flags;
+    }
+
+    private List<String> printed(int exitCode, Map<String, String> variables, String... arguments) throws Exception {
         ProcessBuilder builder = new ProcessBuilder(
                 Stream.concat(Stream.of(home.resolve("bin/grove").toString()), Stream.of(arguments))
                         .toList());
@@ -144,8 +245,7 @@ class LauncherFlagsTest {
         Process process =
                 builder.redirectErrorStream(true).redirectOutput(out.toFile()).start();
         assertThat(process.waitFor(20, TimeUnit.SECONDS)).isTrue();
-        List<String> flags = Files.readAllLines(out);
-        assertThat(flags).contains("io.grove.deploy.GroveMain");
-        return flags;
+        assertThat(process.exitValue()).as(Files.readString(out)).isEqualTo(exitCode);
+        return Files.readAllLines(out);
     }
 }
