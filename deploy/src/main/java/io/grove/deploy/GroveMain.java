@@ -50,7 +50,7 @@ public final class GroveMain {
     }
 
     /** The commands of the program that a call with these arguments needs. */
-    static CommandLine commandLineFor(List<String> arguments) {
+    public static CommandLine commandLineFor(List<String> arguments) {
         CommandLine line = GroveCli.commandLineFor(arguments, new ServerFolders(), ownCommands());
         // Only when it is asked for: to find it, the VM opens most of the files of the program.
         line.getCommandSpec().versionProvider(() -> new String[] {"grove " + ServerVersion.read()});

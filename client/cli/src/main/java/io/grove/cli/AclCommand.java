@@ -7,7 +7,7 @@ import io.grove.client.GroveClient;
 import io.grove.client.GroveReader;
 import io.grove.client.OperationResult;
 import io.grove.client.ZnodeAcl;
-import java.util.stream.Collectors;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,8 +45,8 @@ final class AclCommand {
                     .put("acl", acl.acl().toString())
                     .put("aversion", acl.stat().aversion())
                     .put("zxid", acl.zxid());
-            String entries =
-                    acl.acl().entries().stream().map(AclEntry::toString).collect(Collectors.joining("\n"));
+            List<String> entries =
+                    acl.acl().entries().stream().map(AclEntry::toString).toList();
             output().result(fields, acl.acl(), entries);
             return 0;
         }

@@ -36,7 +36,7 @@ final class ApplyCommand extends ClientCommand {
     @Option(
             names = "--prune",
             description = "Deletes what the file does not describe below its paths, except for ephemerals and znodes"
-                    + " with a time to live.")
+                    + " with a time to live. Refused if you may not read everything there.")
     private boolean isPruning;
 
     @Option(

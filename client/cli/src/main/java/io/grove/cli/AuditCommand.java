@@ -106,7 +106,7 @@ final class AuditCommand extends ConnectedCommand {
             print(survey.newest(limit));
             boolean isComplete = survey.isComplete();
             Set<String> remarks = survey.remarks();
-            remarks.forEach(this::remark);
+            remarks.forEach(output()::incomplete);
             if (isFollowing) {
                 follow(survey, remarks);
             }
@@ -120,24 +120,15 @@ final class AuditCommand extends ConnectedCommand {
         while (!output().isReaderGone()) {
             Thread.sleep(PAUSE_MS);
             for (AuditRecord record : survey.further()) {
-                output().result(AuditText.fields(record), AuditText.who(record), text.line(record));
+                output().result(AuditText.fields(record), AuditText.value(record), text.line(record));
             }
             Set<String> remarks = survey.remarks();
             for (String remark : remarks) {
                 if (!known.contains(remark)) {
-                    remark(remark);
+                    output().incomplete(remark);
                 }
             }
             known = remarks;
-        }
-    }
-
-    /** Programs have to know of missing records, too. */
-    private void remark(String remark) {
-        if (output().format() == OutputFormat.TEXT) {
-            output().remark("grove: " + remark);
-        } else {
-            output().failure("INCOMPLETE", remark, Optional.empty());
         }
     }
 
@@ -165,7 +156,7 @@ final class AuditCommand extends ConnectedCommand {
     private void print(List<AuditRecord> records) {
         AuditText text = new AuditText(path);
         Listing listing = output().listing("TIME", "ZXID", "WHO", "OPERATION", "ABOUT", "OUTCOME");
-        records.forEach(record -> listing.add(AuditText.fields(record), AuditText.who(record), text.cells(record)));
+        records.forEach(record -> listing.add(AuditText.fields(record), AuditText.value(record), text.cells(record)));
         listing.end();
         if (records.isEmpty()) {
             output().remark("There are no such records.");

@@ -24,9 +24,12 @@ record AuditText(String path) {
 
     /** A line for people. */
     String line(AuditRecord record) {
-        return Stream.of(cells(record))
-                .map(cell -> Texts.inOneLine(String.valueOf(cell)))
-                .collect(Collectors.joining("  "));
+        return Stream.of(cells(record)).map(String::valueOf).collect(Collectors.joining("  "));
+    }
+
+    /** The bare value. A script counts one record for each line, so the value is escaped also in a pipe. */
+    static String value(AuditRecord record) {
+        return SafeText.line(who(record));
     }
 
     /** Who did it, with all that is known of him. */

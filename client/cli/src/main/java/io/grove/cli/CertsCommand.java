@@ -68,6 +68,10 @@ final class CertsCommand {
             return output.output();
         }
 
+        final boolean isGiven(String option) {
+            return spec.commandLine().getParseResult().hasMatchedOption(option);
+        }
+
         final ParameterException wrongUsage(String message) {
             return new ParameterException(spec.commandLine(), message);
         }
@@ -104,6 +108,10 @@ final class CertsCommand {
     abstract static class FolderStep extends Step {
         @Option(names = "--folder", paramLabel = "DIR", description = "The folder. Default: ${DEFAULT-VALUE}")
         private Path folder = Path.of("grove-certs");
+
+        final Path folderPath() {
+            return folder;
+        }
 
         final CertificateFolder folder() {
             return new CertificateFolder(folder, Clock.systemUTC());
@@ -248,17 +256,21 @@ final class CertsCommand {
                 "Prints for whom certificates are, from which authority, and until when; warns 30 days before the end.",
                 "Reads those of other tools, too."
             })
-    static final class Show extends Step {
+    static final class Show extends FolderStep {
         @Parameters(
                 index = "0",
                 arity = "0..1",
                 paramLabel = "FILE|DIR",
-                description = "A PEM file, or a folder with files *.crt. Default: ${DEFAULT-VALUE}")
-        private Path path = Path.of("grove-certs");
+                description = "A PEM file, or a folder with files *.crt. Default: that of --folder")
+        private @Nullable Path path;
 
         @Override
         void run() throws CertsException {
-            print(CertificateFile.read(path, Clock.systemUTC().instant()));
+            if (path != null && isGiven("--folder")) {
+                throw wrongUsage("FILE|DIR does not go with --folder");
+            }
+            print(CertificateFile.read(
+                    path == null ? folderPath() : path, Clock.systemUTC().instant()));
         }
     }
 

@@ -9,6 +9,7 @@ import io.grove.client.GroveClient;
 import io.grove.client.Operation;
 import io.grove.client.ReadOptions;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +58,7 @@ final class CpCommand extends ClientCommand {
         try {
             if (isToFile) {
                 Subtree subtree = source(client);
-                subtree.requireAll();
+                subtree.gaps().refuse(client.blocking(), "nothing was copied");
                 FileTree.write(subtree, Path.of(to.substring(FILE.length())));
                 print(subtree.znodes().size(), Optional.empty());
                 return 0;
@@ -73,7 +74,8 @@ final class CpCommand extends ClientCommand {
             print(operations.size(), Optional.of(zxid));
             return 0;
         } catch (IOException e) {
-            output().failure("NOT_COPIED", String.valueOf(e.getMessage()), Optional.empty());
+            String why = e instanceof AccessDeniedException ? ": permission denied" : "";
+            output().failure("NOT_COPIED", e.getMessage() + why, Optional.empty());
             return GroveCli.REFUSED;
         }
     }
@@ -81,7 +83,7 @@ final class CpCommand extends ClientCommand {
     private List<Operation> copy(GroveClient client, CreateParents parents) throws InterruptedException {
         TreeCopy copy = new TreeCopy(source(client), client.blocking());
         if (copy.ephemerals() > 0) {
-            output().remark("grove: left out " + copy.ephemerals() + " ephemerals");
+            output().incomplete("left out " + copy.ephemerals() + " ephemerals");
         }
         return copy.creationAt(to, parents);
     }

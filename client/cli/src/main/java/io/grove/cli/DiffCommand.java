@@ -3,8 +3,10 @@ package io.grove.cli;
 import io.grove.Grove;
 import io.grove.cli.subtree.Change;
 import io.grove.cli.subtree.Subtree;
+import io.grove.client.GroveException;
 import io.grove.client.GroveReader;
 import io.grove.client.ReadOptions;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -21,10 +23,15 @@ import picocli.CommandLine.Parameters;
                     + " ~ has other data.",
             "--at-zxid compares an earlier state with the present one, --with-context two ensembles."
         },
-        footer = {"", "Exit codes: 0 no difference, 8 there are some; others as for all commands."})
+        footer = {
+            "",
+            "Exit codes: 0 no difference, 8 there are some, 1 you may not read everything; others as for all commands."
+        })
 final class DiffCommand extends ReaderCommand {
     /** Exit code: there are differences. */
     static final int DIFFERENT = 8;
+
+    private static final String NOT_COMPARED = "the comparison is incomplete";
 
     @Mixin
     private final ReadArguments read = new ReadArguments();
@@ -39,21 +46,26 @@ final class DiffCommand extends ReaderCommand {
     private @Nullable String context;
 
     @Override
-    int run(GroveReader reader) {
+    int run(GroveReader reader) throws InterruptedException {
         Subtree first = Subtree.read(reader.blocking(), read.path(), read.options());
-        String path = other == null ? read.path() : other;
-        Subtree second;
+        List<GroveException> gaps = new ArrayList<>(first.gaps().failures(reader.blocking(), NOT_COMPARED));
         if (context == null) {
-            second = Subtree.read(reader.blocking(), path, ReadOptions.linearizable());
-        } else {
-            ConnectionOptions there = ownConnection().ofContext(context);
-            Reachability.require(there.servers(), there.waiting());
-            try (GroveReader elsewhere = Grove.reader(there.clientConfig())) {
-                second = Subtree.read(elsewhere.blocking(), path, ReadOptions.linearizable());
-            }
+            return compare(first, reader, gaps, NOT_COMPARED);
         }
+        ConnectionOptions there = ownConnection().ofContext(context);
+        Reachability.require(there.servers(), there.waiting());
+        try (GroveReader elsewhere = Grove.reader(there.clientConfig())) {
+            return compare(first, elsewhere, gaps, NOT_COMPARED + " in the context " + context);
+        }
+    }
+
+    private int compare(Subtree first, GroveReader reader, List<GroveException> gaps, String consequence)
+            throws InterruptedException {
+        Subtree second =
+                Subtree.read(reader.blocking(), other == null ? read.path() : other, ReadOptions.linearizable());
+        gaps.addAll(second.gaps().failures(reader.blocking(), consequence));
         List<Change> changes = Change.between(first, second);
         ChangeText.print(changes, output());
-        return changes.isEmpty() ? 0 : DIFFERENT;
+        return output().unread(gaps, changes.isEmpty() ? 0 : DIFFERENT);
     }
 }

@@ -39,8 +39,7 @@ final class DoctorCommand extends ConnectedCommand {
                                 .put("message", finding.sentence())
                                 .put("next", next),
                         finding.name(),
-                        finding.name() + ": " + Texts.inOneLine(finding.sentence()) + System.lineSeparator()
-                                + "  next: " + next);
+                        List.of(finding.name() + ": " + finding.sentence(), "  next: " + next));
     }
 
     /** The option with which the user has named the ensemble, so that the next command finds it, too. */

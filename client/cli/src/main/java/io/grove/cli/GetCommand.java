@@ -1,11 +1,14 @@
 package io.grove.cli;
 
+import io.grove.cli.program.Terminals;
 import io.grove.client.GroveReader;
 import io.grove.client.Znode;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,7 +20,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         description = {
             "Prints the data of a znode: as text, or as hexadecimal digits if it is not text.",
-            "With --output value, --raw or --file the output is the exact bytes, without a line end."
+            "With --output value, --raw or --file a pipe or file gets the exact bytes, without a line end."
         })
 final class GetCommand extends ReaderCommand {
     @Mixin
@@ -51,12 +54,27 @@ final class GetCommand extends ReaderCommand {
                     .put("zxid", znode.zxid());
             output().result(withStat ? Output.stat(fields, znode.stat()) : fields, "", "");
         } else {
-            output().line(Output.forPeople(znode.data()));
-            if (withStat) {
-                output().table(Output.stat(znode.stat()));
-            }
+            print(znode);
         }
         return 0;
+    }
+
+    private void print(Znode znode) {
+        String text = Output.forPeople(znode.data());
+        // The mark tells the lines of the data from those of the metadata.
+        output().document(withStat && text.contains("\n") ? "| " + text.replace("\n", "\n| ") : text);
+        if (withStat) {
+            output().table(Output.stat(znode.stat()));
+        }
+        if (!SafeText.lines(text).equals(text)) {
+            output().remark("grove: control characters are escaped; --raw gives a pipe or file the exact bytes");
+        }
+    }
+
+    /** The bytes themselves, unless they would control a terminal. */
+    private static byte[] forStandardOutput(byte[] bytes) {
+        byte[] shown = SafeText.lines(Output.forPeople(bytes)).getBytes(StandardCharsets.UTF_8);
+        return Arrays.equals(shown, bytes) || Terminals.isOutput() ? shown : bytes;
     }
 
     private void write(byte @Nullable [] data, @Nullable Path to) {
@@ -66,7 +84,7 @@ final class GetCommand extends ReaderCommand {
                 Files.write(to, bytes);
             } else {
                 OutputStream out = source().bytesOut();
-                out.write(bytes);
+                out.write(forStandardOutput(bytes));
                 out.flush();
             }
         } catch (IOException e) {

@@ -38,8 +38,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
         description = "Grove, a replicated coordination service.",
         footer = {
             "",
-            "Exit codes: 0 done, 1 refused by the ensemble, 2 usage, 3 no connection, no leader or no answer in time,",
-            "4 internal, 5 (status, doctor) the ensemble works, but not all of it."
+            "Exit codes: 0 done, 1 refused by the ensemble, also in part, 2 usage, 3 no connection, no leader or no",
+            "answer in time, 4 internal, 5 (status, doctor, audit, top) the ensemble works, but not all of it."
         })
 public final class GroveCli implements ClientSource {
     /** The operation was refused. */
@@ -133,8 +133,7 @@ public final class GroveCli implements ClientSource {
         line.setExecutionExceptionHandler((failure, command, parsed) -> exitCode(failure, command));
         line.setParameterExceptionHandler((failure, args) -> {
             CommandLine command = failure.getCommandLine();
-            command.getErr().println("grove: " + message(failure));
-            command.getErr().flush();
+            Output.say(command.getErr(), "grove: " + message(failure));
             return USAGE;
         });
         return line;
@@ -174,8 +173,7 @@ public final class GroveCli implements ClientSource {
 
     private static int exitCode(Exception failure, CommandLine command) {
         if (failure instanceof ParameterException) {
-            command.getErr().println("grove: " + failure.getMessage());
-            command.getErr().flush();
+            Output.say(command.getErr(), "grove: " + failure.getMessage());
             return USAGE;
         }
         if (command.getCommand() instanceof ConnectedCommand client) {
@@ -190,12 +188,10 @@ public final class GroveCli implements ClientSource {
             }
         }
         if (failure instanceof UncheckedIOException notWritten) {
-            command.getErr().println("grove: " + notWritten.getMessage());
-            command.getErr().flush();
+            Output.say(command.getErr(), "grove: " + notWritten.getMessage());
             return REFUSED;
         }
-        command.getErr().println("grove: internal error: " + failure);
-        command.getErr().flush();
+        Output.say(command.getErr(), "grove: internal error: " + failure);
         return INTERNAL;
     }
 
@@ -209,7 +205,8 @@ public final class GroveCli implements ClientSource {
     }
 
     /** Reads the data folders of members; null when this program cannot. */
-    @Nullable DataFolders folders() {
+    @Nullable
+    DataFolders folders() {
         return folders;
     }
 

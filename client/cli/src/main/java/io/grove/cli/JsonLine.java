@@ -95,13 +95,10 @@ public final class JsonLine {
             switch (c) {
                 case '"' -> to.append("\\\"");
                 case '\\' -> to.append("\\\\");
-                case '\n' -> to.append("\\n");
-                case '\r' -> to.append("\\r");
-                case '\t' -> to.append("\\t");
+                // UTF-8 cannot represent lone surrogates, so all surrogates are escaped.
                 default -> {
-                    // UTF-8 cannot represent lone surrogates, so all surrogates are escaped; terminals obey controls.
-                    if (Character.isISOControl(c) || Character.isSurrogate(c)) {
-                        to.append(String.format("\\u%04x", (int) c));
+                    if (SafeText.isUnsafe(c) || Character.isSurrogate(c)) {
+                        to.append(SafeText.escape(c));
                     } else {
                         to.append(c);
                     }

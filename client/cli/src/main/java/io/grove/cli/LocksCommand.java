@@ -1,6 +1,6 @@
 package io.grove.cli;
 
-import io.grove.client.BlockingScan;
+import io.grove.cli.subtree.CheckedScan;
 import io.grove.client.GroveReader;
 import io.grove.client.ReadOptions;
 import io.grove.client.ScanOptions;
@@ -16,7 +16,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Prints who holds the locks and who leads at and below PATH, and who waits, in their order.",
             "A lock has several holders where libraries ignore each other's znodes.",
-            "Reads all znodes there. 'grove sessions kill SESSION' takes a lock away from its holder."
+            "Reads all znodes there, and ends with 1 if you may not read some of them.",
+            "'grove sessions kill SESSION' takes a lock away from its holder."
         })
 final class LocksCommand extends ReaderCommand {
     private static final int NAME_MAX = 80;
@@ -25,12 +26,16 @@ final class LocksCommand extends ReaderCommand {
     private String path = "/";
 
     @Override
-    int run(GroveReader reader) {
-        List<Contender> contenders;
-        try (BlockingScan scan =
-                reader.blocking().scan(path, ScanOptions.all().includingData(), ReadOptions.session())) {
-            contenders = Contender.in(() -> scan);
+    int run(GroveReader reader) throws InterruptedException {
+        try (CheckedScan scan =
+                new CheckedScan(reader.blocking(), path, ScanOptions.all().includingData(), ReadOptions.session())) {
+            print(Contender.in(() -> scan));
+            String consequence = "locks may be missing, and a contender that is shown as a holder may be waiting";
+            return output().unread(scan.gaps().outsideTheSystem().failures(reader.blocking(), consequence), 0);
         }
+    }
+
+    private void print(List<Contender> contenders) {
         Listing listing = output().listing("PATH", "STATE", "TOKEN", "SESSION", "SINCE", "NAME");
         for (Contender contender : contenders) {
             String state = contender.isHolder() ? "holds" : "waits";
@@ -58,7 +63,6 @@ final class LocksCommand extends ReaderCommand {
                 .forEach(contender -> output().remark(contender.znode()
                         + " waits for a znode of another naming; if its client is of an earlier release of Grove,"
                         + " it holds the lock, too"));
-        return 0;
     }
 
     /** Other programs may have written anything there. */

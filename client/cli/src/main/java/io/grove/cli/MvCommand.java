@@ -6,6 +6,9 @@ import io.grove.cli.subtree.TreeCopy;
 import io.grove.client.CreateParents;
 import io.grove.client.GroveClient;
 import io.grove.client.Operation;
+import io.grove.client.Page;
+import io.grove.client.QuotaUsage;
+import io.grove.client.QuotasOptions;
 import io.grove.client.ReadOptions;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,6 +51,7 @@ final class MvCommand extends ClientCommand {
                 new ArrayList<>(copy.creationAt(to, withParents ? CreateParents.PERSISTENT : CreateParents.NO));
         int moved = operations.size();
         operations.addAll(copy.deletion());
+        List<String> quotas = quotas(client);
         long zxid = Commits.atOnce(client.blocking(), operations);
         JsonLine fields = new JsonLine()
                 .put("from", from)
@@ -55,6 +59,23 @@ final class MvCommand extends ClientCommand {
                 .put("moved", moved)
                 .put("zxid", zxid);
         output().result(fields, moved, "moved " + moved);
+        for (String quota : quotas) {
+            output().incomplete("the quota of " + quota + " was not moved; 'grove quota set' gives " + to
+                    + quota.substring(from.length()) + " one");
+        }
         return 0;
+    }
+
+    /** The paths with quotas at and below the old path. Only administrators may set quotas, and not in a commit. */
+    private List<String> quotas(GroveClient client) throws InterruptedException {
+        List<String> paths = new ArrayList<>();
+        QuotasOptions options = new QuotasOptions(from, 0, "", ReadOptions.session());
+        Page<QuotaUsage> page;
+        do {
+            page = client.blocking().quotas(options);
+            page.items().forEach(usage -> paths.add(usage.path()));
+            options = options.after(page.nextPageToken());
+        } while (page.hasNextPage());
+        return paths;
     }
 }

@@ -1,5 +1,6 @@
 package io.grove.cli;
 
+import io.grove.cli.program.Terminals;
 import io.grove.client.GroveException;
 import io.grove.client.Stat;
 import java.io.PrintWriter;
@@ -9,13 +10,16 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The output of a command. Several threads may print results; each is written completely.
+ * The output of a command. Several threads may print results; each is written completely. All text passes
+ * {@link SafeText}, except for bare values that go into a pipe or file.
  *
  * @param out for results
  * @param err for errors and remarks
@@ -28,23 +32,33 @@ public record Output(PrintWriter out, PrintWriter err, OutputFormat format) {
      *
      * @param fields the result for programs
      * @param value what a script wants of it; empty prints nothing
-     * @param text the result for people; empty prints nothing
+     * @param text the result for people, as one line; empty prints nothing
      */
     public void result(JsonLine fields, Object value, String text) {
-        String line = switch (format) {
-            case TEXT -> text;
+        result(fields, value, text.isEmpty() ? List.of() : List.of(text));
+    }
+
+    /** The same with several lines for people. */
+    public void result(JsonLine fields, Object value, List<String> lines) {
+        String text = switch (format) {
+            case TEXT -> lines.stream().map(SafeText::line).collect(Collectors.joining(System.lineSeparator()));
             case JSON -> fields.toString();
             case YAML -> YamlText.of(fields.fields());
-            case VALUE -> value.toString();
+            case VALUE -> bare(value.toString());
         };
-        if (!line.isEmpty()) {
-            line(line);
+        if (!text.isEmpty()) {
+            print(text);
         }
     }
 
     /** The same with a table for people. */
     public void result(JsonLine fields, Object value, TextTable table) {
-        result(fields, value, format == OutputFormat.TEXT ? String.join("\n", table.lines()) : "");
+        result(fields, value, format == OutputFormat.TEXT ? table.lines() : List.of());
+    }
+
+    private static String bare(String value) {
+        String safe = SafeText.line(value);
+        return safe.equals(value) || Terminals.isOutput() ? safe : value;
     }
 
     /** Results of one kind; in text a table with these headings. */
@@ -54,6 +68,20 @@ public record Output(PrintWriter out, PrintWriter err, OutputFormat format) {
 
     /** Prints a line of the result. */
     void line(String line) {
+        print(SafeText.line(line));
+    }
+
+    /** Prints a text of several lines as a result. */
+    void document(String text) {
+        print(SafeText.lines(text));
+    }
+
+    /** Empties the terminal. */
+    void clear() {
+        out.print("\u001b[H\u001b[2J");
+    }
+
+    private void print(String line) {
         synchronized (out) {
             out.print(line.endsWith("\n") && format == OutputFormat.YAML ? line : line + System.lineSeparator());
             out.flush();
@@ -74,9 +102,29 @@ public record Output(PrintWriter out, PrintWriter err, OutputFormat format) {
     /** Prints a remark for people. */
     public void remark(String text) {
         if (format == OutputFormat.TEXT) {
-            err.println(text);
-            err.flush();
+            say(err, text);
         }
+    }
+
+    /** Prints one line on the standard error of a command. */
+    public static void say(PrintWriter err, String line) {
+        err.println(SafeText.line(line));
+        err.flush();
+    }
+
+    /** Says, in every format, what a result lacks. */
+    void incomplete(String what) {
+        if (format == OutputFormat.TEXT) {
+            remark("grove: " + what);
+        } else {
+            failure("INCOMPLETE", what, Optional.empty());
+        }
+    }
+
+    /** Prints what a command could not read, and returns its exit code: the given one only if that is nothing. */
+    int unread(List<GroveException> gaps, int exitCode) {
+        gaps.forEach(this::failure);
+        return gaps.isEmpty() ? exitCode : GroveCli.REFUSED;
     }
 
     /** Prints the failure of an operation. */
@@ -91,9 +139,8 @@ public record Output(PrintWriter out, PrintWriter err, OutputFormat format) {
             path.ifPresent(where -> fields.put("path", where));
             new Output(err, err, format).result(fields, "", "");
         } else {
-            err.println("grove: " + reason + ": " + message);
+            say(err, "grove: " + reason + ": " + message);
         }
-        err.flush();
     }
 
     /** Data as text if it is text, as hexadecimal digits otherwise. */

@@ -31,7 +31,9 @@ final class PathCandidates {
                     .join()
                     .names()
                     .stream()
-                    .filter(name -> name.startsWith(begin))
+                    // The user's shell would print the name as it is.
+                    .filter(name ->
+                            name.startsWith(begin) && SafeText.line(name).equals(name))
                     .map(name -> text.substring(0, slash + 1) + name)
                     .toList();
         } catch (CompletionException e) {

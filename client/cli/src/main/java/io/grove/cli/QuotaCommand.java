@@ -1,5 +1,6 @@
 package io.grove.cli;
 
+import io.grove.cli.subtree.Gaps;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveReader;
 import io.grove.client.Page;
@@ -7,6 +8,7 @@ import io.grove.client.Quota;
 import io.grove.client.QuotaUsage;
 import io.grove.client.QuotasOptions;
 import io.grove.client.ReadOptions;
+import io.grove.client.ScanOptions;
 import java.util.List;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +77,13 @@ final class QuotaCommand {
     }
 
     /** Lists quotas. */
-    @Command(name = "ls", mixinStandardHelpOptions = true, description = "Prints all quotas at and below a path.")
+    @Command(
+            name = "ls",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Prints all quotas at and below a path.",
+                "Reads all znodes there, and ends with 1 if you may not read some of them: their quotas are hidden."
+            })
     static final class Ls extends ReaderCommand {
         @Parameters(index = "0", arity = "0..1", paramLabel = "PATH", description = "Default: ${DEFAULT-VALUE}")
         private String path = "/";
@@ -89,7 +97,14 @@ final class QuotaCommand {
                 print(output(), page.items());
                 options = options.after(page.nextPageToken());
             } while (page.hasNextPage());
-            return 0;
+            if (reader.blocking().whoAmI().stream()
+                    .anyMatch(identity -> identity.scheme().equals("super"))) {
+                return 0;
+            }
+            // The answer does not say whether quotas were left out.
+            Gaps gaps = Gaps.below(reader.blocking(), path, ScanOptions.all(), output()::isReaderGone)
+                    .outsideTheSystem();
+            return output().unread(gaps.failures(reader.blocking(), "quotas may be missing"), 0);
         }
     }
 

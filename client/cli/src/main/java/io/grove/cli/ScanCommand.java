@@ -1,6 +1,6 @@
 package io.grove.cli;
 
-import io.grove.client.BlockingScan;
+import io.grove.cli.subtree.CheckedScan;
 import io.grove.client.GroveReader;
 import io.grove.client.ScanOptions;
 import io.grove.client.ScannedZnode;
@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         description = {
             "Prints a znode and all its descendants in their state at one zxid: a parent before its children.",
-            "Znodes that you may not read are left out."
+            "If you may not read everything, it prints the rest, says what is missing, and ends with 1."
         })
 final class ScanCommand extends ReaderCommand {
     @Mixin
@@ -37,17 +37,17 @@ final class ScanCommand extends ReaderCommand {
     private boolean withStat;
 
     @Override
-    int run(GroveReader reader) {
+    int run(GroveReader reader) throws InterruptedException {
         if (depth != null && depth < 0) {
             throw wrongUsage("--depth " + depth + " is negative");
         }
         ScanOptions options = new ScanOptions(depth == null ? OptionalInt.empty() : OptionalInt.of(depth), withData, 0);
-        try (BlockingScan scan = reader.blocking().scan(read.path(), options, read.options())) {
+        try (CheckedScan scan = new CheckedScan(reader.blocking(), read.path(), options, read.options())) {
             while (scan.hasNext() && !output().isReaderGone()) {
                 print(scan.next());
             }
+            return output().unread(scan.gaps().failures(reader.blocking(), "the scan is incomplete"), 0);
         }
-        return 0;
     }
 
     private void print(ScannedZnode znode) {
@@ -65,7 +65,7 @@ final class ScanCommand extends ReaderCommand {
                         znode.stat().version(),
                         znode.stat().dataLength())
                 : "";
-        String data = withData ? "  " + Texts.inOneLine(Output.forPeople(znode.data())) : "";
+        String data = withData ? "  " + Output.forPeople(znode.data()) : "";
         output().result(fields, znode.path(), stat + znode.path() + data);
     }
 }

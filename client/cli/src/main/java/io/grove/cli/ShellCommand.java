@@ -112,8 +112,7 @@ final class ShellCommand extends ConnectedCommand {
             List<String> words = ShellWords.of(line);
             return words.isEmpty() ? 0 : commands.execute(words.toArray(new String[0]));
         } catch (TypeConversionException e) {
-            commands.getErr().println("grove: " + e.getMessage());
-            commands.getErr().flush();
+            Output.say(commands.getErr(), "grove: " + e.getMessage());
             return GroveCli.USAGE;
         }
     }

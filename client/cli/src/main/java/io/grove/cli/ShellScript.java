@@ -34,8 +34,7 @@ final class ShellScript {
             }
             return code;
         } catch (CharacterCodingException e) {
-            commands.getErr().println("grove: the commands are not text in UTF-8");
-            commands.getErr().flush();
+            Output.say(commands.getErr(), "grove: the commands are not text in UTF-8");
             return GroveCli.USAGE;
         }
     }

@@ -9,14 +9,14 @@ public final class TextTable {
 
     /** A table with these headings. */
     public TextTable(String... heads) {
-        rows.add(List.of(heads));
+        row((Object[]) heads);
     }
 
     /** Adds a row, with a cell for each heading. */
     public TextTable row(Object... cells) {
         List<String> row = new ArrayList<>();
         for (Object cell : cells) {
-            row.add(Texts.inOneLine(String.valueOf(cell)));
+            row.add(SafeText.line(String.valueOf(cell)));
         }
         rows.add(row);
         return this;

@@ -10,22 +10,6 @@ import picocli.CommandLine.TypeConversionException;
 final class Texts {
     private Texts() {}
 
-    /** A text that stays in its line and does not control a terminal. */
-    static String inOneLine(String text) {
-        StringBuilder line = new StringBuilder();
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            switch (c) {
-                case '\n' -> line.append("\\n");
-                case '\r' -> line.append("\\r");
-                case '\t' -> line.append("\\t");
-                default ->
-                    line.append(Character.isISOControl(c) ? String.format("\\u%04x", (int) c) : String.valueOf(c));
-            }
-        }
-        return line.toString();
-    }
-
     /** A number of things, such as "1 member" and "3 members". */
     static String count(int number, String thing) {
         return number + " " + thing + (number == 1 ? "" : "s");

@@ -28,18 +28,21 @@ import picocli.CommandLine.Option;
         description = {
             "Prints the clients, paths and operations with most requests, over the last one or two minutes at all",
             "given members. In a terminal it prints them again every two seconds, until Ctrl-C.",
+            "Exit code 5: the requests of a member are missing, because it does not answer.",
             "For administrators: needs ADMIN on /zookeeper."
         })
 final class TopCommand extends ConnectedCommand {
     private static final long PAUSE_MS = 2_000;
     private static final Duration ANSWER_MAX = Duration.ofSeconds(3);
-    private static final String CLEAR = "\u001b[H\u001b[2J";
 
     @Option(names = "--once", description = "Prints them once.")
     private boolean isOnce;
 
     @Option(names = "--limit", paramLabel = "N", description = "How many of each. Default: ${DEFAULT-VALUE}")
     private int limit = 10;
+
+    /** The members that did not answer the last question. */
+    private final List<MemberAddress> silent = new ArrayList<>();
 
     @Override
     public Integer call() throws InterruptedException {
@@ -57,12 +60,15 @@ final class TopCommand extends ConnectedCommand {
                         member, Grove.admin(config.withMembers(List.of(member)).withRequestTimeout(patience)));
             }
             boolean isRepeated = !isOnce && output().format() == OutputFormat.TEXT && Terminals.isOutput();
-            print(ask(members), "");
+            LoadSummary load = ask(members);
+            print(load);
             while (isRepeated) {
                 Thread.sleep(PAUSE_MS);
-                print(ask(members), CLEAR);
+                load = ask(members);
+                output().clear();
+                print(load);
             }
-            return 0;
+            return silent.isEmpty() ? 0 : GroveCli.DEGRADED;
         } finally {
             members.values().forEach(GroveAdmin::close);
         }
@@ -74,6 +80,7 @@ final class TopCommand extends ConnectedCommand {
         members.forEach((address, admin) -> asked.put(address, admin.load()));
         List<MemberLoad> loads = new ArrayList<>();
         List<GroveException> failures = new ArrayList<>();
+        silent.clear();
         asked.forEach((address, answer) -> {
             try {
                 loads.add(answer.join());
@@ -85,7 +92,7 @@ final class TopCommand extends ConnectedCommand {
                 if (failure.reason() != Reason.REQUEST_TIMEOUT) {
                     throw failure.rethrown();
                 }
-                output().remark("grove: " + address + " does not answer");
+                silent.add(address);
             }
         });
         if (loads.isEmpty()) {
@@ -94,18 +101,18 @@ final class TopCommand extends ConnectedCommand {
         return new LoadSummary(loads);
     }
 
-    private void print(LoadSummary load, String before) {
+    private void print(LoadSummary load) {
         if (output().format() == OutputFormat.TEXT) {
-            output().line(before
-                    + String.format(
-                            Locale.ROOT,
-                            "%.1f requests/s at %s",
-                            load.requests(),
-                            Texts.count(load.members().size(), "member")));
+            output().line(String.format(
+                    Locale.ROOT,
+                    "%.1f requests/s at %s",
+                    load.requests(),
+                    Texts.count(load.members().size(), "member")));
         }
         print(load, "CLIENT", MemberLoad::clients);
         print(load, "PATH", MemberLoad::paths);
         print(load, "OPERATION", MemberLoad::operations);
+        silent.forEach(address -> output().incomplete(address + " does not answer, so its requests are missing"));
     }
 
     private void print(LoadSummary load, String kind, Function<MemberLoad, List<MemberLoad.Share>> list) {
@@ -119,7 +126,7 @@ final class TopCommand extends ConnectedCommand {
                             .put("requests_per_second", rounded(rate.requests()))
                             .put("bytes_per_second", Math.round(rate.bytes()))
                             .put("part", rounded(rate.part())),
-                    rate.name(),
+                    SafeText.line(rate.name()),
                     String.format(Locale.ROOT, "%.1f", rate.requests()),
                     Math.round(100 * rate.part()) + "%",
                     Math.round(rate.bytes()),

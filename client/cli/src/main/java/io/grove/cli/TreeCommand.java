@@ -3,11 +3,10 @@ package io.grove.cli;
 import io.grove.cli.subtree.Description;
 import io.grove.cli.subtree.Subtree;
 import io.grove.client.GroveReader;
+import io.grove.client.ScanOptions;
 import io.grove.client.ScannedZnode;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +21,8 @@ import picocli.CommandLine.Option;
         description = {
             "Draws a znode and its descendants, as they are at one zxid.",
             "With --output yaml or json it prints a description for 'grove apply', with all data and without ephemerals"
-                    + " and znodes with a time to live."
+                    + " and znodes with a time to live.",
+            "If you may not read everything, it says so and ends with 1; it then prints no description."
         })
 final class TreeCommand extends ReaderCommand {
     @Mixin
@@ -38,34 +38,28 @@ final class TreeCommand extends ReaderCommand {
     private record Branch(ScannedZnode znode, Map<String, Branch> children) {}
 
     @Override
-    int run(GroveReader reader) {
+    int run(GroveReader reader) throws InterruptedException {
         if (depth < 0) {
             throw wrongUsage("--depth " + depth + " is negative");
         }
-        Subtree subtree = Subtree.read(reader.blocking(), read.path(), read.options());
+        Subtree subtree =
+                Subtree.read(reader.blocking(), read.path(), ScanOptions.all().toDepth(depth), read.options());
         Branch top = branches(subtree);
-        List<String> lines = new ArrayList<>(List.of(line(read.path(), top)));
         if (output().format().hasFields()) {
+            // With a part of a description, 'apply --prune' would delete the rest.
+            subtree.gaps().outsideTheSystem().refuse(reader.blocking(), "a description has to be complete");
             JsonLine description = new JsonLine();
-            describe(read.path(), top, depth, description);
+            describe(read.path(), top, description);
             output().result(description, "", "");
-        } else if (output().format() == OutputFormat.VALUE) {
-            subtree.znodes().values().stream()
-                    .filter(znode -> levels(subtree.top(), znode.path()) <= depth)
-                    .forEach(znode -> output().line(znode.path()));
-        } else {
-            draw(top, "", depth, lines);
-            lines.forEach(output()::line);
+            return 0;
         }
-        return 0;
-    }
-
-    private static long levels(String top, String path) {
-        return slashes(path) - slashes(top);
-    }
-
-    private static long slashes(String path) {
-        return path.length() == 1 ? 0 : path.chars().filter(c -> c == '/').count();
+        if (output().format() == OutputFormat.VALUE) {
+            subtree.znodes().values().forEach(znode -> output().result(new JsonLine(), znode.path(), ""));
+        } else {
+            output().line(line(read.path(), top));
+            draw(top, "");
+        }
+        return output().unread(subtree.gaps().failures(reader.blocking(), "the tree is incomplete"), 0);
     }
 
     private static Branch branches(Subtree subtree) {
@@ -93,22 +87,19 @@ final class TreeCommand extends ReaderCommand {
         String remark = kind.equals("persistent") ? "" : "  (" + kind.toLowerCase(Locale.ROOT) + ")";
         byte[] data = branch.znode().data();
         boolean hasData = withData && data != null && data.length > 0;
-        return name + remark + (hasData ? "  " + Texts.inOneLine(Output.forPeople(data)) : "");
+        return name + remark + (hasData ? "  " + Output.forPeople(data) : "");
     }
 
-    private void draw(Branch branch, String indent, int levels, List<String> lines) {
-        int left = levels == 0 ? 0 : branch.children().size();
+    private void draw(Branch branch, String indent) {
+        int left = branch.children().size();
         for (Map.Entry<String, Branch> child : branch.children().entrySet()) {
-            if (left == 0) {
-                return;
-            }
             boolean isLast = --left == 0;
-            lines.add(indent + (isLast ? "└── " : "├── ") + line(child.getKey(), child.getValue()));
-            draw(child.getValue(), indent + (isLast ? "    " : "│   "), levels - 1, lines);
+            output().line(indent + (isLast ? "└── " : "├── ") + line(child.getKey(), child.getValue()));
+            draw(child.getValue(), indent + (isLast ? "    " : "│   "));
         }
     }
 
-    private static void describe(String name, Branch branch, int levels, JsonLine into) {
+    private static void describe(String name, Branch branch, JsonLine into) {
         JsonLine content = new JsonLine();
         byte[] data = branch.znode().data();
         String text = data == null ? null : Output.text(data);
@@ -119,13 +110,11 @@ final class TreeCommand extends ReaderCommand {
         } else if (data != null) {
             content.put(Description.SELF, text);
         }
-        if (levels > 0) {
-            branch.children().forEach((child, below) -> {
-                if (Subtree.isLasting(below.znode())) {
-                    describe(child, below, levels - 1, content);
-                }
-            });
-        }
+        branch.children().forEach((child, below) -> {
+            if (Subtree.isLasting(below.znode())) {
+                describe(child, below, content);
+            }
+        });
         if (isOnly(content.fields(), text)) {
             into.put(name, text);
         } else {

@@ -1,7 +1,7 @@
 package io.grove.cli;
 
+import io.grove.cli.subtree.CheckedScan;
 import io.grove.client.BlockingGrove;
-import io.grove.client.BlockingScan;
 import io.grove.client.Committed;
 import io.grove.client.DeleteOptions;
 import io.grove.client.GroveException;
@@ -59,26 +59,30 @@ final class TreeRemoval {
     }
 
     /** The next paths in the order in which they can be deleted; the last of all is the top. */
-    private List<String> nextPart() {
+    private List<String> nextPart() throws InterruptedException {
         List<String> part = new ArrayList<>();
         Deque<String> open = new ArrayDeque<>();
         int length = 0;
         ScanOptions pages = ScanOptions.all().withPageSize(ZNODES_MAX);
-        try (BlockingScan scan = grove.scan(condition.path(), pages, ReadOptions.session())) {
-            while (scan.hasNext()) {
+        try (CheckedScan scan = new CheckedScan(grove, condition.path(), pages, ReadOptions.session())) {
+            while (!isFull(part, length) && scan.hasNext()) {
                 String path = scan.next().path();
-                while (!open.isEmpty() && !path.startsWith(open.element() + "/")) {
+                while (!isFull(part, length) && !open.isEmpty() && !path.startsWith(open.element() + "/")) {
                     length += open.element().length();
                     part.add(open.remove());
-                    if (part.size() >= ZNODES_MAX || length >= PATHS_LENGTH_MAX) {
-                        return part;
-                    }
                 }
                 open.push(path);
             }
+            scan.gaps().refuse(grove, "--in-parts deletes only what it can read");
         }
-        part.addAll(open);
+        if (!isFull(part, length)) {
+            part.addAll(open);
+        }
         return part;
+    }
+
+    private static boolean isFull(List<String> part, int length) {
+        return part.size() >= ZNODES_MAX || length >= PATHS_LENGTH_MAX;
     }
 
     /** Returns false if another client has deleted some of them; the caller then has to list them again. */

@@ -1,7 +1,9 @@
 package io.grove.cli;
 
+import io.grove.cli.subtree.Gaps;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
+import io.grove.client.ScanOptions;
 import io.grove.client.SessionEvent;
 import io.grove.client.SessionListener;
 import io.grove.client.WatchEvent;
@@ -13,6 +15,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -90,7 +93,9 @@ final class WatchCommand extends ClientCommand {
                     new JsonLine().put("type", "WATCHING").put("path", path).put("zxid", client.lastZxidSeen());
             output().result(begin, "", "");
             output().remark("watching " + path + "; Ctrl-C ends it");
-            CompletableFuture.anyOf(signal.stopped(), printer.done).join();
+            CompletableFuture<?> end = CompletableFuture.anyOf(signal.stopped(), printer.done);
+            warnOfUnreadable(client, end::isDone);
+            end.join();
         } catch (CompletionException e) {
             throw e.getCause() instanceof GroveException cause ? cause.rethrown() : e;
         } finally {
@@ -99,6 +104,20 @@ final class WatchCommand extends ClientCommand {
             source().giveBack(signal);
         }
         return 0;
+    }
+
+    /** The ensemble sends no events of znodes that the caller may not read. The watch continues: lists can change. */
+    void warnOfUnreadable(GroveClient client, BooleanSupplier isStopped) throws InterruptedException {
+        ScanOptions levels = !isRecursive || depth != null
+                ? ScanOptions.all().toDepth(depth == null ? 0 : depth)
+                : ScanOptions.all();
+        try {
+            Gaps gaps = Gaps.below(client.blocking(), path, levels, isStopped);
+            gaps.failures(client.blocking(), "events are missing")
+                    .forEach(gap -> output().incomplete(String.valueOf(gap.getMessage())));
+        } catch (GroveException e) {
+            output().incomplete("events may be missing, because " + path + " could not be read: " + e.getMessage());
+        }
     }
 
     private WatchMode mode() {
@@ -141,7 +160,7 @@ final class WatchCommand extends ClientCommand {
                     .ifPresent(node ->
                             Output.forPrograms(fields.put("version", node.stat().version()), node.data()));
             String data = event.node()
-                    .map(node -> "  " + Texts.inOneLine(Output.forPeople(node.data())))
+                    .map(node -> "  " + Output.forPeople(node.data()))
                     .orElse("");
             String text = String.format("%8d  %-16s  %s%s", event.zxid(), event.type(), event.path(), data);
             output().result(fields, event.path(), text);

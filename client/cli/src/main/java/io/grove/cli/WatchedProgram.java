@@ -62,7 +62,7 @@ final class WatchedProgram {
     }
 
     /** Runs the program until this command is stopped; returns the exit code. */
-    int run(ConnectedCommand command, GroveClient client, Target target, List<String> arguments)
+    int run(WatchCommand command, GroveClient client, Target target, List<String> arguments)
             throws InterruptedException {
         String path = target.path();
         ResumeFile file = resume == null ? null : new ResumeFile(resume);
@@ -82,6 +82,8 @@ final class WatchedProgram {
                     .reportingProgress();
             client.blocking().addWatch(path, target.mode(), resumed, runner);
             command.output().remark("running " + name + " at events of " + path + "; Ctrl-C ends it");
+            command.warnOfUnreadable(
+                    client, () -> runner.done().isDone() || signal.stopped().isDone());
             runner.done().join();
             return 0;
         } catch (CompletionException e) {

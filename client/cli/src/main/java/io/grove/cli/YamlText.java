@@ -40,9 +40,11 @@ final class YamlText {
 
     /** A document of its own, with a line end. */
     static String of(Map<String, @Nullable Object> fields) {
-        return new Present(SETTINGS)
+        String document = new Present(SETTINGS)
                 .emitToString(
                         new Serialize(SETTINGS).serializeOne(mapping(fields)).iterator());
+        // What is unsafe stands between double quotes, where an escape means the same.
+        return SafeText.lines(document);
     }
 
     private static MappingNode mapping(Map<String, @Nullable Object> fields) {
@@ -69,7 +71,8 @@ final class YamlText {
             return new SequenceNode(Tag.SEQ, nodes, nodes.isEmpty() ? FlowStyle.FLOW : FlowStyle.BLOCK);
         }
         if (value instanceof String text) {
-            boolean isBlock = LINES.matcher(text).matches();
+            boolean isBlock = LINES.matcher(text).matches()
+                    && text.chars().noneMatch(c -> c != '\n' && c != '\t' && SafeText.isUnsafe(c));
             return new ScalarNode(Tag.STR, text, isBlock ? ScalarStyle.LITERAL : ScalarStyle.DOUBLE_QUOTED);
         }
         Tag tag = value instanceof Boolean ? Tag.BOOL : value instanceof Double ? Tag.FLOAT : Tag.INT;

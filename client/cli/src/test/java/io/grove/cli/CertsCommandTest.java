@@ -95,6 +95,7 @@ class CertsCommandTest {
                 new CertificateFolder(folder, Clock.offset(Clock.systemUTC(), Duration.ofDays(-365)));
         lastYear.add("old", Holder.client("old"), 300);
 
+        assertThat(grove("show", "--folder", folder.toString())).isZero();
         assertThat(grove("show", folder.toString())).isZero();
         assertThat(err).isEqualToIgnoringNewLines("grove: " + folder.resolve("old.crt") + " has ended");
         assertThat(grove("renew")).as(err).isZero();

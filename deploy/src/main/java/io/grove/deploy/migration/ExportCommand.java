@@ -19,7 +19,6 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -71,10 +70,10 @@ public final class ExportCommand extends SnapshotFileCommand {
             SnapshotFile.write(tree, out);
         }
         List<String> remarks = Remarks.about(state.tree()).lines();
-        String text = Stream.concat(
+        List<String> text = Stream.concat(
                         remarks.stream(),
                         Stream.of("Wrote " + file + ". Start a ZooKeeper with dataDir=" + folder.toAbsolutePath()))
-                .collect(Collectors.joining("\n"));
+                .toList();
         output().result(
                         new JsonLine().put("file", file.toString()).put("remarks", String.join("; ", remarks)),
                         file,

@@ -2,6 +2,7 @@ package io.grove.deploy.migration;
 
 import io.grove.cli.GroveCli;
 import io.grove.cli.JsonLine;
+import io.grove.cli.Output;
 import io.grove.cli.OutputOptions;
 import io.grove.cli.file.UserPath;
 import io.grove.machine.MachineState;
@@ -11,7 +12,6 @@ import io.grove.snapshot.SnapshotWriter;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -165,15 +165,13 @@ public final class ImportCommand implements Callable<Integer> {
                 .put("quotas", summary.quotas())
                 .put("zxid", summary.zxid())
                 .put("digest", digest);
-        String text = "%s: %,d znodes, %,d bytes of data, %,d quotas, zxid %d, digest %s%n"
+        String text = "%s: %,d znodes, %,d bytes of data, %,d quotas, zxid %d, digest %s"
                 .formatted(file, summary.znodes(), summary.dataBytes(), summary.quotas(), summary.zxid(), digest);
         String next = "Try it: grove up --data NEW-FOLDER --set restore.file=" + file.toAbsolutePath();
-        output.output().result(fields, summary.zxid(), text + next);
+        output.output().result(fields, summary.zxid(), List.of(text, next));
     }
 
     private void progress(String line) {
-        PrintWriter err = spec.commandLine().getErr();
-        err.println(line);
-        err.flush();
+        Output.say(spec.commandLine().getErr(), line);
     }
 }

@@ -192,7 +192,7 @@ class AdministrationTest {
         ok("create", "/limited/a");
 
         assertThat(grove("create", "/limited/b").err()).startsWith("grove: QUOTA_EXCEEDED");
-        assertThat(ok("quota", "ls")).contains("/limited");
+        assertThat(ok("quota", "ls", ROOT)).contains("/limited");
         ok("quota", "rm", "/limited");
         ok("create", "/limited/b");
     }

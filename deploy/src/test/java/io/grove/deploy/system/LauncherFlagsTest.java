@@ -28,7 +28,10 @@ class LauncherFlagsTest {
         }
         // The launcher finds the files of the kernel in this folder, where the tests describe a machine.
         String launcher = Files.readString(Path.of("grove")).replaceAll("/proc/|/sys/fs/", home + "$0");
-        assertThat(Files.writeString(home.resolve("bin/grove"), launcher).toFile().setExecutable(true)).isTrue();
+        assertThat(Files.writeString(home.resolve("bin/grove"), launcher)
+                        .toFile()
+                        .setExecutable(true))
+                .isTrue();
         write("proc/meminfo", "MemTotal:       16777216 kB");
         write("proc/self/cgroup", "0::/");
         Files.writeString(home.resolve("lib/grove-x.jar"), "");
@@ -128,7 +131,8 @@ class LauncherFlagsTest {
     @ValueSource(strings = {"GROVE_JAVA_OPTS", "JDK_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS"})
     void flagsOfTheUserSizeTheHeap(String variable) throws Exception {
         for (String command : List.of("server", "get")) {
-            assertThat(heap(Map.of(variable, "-XX:MaxRAMPercentage=75.0"), command)).isEmpty();
+            assertThat(heap(Map.of(variable, "-XX:MaxRAMPercentage=75.0"), command))
+                    .isEmpty();
             assertThat(heap(Map.of(variable, "-Xms512m -Xmx2g"), command)).isSubsetOf("-Xmx2g");
             assertThat(heap(Map.of(variable, "-Xms1g"), command)).containsExactly("-Xmx1024m");
         }

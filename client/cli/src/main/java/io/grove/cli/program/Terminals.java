@@ -9,9 +9,14 @@ public final class Terminals {
         return isTerminal("0");
     }
 
+    /** Asked once, and only if needed, because the question starts a process. */
+    private static final class StandardOutput {
+        static final boolean IS_TERMINAL = isTerminal("1");
+    }
+
     /** Whether the standard output is a terminal. */
     public static boolean isOutput() {
-        return isTerminal("1");
+        return StandardOutput.IS_TERMINAL;
     }
 
     private static boolean isTerminal(String descriptor) {

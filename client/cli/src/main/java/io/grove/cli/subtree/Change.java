@@ -27,19 +27,22 @@ public record Change(Kind kind, String path, byte @Nullable [] before, byte @Nul
         DELETE
     }
 
-    /** What makes the second subtree out of the first, in the order of the paths below their tops. */
+    /**
+     * What makes the second subtree out of the first, in the order of the paths below their tops. A znode that a gap of
+     * one subtree may hide is left out.
+     */
     public static List<Change> between(Subtree first, Subtree second) {
         Map<String, Change> changes = new TreeMap<>();
         second.znodes().forEach((end, znode) -> {
             var old = first.znodes().get(end);
-            if (old == null) {
+            if (first.lacks(end)) {
                 changes.put(end, new Change(Kind.CREATE, znode.path(), null, znode.data()));
-            } else if (!Arrays.equals(old.data(), znode.data())) {
+            } else if (old != null && !Arrays.equals(old.data(), znode.data())) {
                 changes.put(end, new Change(Kind.SET, znode.path(), old.data(), znode.data()));
             }
         });
         first.znodes().forEach((end, znode) -> {
-            if (!second.znodes().containsKey(end)) {
+            if (second.lacks(end)) {
                 changes.put(end, new Change(Kind.DELETE, znode.path(), znode.data(), null));
             }
         });

@@ -6,10 +6,12 @@ import io.grove.client.Operation;
 import io.grove.client.ScannedZnode;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -53,7 +55,7 @@ public final class FileTree {
         }
     }
 
-    /** Writes a subtree into files that do not exist yet. */
+    /** Writes a subtree into files that do not exist yet. They appear together, or not at all. */
     public static void write(Subtree from, Path to) throws IOException {
         for (ScannedZnode znode : from.znodes().values()) {
             if (znode.stat().numChildren() > 0 && znode.stat().dataLength() > 0) {
@@ -64,6 +66,33 @@ public final class FileTree {
         if (Files.exists(to, LinkOption.NOFOLLOW_LINKS)) {
             throw new IOException(to + " exists");
         }
+        Path parent = to.toAbsolutePath().getParent();
+        if (parent == null || !Files.isDirectory(parent)) {
+            throw new IOException("there is no folder for " + to);
+        }
+        Path partial = Files.createTempDirectory(parent, ".grove-part");
+        try {
+            Path copy = partial.resolve("copy");
+            writeFiles(from, copy);
+            Files.move(copy, to);
+        } catch (FileSystemException e) {
+            String why = String.valueOf(e.getMessage())
+                    .replace(partial.resolve("copy").toString(), to.toString());
+            throw new IOException(why + "; nothing was copied", e);
+        } finally {
+            delete(partial);
+        }
+    }
+
+    private static void delete(Path folder) throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+
+    private static void writeFiles(Subtree from, Path to) throws IOException {
         for (Map.Entry<String, ScannedZnode> entry : from.znodes().entrySet()) {
             String end = entry.getKey();
             Path file = end.isEmpty() ? to : to.resolve(end.substring(1));
@@ -75,7 +104,8 @@ public final class FileTree {
                     Files.write(file, data == null ? new byte[0] : data);
                 }
             } catch (FileAlreadyExistsException e) {
-                throw new IOException(file + " exists", e);
+                throw new IOException(
+                        "two znodes have the file name of " + entry.getValue().path(), e);
             }
         }
     }

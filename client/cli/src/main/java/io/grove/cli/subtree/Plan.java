@@ -39,11 +39,28 @@ public record Plan(List<Change> changes, List<Operation> operations) {
      * @param isPruning whether to delete what the description does not have below its tops. Ephemerals and znodes with
      *     a time to live stay, because they belong to running programs
      * @param acl access control list of created znodes, null for an open one
+     * @throws GroveException NO_AUTH when the caller may not read a described znode, or one that may have to be deleted
      */
-    public static Plan of(Description wanted, BlockingReader reader, boolean isPruning, @Nullable Acl acl) {
+    public static Plan of(Description wanted, BlockingReader reader, boolean isPruning, @Nullable Acl acl)
+            throws InterruptedException {
         Map<String, ScannedZnode> present = new LinkedHashMap<>();
+        List<Gaps> gaps = new ArrayList<>();
         for (String top : wanted.tops()) {
-            present.putAll(read(reader, top));
+            Subtree subtree = read(reader, top);
+            if (subtree != null) {
+                subtree.znodes().values().forEach(znode -> present.put(znode.path(), znode));
+                gaps.add(subtree.gaps());
+            }
+        }
+        for (Gaps some : gaps) {
+            if (isPruning) {
+                some.outsideTheSystem().refuse(reader, "--prune has to read everything, so nothing was changed");
+            }
+            for (String parent : wanted.znodes().keySet()) {
+                if (some.isAt(parent)) {
+                    requireDescribedChildren(reader, parent, wanted, present.keySet());
+                }
+            }
         }
         Plan plan = new Plan(new ArrayList<>(), new ArrayList<>());
         wanted.znodes().forEach((path, content) -> plan.reach(path, content, present.get(path), acl));
@@ -53,19 +70,30 @@ public record Plan(List<Change> changes, List<Operation> operations) {
         return plan;
     }
 
-    private static Map<String, ScannedZnode> read(BlockingReader reader, String top) {
-        Map<String, ScannedZnode> znodes = new LinkedHashMap<>();
+    /** Returns null if the top does not exist. */
+    private static @Nullable Subtree read(BlockingReader reader, String top) {
         try {
-            Subtree.read(reader, top, ReadOptions.linearizable())
-                    .znodes()
-                    .values()
-                    .forEach(znode -> znodes.put(znode.path(), znode));
+            return Subtree.read(reader, top, ReadOptions.linearizable());
         } catch (GroveException e) {
             if (e.reason() != Reason.NO_NODE) {
                 throw e;
             }
+            return null;
         }
-        return znodes;
+    }
+
+    /** A described child that exists but was not read would be planned as a new one. */
+    private static void requireDescribedChildren(
+            BlockingReader reader, String parent, Description wanted, Set<String> present) throws InterruptedException {
+        for (String name : reader.children(parent)) {
+            String path = Subtree.join(parent, "/" + name);
+            if (wanted.znodes().containsKey(path) && !present.contains(path)) {
+                throw new GroveException(
+                        Reason.NO_AUTH,
+                        "you may not read " + path + ", which the file describes; nothing was changed",
+                        GroveException.Facts.ofPath(path));
+            }
+        }
     }
 
     private void reach(String path, Content content, @Nullable ScannedZnode present, @Nullable Acl acl) {

@@ -1,15 +1,10 @@
 package io.grove.cli.subtree;
 
 import io.grove.client.BlockingReader;
-import io.grove.client.BlockingScan;
-import io.grove.client.GroveException;
-import io.grove.client.GroveException.Facts;
-import io.grove.client.GroveException.Reason;
 import io.grove.client.NodeKind;
 import io.grove.client.ReadOptions;
 import io.grove.client.ScanOptions;
 import io.grove.client.ScannedZnode;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -19,19 +14,27 @@ import java.util.Map;
  * @param top the path of the znode
  * @param znodes each by the end of its path after that of the top, which is empty for the top itself; parents come
  *     before their children
+ * @param gaps what is missing, because the caller may not read it
  */
-public record Subtree(String top, Map<String, ScannedZnode> znodes) {
+public record Subtree(String top, Map<String, ScannedZnode> znodes, Gaps gaps) {
+    /** The top of the znodes that belong to the ensemble itself. */
+    static final String SYSTEM = "/zookeeper";
 
-    /** Reads a subtree; NO_NODE when its top does not exist. Znodes that the caller may not read are missing. */
+    /** Reads a subtree; NO_NODE when its top does not exist. */
     public static Subtree read(BlockingReader reader, String top, ReadOptions options) {
+        return read(reader, top, ScanOptions.all(), options);
+    }
+
+    /** The same, to the depth of these options. */
+    public static Subtree read(BlockingReader reader, String top, ScanOptions levels, ReadOptions options) {
         Map<String, ScannedZnode> znodes = new LinkedHashMap<>();
-        try (BlockingScan scan = reader.scan(top, ScanOptions.all().includingData(), options)) {
+        try (CheckedScan scan = new CheckedScan(reader, top, levels.includingData(), options)) {
             while (scan.hasNext()) {
                 ScannedZnode znode = scan.next();
                 znodes.put(end(top, znode.path()), znode);
             }
+            return new Subtree(top, znodes, scan.gaps());
         }
-        return new Subtree(top, znodes);
     }
 
     private static String end(String top, String path) {
@@ -51,20 +54,20 @@ public record Subtree(String top, Map<String, ScannedZnode> znodes) {
 
     /** Whether the znode exists until a client deletes it, and does not belong to the ensemble itself. */
     public static boolean isLasting(ScannedZnode znode) {
-        boolean isOfTheEnsemble = (znode.path() + "/").startsWith("/zookeeper/");
         NodeKind kind = znode.stat().kind();
-        return !isOfTheEnsemble && (kind == NodeKind.PERSISTENT || kind == NodeKind.CONTAINER);
+        return !isOfTheSystem(znode.path()) && (kind == NodeKind.PERSISTENT || kind == NodeKind.CONTAINER);
     }
 
-    /** Throws NO_AUTH when the caller could not read the whole subtree: a copy would silently lack the rest. */
-    public void requireAll() {
-        Map<String, Integer> seen = new HashMap<>();
-        znodes.values().forEach(znode -> seen.merge(parent(znode.path()), 1, Integer::sum));
-        for (ScannedZnode znode : znodes.values()) {
-            if (seen.getOrDefault(znode.path(), 0) < znode.stat().numChildren()) {
-                throw new GroveException(
-                        Reason.NO_AUTH, "you may not read all children of " + znode.path(), Facts.ofPath(znode.path()));
-            }
+    static boolean isOfTheSystem(String path) {
+        return (path + "/").startsWith(SYSTEM + "/");
+    }
+
+    /** Whether it is certain that no znode has this end: it was not read, and no gap can hide it. */
+    boolean lacks(String end) {
+        String above = end;
+        while (!above.isEmpty() && !znodes.containsKey(above)) {
+            above = above.substring(0, above.lastIndexOf('/'));
         }
+        return !above.equals(end) && !gaps.isAt(join(top, above));
     }
 }

@@ -36,7 +36,7 @@ public final class TreeCopy {
      */
     public TreeCopy(Subtree from, BlockingReader reader) throws InterruptedException {
         this.from = from;
-        from.requireAll();
+        from.gaps().refuse(reader, "nothing was changed");
         List<ScannedZnode> znodes = List.copyOf(from.znodes().values());
         for (int begin = 0; begin < znodes.size(); begin += READS_AT_ONCE) {
             List<ScannedZnode> some = znodes.subList(begin, Math.min(znodes.size(), begin + READS_AT_ONCE));

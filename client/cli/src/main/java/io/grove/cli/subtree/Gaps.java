@@ -1,0 +1,128 @@
+package io.grove.cli.subtree;
+
+import io.grove.client.BlockingReader;
+import io.grove.client.GroveException;
+import io.grove.client.GroveException.Facts;
+import io.grove.client.GroveException.Reason;
+import io.grove.client.ListOptions;
+import io.grove.client.PageOptions;
+import io.grove.client.ReadOptions;
+import io.grove.client.ScanOptions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+
+/** The znodes that a scan lacks, with their descendants, because the caller may not read them. */
+public final class Gaps {
+    /** Each name costs a request, so only the first children of the first parents are named. */
+    private static final int NAMED_PARENTS_MAX = 10;
+
+    private static final int NAMES_MAX = 3;
+
+    /** For each parent, the number of its missing children. */
+    private final SortedMap<String, Integer> missing;
+
+    private final boolean hasSeenSystem;
+    private final ReadOptions read;
+
+    Gaps(SortedMap<String, Integer> missing, boolean hasSeenSystem, ReadOptions read) {
+        this.missing = missing;
+        this.hasSeenSystem = hasSeenSystem;
+        this.read = read;
+    }
+
+    /** Scans a subtree only for its gaps, until it ends or the caller stops. A top that does not exist has none. */
+    public static Gaps below(BlockingReader reader, String top, ScanOptions levels, BooleanSupplier isStopped) {
+        ReadOptions read = ReadOptions.session();
+        try (CheckedScan scan = new CheckedScan(reader, top, levels, read)) {
+            while (!isStopped.getAsBoolean() && scan.hasNext()) {
+                scan.next();
+            }
+            return scan.gaps();
+        } catch (GroveException e) {
+            if (e.reason() != Reason.NO_NODE) {
+                throw e;
+            }
+            return new Gaps(new TreeMap<>(), false, read);
+        }
+    }
+
+    /** Whether children of this znode are missing. */
+    boolean isAt(String parent) {
+        return missing.containsKey(parent);
+    }
+
+    /** The same for a command that ignores the znodes of the ensemble itself, which are often closed. */
+    public Gaps outsideTheSystem() {
+        SortedMap<String, Integer> others = new TreeMap<>(missing);
+        others.keySet().removeIf(Subtree::isOfTheSystem);
+        if (!hasSeenSystem) {
+            others.remove("/", 1);
+        }
+        return new Gaps(others, hasSeenSystem, read);
+    }
+
+    /**
+     * One NO_AUTH for each parent of missing znodes.
+     *
+     * @param consequence the end of each message: what the gap means for the result
+     */
+    public List<GroveException> failures(BlockingReader reader, String consequence) throws InterruptedException {
+        List<GroveException> failures = new ArrayList<>();
+        for (Map.Entry<String, Integer> gap : missing.entrySet()) {
+            boolean isNamed = failures.size() < NAMED_PARENTS_MAX;
+            failures.add(failure(gap.getKey(), isNamed ? named(reader, gap.getKey()) : List.of(), "", consequence));
+        }
+        return failures;
+    }
+
+    /** Throws NO_AUTH if anything is missing, with this consequence at the end of the message. */
+    public void refuse(BlockingReader reader, String consequence) throws InterruptedException {
+        if (!missing.isEmpty()) {
+            String others = missing.size() == 1 ? "" : " and children of " + (missing.size() - 1) + " more";
+            throw failure(missing.firstKey(), named(reader, missing.firstKey()), others, consequence);
+        }
+    }
+
+    private GroveException failure(String parent, List<String> named, String others, String consequence) {
+        int count = missing.getOrDefault(parent, 0);
+        String which = named.isEmpty() ? "" : " (" + String.join(", ", named) + (named.size() < count ? ", ...)" : ")");
+        return new GroveException(
+                Reason.NO_AUTH,
+                "you may not read " + count + (count == 1 ? " child of " : " children of ") + parent + which + others
+                        + "; " + consequence,
+                Facts.ofPath(parent));
+    }
+
+    /** The paths of the first missing children. */
+    private List<String> named(BlockingReader reader, String parent) throws InterruptedException {
+        List<String> paths = new ArrayList<>();
+        String after = "";
+        while (paths.size() < Math.min(NAMES_MAX, missing.getOrDefault(parent, 0))) {
+            Optional<String> next = firstClosedChild(reader, parent, after);
+            if (next.isEmpty()) {
+                break;
+            }
+            paths.add(next.get());
+            after = next.get().substring(next.get().lastIndexOf('/') + 1);
+        }
+        return paths;
+    }
+
+    /** A listing with metadata is refused with the path of the first child that the caller may not read. */
+    private Optional<String> firstClosedChild(BlockingReader reader, String parent, String after)
+            throws InterruptedException {
+        ListOptions list = ListOptions.names().between(after, "").withDetail(ListOptions.Detail.STAT);
+        try {
+            reader.childrenPage(parent, new PageOptions(0, "", list, read));
+            return Optional.empty();
+        } catch (GroveException e) {
+            // After any other failure the gap is still reported, without names.
+            return e.path().filter(path -> e.reason() == Reason.NO_AUTH && !path.equals(parent));
+        }
+    }
+}
