@@ -156,7 +156,7 @@ class FullHeapIT {
     }
 
     /** Creates large, tiny or long-named znodes until that is refused, and rewrites one meanwhile and afterwards. */
-    private static String fillAs(LocalEnsemble ensemble, int number) {
+    private static String fillAs(LocalEnsemble ensemble, int number) throws InterruptedException {
         String prefix = "/fill" + number + "/";
         List<Operation> creates = switch (number % 3) {
             case 0 -> List.of(Operation.create(prefix, new byte[LARGE / 2], NEXT));
