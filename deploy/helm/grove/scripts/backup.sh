@@ -1,5 +1,5 @@
 # Takes a backup, reads it back, and deletes old ones: only those of this schedule and of this life of the ensemble, and
-# only after the new one was read. A file that is dated in the future does not count, and stays.
+# only after the new one was read. A file that is damaged or dated in the future does not count, and stays.
 cd "$BACKUP_FOLDER"
 find . -maxdepth 1 -name "$BACKUP_NAME-*.grove.part" -mmin +1440 -delete
 file="$BACKUP_NAME-$(date -u +%Y%m%dT%H%M%SZ).grove"
@@ -13,10 +13,10 @@ ensemble() { sed -n 's/.*, ensemble //p' <<<"$1"; }
 own="$(ensemble "$verdict")"
 count=0
 for old in $(ls -1 "$BACKUP_NAME"-????????T??????Z.grove | sort -r); do
-  if [[ "$old" > "$file" ]] || ((++count <= BACKUPS_KEPT)); then
+  if [[ "$old" > "$file" ]] || ! verdict="$(grove snapshot verify "$old")"; then
     continue
   fi
-  if verdict="$(grove snapshot verify "$old")" && [[ "$(ensemble "$verdict")" == "$own" ]]; then
+  if [[ "$(ensemble "$verdict")" == "$own" ]] && ((++count > BACKUPS_KEPT)); then
     rm -v "$old"
   fi
 done
