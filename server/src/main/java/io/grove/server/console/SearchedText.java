@@ -10,11 +10,27 @@ final class SearchedText {
 
     private final byte[] wanted;
 
+    /** For each length of a partial match, the longest shorter match that ends at the same place. */
+    private final int[] fallback;
+
     SearchedText(String text) {
         wanted = text.getBytes(StandardCharsets.UTF_8);
         for (int i = 0; i < wanted.length; i++) {
             wanted[i] = small(wanted[i]);
         }
+        fallback = new int[wanted.length + 1];
+        for (int i = 1; i < wanted.length; i++) {
+            fallback[i + 1] = matched(fallback[i], wanted[i]);
+        }
+    }
+
+    /** The length of the partial match after one more byte. */
+    private int matched(int before, byte next) {
+        int length = before;
+        while (length > 0 && wanted[length] != next) {
+            length = fallback[length];
+        }
+        return wanted[length] == next ? length + 1 : 0;
     }
 
     private static byte small(byte letter) {
@@ -25,15 +41,13 @@ final class SearchedText {
         return placeIn(ByteString.copyFromUtf8(text)) >= 0;
     }
 
-    /** Where the text begins in some data; -1 if it is not there. */
+    /** Where the text begins in some data; -1 if it is not there. Linear for any text (Knuth, Morris and Pratt). */
     int placeIn(ByteString data) {
-        for (int start = 0; start <= data.size() - wanted.length; start++) {
-            int same = 0;
-            while (same < wanted.length && small(data.byteAt(start + same)) == wanted[same]) {
-                same++;
-            }
+        int same = 0;
+        for (int i = 0; i < data.size(); i++) {
+            same = matched(same, small(data.byteAt(i)));
             if (same == wanted.length) {
-                return start;
+                return i + 1 - same;
             }
         }
         return -1;

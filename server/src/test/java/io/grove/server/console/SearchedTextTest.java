@@ -3,6 +3,7 @@ package io.grove.server.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class SearchedTextTest {
@@ -15,6 +16,19 @@ class SearchedTextTest {
         assertThat(text.placeIn(ByteString.EMPTY)).isEqualTo(-1);
         assertThat(text.placeIn(ByteString.copyFrom(new byte[] {0, -1}).concat(ByteString.copyFromUtf8("ggrün"))))
                 .isEqualTo(3);
+    }
+
+    @Test
+    void findsTheFirstPlaceOfTextsThatRepeatThemselves() {
+        Random random = new Random(1);
+        for (int round = 0; round < 2_000; round++) {
+            String text = Integer.toBinaryString(random.nextInt(256));
+            String data = Long.toBinaryString(random.nextLong());
+
+            assertThat(new SearchedText(text).placeIn(ByteString.copyFromUtf8(data)))
+                    .as("%s in %s", text, data)
+                    .isEqualTo(data.indexOf(text));
+        }
     }
 
     @Test
