@@ -21,7 +21,7 @@ public final class ElementLimit {
     /** The deepest valid request has 7 levels. */
     public static final int DEPTH_MAX = 32;
 
-    private int elements;
+    private long elements;
     private int depth;
 
     /** A request is beyond a limit. */
@@ -45,9 +45,10 @@ public final class ElementLimit {
         }
     }
 
-    /** Counts an element that contains no others. */
-    public void count() {
-        if (++elements > ELEMENTS_MAX) {
+    /** Counts elements that contain no others. */
+    public void count(int more) {
+        elements += more;
+        if (elements > ELEMENTS_MAX) {
             throw new ExceededException(
                     "the request has more than " + ELEMENTS_MAX + " elements", elements, ELEMENTS_MAX);
         }
@@ -55,7 +56,7 @@ public final class ElementLimit {
 
     /** Counts an element that contains all further ones, until {@link #leave}. */
     public void enter() {
-        count();
+        count(1);
         if (++depth > DEPTH_MAX) {
             throw new ExceededException("the request has more than " + DEPTH_MAX + " levels", depth, DEPTH_MAX);
         }

@@ -158,13 +158,13 @@ final class StreamRequests {
             answer(xid, outOfOrder(writeNumber));
             return Optional.empty();
         }
-        long bytes = command.encodedBytesMax();
+        Command sent = refusal == null ? command : new Command.Barrier();
+        long bytes = sent.encodedBytesMax();
         Reply.Refusal overload = overload(writeNumber, bytes);
         if (overload != null) {
             return overloaded(overload, this::endBehindWrites);
         }
         nextWriteNumber = writeNumber + 1;
-        Command sent = refusal == null ? command : new Command.Barrier();
         lane.write(state.current(), writeNumber, connection.caller(), sent, applied -> {
             share.release(bytes);
             if (numbering == Numbering.BY_MEMBER) {

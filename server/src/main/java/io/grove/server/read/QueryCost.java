@@ -17,6 +17,9 @@ public final class QueryCost {
     /** Number of queries in a batch that are estimated one by one; a larger batch gets the highest cost. */
     private static final int BATCH_LOOK_MAX = 100;
 
+    /** Copying this much data into the answer of a batch takes about as long as reading a znode. */
+    private static final int DATA_BYTES_PER_ZNODE = 8 << 10;
+
     private QueryCost() {}
 
     /** The cost of a query on a state. */
@@ -73,6 +76,8 @@ public final class QueryCost {
         long cost = SINGLE;
         for (Query query : batch.queries()) {
             cost += of(state, query, viewer);
+            Znode znode = query instanceof Query.Get get ? readable(state, get, viewer) : null;
+            cost += znode == null ? 0 : znode.dataLength() / DATA_BYTES_PER_ZNODE;
         }
         return cost;
     }

@@ -15,6 +15,9 @@ public final class QueryReader {
     /** Largest size of the answer to a batch: 4 MiB, less some space for the message around it. */
     private static final long BATCH_BYTES_MAX = (4L << 20) - (64 << 10);
 
+    /** The same where the protocol sets no limit: a short request can ask for the same large answer many times. */
+    private static final long ANY_BATCH_BYTES_MAX = 32L << 20;
+
     /** Size of the shortest answer to a query of a batch. */
     private static final long ANSWER_BYTES_MIN = 64;
 
@@ -103,7 +106,7 @@ public final class QueryReader {
         List<Reply> replies = new ArrayList<>(batch.queries().size());
         long bytesLeft = batch.isOneMessage()
                 ? BATCH_BYTES_MAX - ANSWER_BYTES_MIN * batch.queries().size()
-                : Long.MAX_VALUE;
+                : ANY_BATCH_BYTES_MAX;
         for (Query query : batch.queries()) {
             if (bytesLeft >= 0) {
                 Reply reply = read(reading, query);

@@ -12,6 +12,8 @@ import io.grove.server.config.Settings;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.EndpointTls;
 import io.grove.server.endpoint.EventLoops;
+import io.grove.server.endpoint.LargeRequests;
+import io.grove.server.endpoint.Transit;
 import io.grove.server.endpoint.grpc.json.ClientPortPlain;
 import io.grove.server.endpoint.grpc.json.ClientPortTls;
 import io.grove.server.endpoint.grpc.json.JsonCalls;
@@ -43,8 +45,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The gRPC server for clients: the services of {@code grove.v1}, health and reflection. Requests run on gRPC's event
- * loops, because the pipeline never blocks. The frames of session streams are sent there, too; a few separate threads
- * send other late answers.
+ * loops, because the pipeline never blocks; only large ones run elsewhere, see {@link MessageLimits}. The frames of
+ * session streams are sent on the loops, too; a few separate threads send other late answers.
  */
 public final class GrpcEndpoint implements AutoCloseable {
     private static final int DRAIN_THREADS = 2;
@@ -63,6 +65,7 @@ public final class GrpcEndpoint implements AutoCloseable {
     /** Answers heartbeats only, so that nothing delays them. */
     private final Workers lifeExecutor = new Workers("grove-keepalive", 1);
 
+    private final Workers parsers = LargeRequests.threads("grove-parse");
     private final HealthStatusManager health = new HealthStatusManager();
     private final UnaryAnswers calls;
     private final WatchGrpcService watches;
@@ -78,7 +81,7 @@ public final class GrpcEndpoint implements AutoCloseable {
      *
      * @param tls the TLS configuration, which has to be started before the server; null for plain text
      */
-    public GrpcEndpoint(EndpointServices services, String version, @Nullable EndpointTls tls) {
+    public GrpcEndpoint(EndpointServices services, Transit transit, String version, @Nullable EndpointTls tls) {
         this.services = services;
         GroveConfig config = services.config();
         Headers headers = new Headers(config.ensemble(), services.log(), services.core()::staleMs);
@@ -95,24 +98,25 @@ public final class GrpcEndpoint implements AutoCloseable {
                 LateParsing.of(watches),
                 LateParsing.of(cluster));
         callers = new Callers(services.authenticator(), services.audit());
+        MessageLimits messages = new MessageLimits(transit, new LargeRequests(parsers), messageBytesMax(config));
         // The last one sees calls first, and so also those that the others refuse.
         List<ServerInterceptor> interceptors =
-                new ArrayList<>(List.of(callers, new CrashGuard(), limits, new RefusedCalls()));
+                new ArrayList<>(List.of(callers, new CrashGuard(), messages, limits, new RefusedCalls()));
         if (spans != null) {
             interceptors.add(new TracedCalls(spans));
         }
         consoleCalls = json(config, own, interceptors, limits, new PageGuard(List.of(), ""));
         // The console's calls are exempt: their password has passed the guard at the login.
-        interceptors.add(interceptors.indexOf(limits), new PasswordCalls(services, loops::current));
+        interceptors.add(interceptors.indexOf(messages), new PasswordCalls(services, loops::current));
         JsonCalls json = json(config, own, interceptors, limits, PageGuard.of(config));
-        NettyServerBuilder builder = builder(config, credentials(tls, json));
+        NettyServerBuilder builder = builder(config, credentials(tls, json, transit, config));
         interceptors.forEach(builder::intercept);
         own.forEach(builder::addService);
         this.server = loops.serve(builder)
                 .addTransportFilter(limits)
-                .addService(health.getHealthService())
-                .addService(ProtoReflectionServiceV1.newInstance())
-                .addService(olderReflection())
+                .addService(LateParsing.of(health.getHealthService()))
+                .addService(LateParsing.of(ProtoReflectionServiceV1.newInstance()))
+                .addService(LateParsing.of(olderReflection()))
                 .build();
     }
 
@@ -135,9 +139,12 @@ public final class GrpcEndpoint implements AutoCloseable {
                 guard);
     }
 
-    private static ServerCredentials credentials(@Nullable EndpointTls tls, JsonCalls json) {
-        return InternalNettyServerCredentials.create(
-                tls == null ? new ClientPortPlain(json) : new ClientPortTls(tls.context(), json));
+    private static ServerCredentials credentials(
+            @Nullable EndpointTls tls, JsonCalls json, Transit transit, GroveConfig config) {
+        return InternalNettyServerCredentials.create(ArrivingFrames.at(
+                tls == null ? new ClientPortPlain(json) : new ClientPortTls(tls.context(), json),
+                transit,
+                messageBytesMax(config)));
     }
 
     /**
@@ -174,6 +181,7 @@ public final class GrpcEndpoint implements AutoCloseable {
                 .directExecutor()
                 // A fixed window saves the pings with which gRPC measures each new connection.
                 .flowControlWindow(NettyServerBuilder.DEFAULT_FLOW_CONTROL_WINDOW)
+                .decompressorRegistry(RequestBytes.LEFT_COMPRESSED)
                 .maxInboundMessageSize(messageBytesMax(config))
                 // Connections without calls are not limited, see ClientLimits. Clients open new ones when they need
                 // them.
@@ -256,6 +264,7 @@ public final class GrpcEndpoint implements AutoCloseable {
     @Override
     public void close() {
         server.shutdownNow();
+        parsers.close();
         backupWriter.close();
         executor.close();
         lifeExecutor.close();

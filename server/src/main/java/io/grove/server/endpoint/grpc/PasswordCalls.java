@@ -75,7 +75,7 @@ final class PasswordCalls implements ServerInterceptor {
 
     /**
      * A call that waits for its turn. It has requested no message, so only the single one of a JSON call can arrive.
-     * Used by the thread of its connection.
+     * Thread-safe, because {@link MessageLimits} passes a large message on from another thread.
      */
     private static final class Held<T> extends ServerCall.Listener<T> {
         private final boolean keepsEvents;
@@ -88,7 +88,7 @@ final class PasswordCalls implements ServerInterceptor {
             this.keepsEvents = keepsEvents;
         }
 
-        void release(Supplier<ServerCall.Listener<T>> start) {
+        synchronized void release(Supplier<ServerCall.Listener<T>> start) {
             if (!isCancelled) {
                 ServerCall.Listener<T> listener = start.get();
                 started = listener;
@@ -98,7 +98,7 @@ final class PasswordCalls implements ServerInterceptor {
             }
         }
 
-        private void pass(Consumer<ServerCall.Listener<T>> event) {
+        private synchronized void pass(Consumer<ServerCall.Listener<T>> event) {
             if (started != null) {
                 event.accept(started);
             } else if (keepsEvents && !isCancelled) {
@@ -127,7 +127,7 @@ final class PasswordCalls implements ServerInterceptor {
         }
 
         @Override
-        public void onCancel() {
+        public synchronized void onCancel() {
             isCancelled = true;
             events.clear();
             pass(ServerCall.Listener::onCancel);

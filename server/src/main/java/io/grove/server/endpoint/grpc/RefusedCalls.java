@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * unchanged. Requests on a session stream are no calls; their refusals are logged by the stream.
  */
 final class RefusedCalls implements ServerInterceptor {
+    /** Requests are parsed here before {@link MessageLimits} has checked them; larger ones are logged without a path. */
+    private static final int PARSED_BYTES_MAX = 16 << 10;
+
     @Override
     public <T, R> ServerCall.Listener<T> interceptCall(
             ServerCall<T, R> call, Metadata headers, ServerCallHandler<T, R> next) {
@@ -74,7 +77,8 @@ final class RefusedCalls implements ServerInterceptor {
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-            if (getMethodDescriptor().getSchemaDescriptor() instanceof ProtoMethodDescriptorSupplier schema) {
+            if (bytes.length <= PARSED_BYTES_MAX
+                    && getMethodDescriptor().getSchemaDescriptor() instanceof ProtoMethodDescriptorSupplier schema) {
                 try {
                     first = DynamicMessage.parseFrom(
                             schema.getMethodDescriptor().getInputType(), bytes);

@@ -2,6 +2,7 @@ package io.grove.server.endpoint.grpc;
 
 import io.grove.server.metrics.Operation;
 import io.grove.server.pipeline.Request;
+import io.grove.server.session.Reply.Refusal;
 
 /** Converts requests of a session stream from the public protocol. Invalid ones become {@link Request.Malformed}. */
 final class RequestMapping {
@@ -26,6 +27,10 @@ final class RequestMapping {
      * forgotten it.
      */
     private static RefusedException absent(io.grove.api.v1.Request request) {
+        Refusal oversized = OversizedRequests.refusal(request);
+        if (oversized != null) {
+            return new RefusedException(oversized);
+        }
         boolean isUnknown = !request.getUnknownFields().asMap().isEmpty();
         return isUnknown
                 ? RefusedException.unknownOperation()

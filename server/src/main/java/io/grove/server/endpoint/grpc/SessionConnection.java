@@ -23,7 +23,7 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One session stream. gRPC's thread passes the frames in, in order; {@link SessionDrain} sends the outgoing ones. An
+ * One session stream. One thread at a time passes the frames in; {@link SessionDrain} sends the outgoing ones. An
  * invalid frame ends the stream, while an invalid request is answered and affects no other. The pipeline checks that
  * the first frame, and only the first, opens or attaches.
  */

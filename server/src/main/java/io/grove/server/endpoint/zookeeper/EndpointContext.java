@@ -1,6 +1,8 @@
 package io.grove.server.endpoint.zookeeper;
 
 import io.grove.server.endpoint.EndpointServices;
+import io.grove.server.endpoint.LargeRequests;
+import io.grove.server.endpoint.Transit;
 import io.grove.server.time.Workers;
 
 /**
@@ -10,5 +12,13 @@ import io.grove.server.time.Workers;
  * @param connections those that are open
  * @param words answers the questions of monitoring
  * @param wordWorker on this thread, as some of them take their time
+ * @param transit the room for large frames
+ * @param large decodes large requests
  */
-record EndpointContext(EndpointServices services, Connections connections, FourLetterWords words, Workers wordWorker) {}
+record EndpointContext(
+        EndpointServices services,
+        Connections connections,
+        FourLetterWords words,
+        Workers wordWorker,
+        Transit transit,
+        LargeRequests large) {}

@@ -1,5 +1,6 @@
 package io.grove.server.endpoint.zookeeper;
 
+import io.grove.server.endpoint.TransitBytes;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
@@ -11,11 +12,30 @@ final class Frames {
     /** What a client of HTTP/2 begins with: "PRI ". */
     private static final int HTTP_2 = 0x5052_4920;
 
+    /** Smaller frames are neither counted nor decoded on another thread. */
+    static final int LARGE_BYTES = 16 << 10;
+
+    /** The length, the xid and the operation. */
+    private static final int HEAD_BYTES = 3 * Integer.BYTES;
+
+    /** A frame full of short operations or paths takes this many times its size when it is decoded. */
+    private static final int LIST_FACTOR = 8;
+
+    private static final int LIST_BYTES_MAX = 8 << 20;
+
     private final int bytesMax;
+    private final TransitBytes.Holder room;
     private ByteBuf bytes = Unpooled.EMPTY_BUFFER;
 
-    /** With frames of at most so many bytes. */
-    Frames(int bytesMax) {
+    /** The room of the frame that is being read, and that of the frames that were returned. */
+    private long reserved;
+
+    private long held;
+    private boolean isWaitingForRoom;
+
+    /** With frames of at most so many bytes. Large ones are read only when there is room for them. */
+    Frames(int bytesMax, TransitBytes.Holder room) {
+        this.room = room;
         this.bytesMax = bytesMax;
     }
 
@@ -25,7 +45,8 @@ final class Frames {
     }
 
     /** The next four bytes, which stay; null if they have not come yet. */
-    @Nullable Integer peek() {
+    @Nullable
+    Integer peek() {
         return bytes.readableBytes() < Integer.BYTES ? null : Integer.valueOf(bytes.getInt(bytes.readerIndex()));
     }
 
@@ -42,10 +63,12 @@ final class Frames {
                             ? "it speaks gRPC: this is the port for clients of ZooKeeper"
                             : "a frame of " + length + " bytes, allowed are " + bytesMax);
         }
-        if (bytes.readableBytes() < Integer.BYTES + length) {
+        if (!hasRoom(length) || bytes.readableBytes() < Integer.BYTES + length) {
             bytes.discardSomeReadBytes();
             return null;
         }
+        held += reserved;
+        reserved = 0;
         bytes.skipBytes(Integer.BYTES);
         byte[] frame = new byte[length];
         bytes.readBytes(frame);
@@ -53,6 +76,34 @@ final class Frames {
             release();
         }
         return frame;
+    }
+
+    private boolean hasRoom(int length) {
+        if (length < LARGE_BYTES || reserved > 0 || bytes.readableBytes() < HEAD_BYTES) {
+            return true;
+        }
+        OpCode opCode = OpCode.of(bytes.getInt(bytes.readerIndex() + HEAD_BYTES - Integer.BYTES));
+        boolean isList = opCode == OpCode.MULTI
+                || opCode == OpCode.MULTI_READ
+                || opCode == OpCode.SET_WATCHES
+                || opCode == OpCode.SET_WATCHES_2;
+        long needed = isList ? Math.max(length, Math.min(LIST_BYTES_MAX, (long) LIST_FACTOR * length)) : length;
+        isWaitingForRoom = !room.take(needed);
+        reserved = isWaitingForRoom ? 0 : needed;
+        return !isWaitingForRoom;
+    }
+
+    /** Whether {@link #next} has found no room for the next frame, of which nothing more may be read meanwhile. */
+    boolean isWaitingForRoom() {
+        return isWaitingForRoom;
+    }
+
+    /** The pipeline has accepted the requests of all frames so far. */
+    void submitted() {
+        if (held > 0) {
+            room.release(held);
+            held = 0;
+        }
     }
 
     /** How much waits here. */

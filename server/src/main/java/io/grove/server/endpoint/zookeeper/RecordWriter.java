@@ -1,5 +1,6 @@
 package io.grove.server.endpoint.zookeeper;
 
+import io.grove.server.endpoint.TransitBytes;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufOutputStream;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufUtil;
@@ -28,9 +29,11 @@ final class RecordWriter {
 
     private final Channel channel;
     private final Traffic traffic;
+    private final TransitBytes.Holder room;
     private boolean isClosed;
 
-    RecordWriter(Channel channel, Traffic traffic) {
+    RecordWriter(Channel channel, Traffic traffic, TransitBytes.Holder room) {
+        this.room = room;
         this.channel = channel;
         this.traffic = traffic;
     }
@@ -73,9 +76,19 @@ final class RecordWriter {
         return frame;
     }
 
-    /** A frame that is already encoded. */
+    /** A frame that is already encoded. A large one is counted until it is sent; of small ones only few wait. */
     void write(ByteBuf frame) {
-        Future<?> unused = channel.write(frame, channel.voidPromise());
+        int size = frame.readableBytes();
+        if (size <= TransitBytes.SMALL_BYTES) {
+            Future<?> unused = channel.write(frame, channel.voidPromise());
+        } else if (room.force(size)) {
+            Future<?> unused = channel.write(frame).addListener(sent -> room.release(size));
+        } else {
+            frame.release();
+            // At once, so that no later answer takes the place of this one.
+            closeNow();
+            return;
+        }
         traffic.frameSent();
     }
 

@@ -1,24 +1,82 @@
 package io.grove.server.endpoint.zookeeper;
 
+import io.grove.server.endpoint.ElementLimit;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import org.apache.jute.BinaryInputArchive;
+import org.apache.jute.Index;
 import org.apache.jute.InputArchive;
 import org.apache.jute.Record;
+import org.jspecify.annotations.Nullable;
 
 /** Reads jute records out of a frame. */
 final class Records {
+    private static final int NO_LIST = -1;
+
     private Records() {}
 
     /** A frame from its beginning. Nothing in it can be longer than it is, so that no length makes us reserve more. */
     static InputArchive in(byte[] frame) {
-        return new BinaryInputArchive(new DataInputStream(new ByteArrayInputStream(frame)), frame.length, 0);
+        return new Counted(frame);
     }
 
     /** The next record. */
     static <T extends Record> T read(InputArchive in, T record) throws IOException {
         record.deserialize(in, "");
         return record;
+    }
+
+    /** Applies the {@link ElementLimit} to the entries of lists and the operations of a multi. Records do not nest. */
+    private static final class Counted extends BinaryInputArchive {
+        private final ElementLimit limit = new ElementLimit();
+
+        Counted(byte[] frame) {
+            super(new DataInputStream(new ByteArrayInputStream(frame)), frame.length, 0);
+        }
+
+        @Override
+        public @Nullable Index startVector(String tag) throws IOException {
+            int entries = readInt(tag);
+            if (entries == NO_LIST) {
+                return null;
+            }
+            // ZooKeeper reads other negative numbers as an empty list.
+            count(Math.max(0, entries));
+            return new Countdown(entries);
+        }
+
+        /** The header of each operation of a multi has this field. */
+        @Override
+        public boolean readBool(String tag) throws IOException {
+            count(tag.equals("done") ? 1 : 0);
+            return super.readBool(tag);
+        }
+
+        private void count(int elements) throws MalformedException {
+            try {
+                limit.count(elements);
+            } catch (ElementLimit.ExceededException e) {
+                throw new MalformedException(e.refusal().message());
+            }
+        }
+    }
+
+    private static final class Countdown implements Index {
+        private int left;
+
+        Countdown(int entries) {
+            left = entries;
+        }
+
+        @Override
+        public boolean done() {
+            return left <= 0;
+        }
+
+        @Override
+        public void incr() {
+            left--;
+        }
     }
 }

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.apache.jute.InputArchive;
 import org.apache.zookeeper.proto.AuthPacket;
@@ -56,18 +57,33 @@ final class RequestIntake {
     private final Ticker ticker;
     private final boolean isQuotaEnforced;
     private final RecordWriter writer;
+    private final Executor afterDecoding;
     /** The threads that encode long answers look into it, too. */
     private final Map<Long, RequestInProgress> unanswered = new ConcurrentHashMap<>();
     /** Those of them that the member had no room for, in their order. */
     private final ArrayDeque<Throttled> throttled = new ArrayDeque<>();
 
+    private boolean isDecoding;
     private long unansweredBytes;
     private long lastNumber;
     private @Nullable RequestInProgress closing;
 
     private record Throttled(long number, RequestInProgress inProgress, Request request) {}
 
-    RequestIntake(SessionStream stream, EndpointContext endpoint, StreamTimes times, RecordWriter writer) {
+    private record Decoded(RequestInProgress inProgress, Request request) {}
+
+    /**
+     * Creates it.
+     *
+     * @param afterDecoding runs a step on the thread of the connection, and then continues to read
+     */
+    RequestIntake(
+            SessionStream stream,
+            EndpointContext endpoint,
+            StreamTimes times,
+            RecordWriter writer,
+            Executor afterDecoding) {
+        this.afterDecoding = afterDecoding;
         EndpointServices services = endpoint.services();
         this.endpoint = endpoint;
         this.stream = stream;
@@ -82,8 +98,13 @@ final class RequestIntake {
     boolean hasRoom() {
         return unanswered.size() < UNANSWERED_MAX
                 && unansweredBytes < UNANSWERED_BYTES_MAX
-                && throttled.isEmpty()
+                && isSubmitted()
                 && closing == null;
+    }
+
+    /** Whether the pipeline has accepted all requests so far. */
+    boolean isSubmitted() {
+        return !isDecoding && throttled.isEmpty();
     }
 
     int size() {
@@ -144,7 +165,31 @@ final class RequestIntake {
         return TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - inProgress.startNanos());
     }
 
+    /** A large request is decoded on another thread, unless it is only data. Nothing more is taken meanwhile. */
     private void submit(int xid, OpCode opCode, InputArchive in, int bytes) {
+        if (bytes < Frames.LARGE_BYTES || opCode == OpCode.SET_DATA) {
+            Decoded decoded = decode(xid, opCode, in, bytes);
+            submit(decoded.inProgress(), decoded.request());
+            return;
+        }
+        isDecoding = true;
+        endpoint.large().submit(bytes, () -> {
+            Decoded decoded;
+            try {
+                decoded = decode(xid, opCode, in, bytes);
+            } catch (RuntimeException | Error defect) {
+                writer.closeWith("");
+                throw defect;
+            }
+            afterDecoding.execute(() -> {
+                isDecoding = false;
+                submit(decoded.inProgress(), decoded.request());
+            });
+        });
+    }
+
+    /** From any thread. */
+    private Decoded decode(int xid, OpCode opCode, InputArchive in, int bytes) {
         List<OpCode> operations = new ArrayList<>();
         List<String> paths;
         Request request;
@@ -162,13 +207,12 @@ final class RequestIntake {
             request = new Request.Malformed(e.refusal());
         } catch (IOException e) {
             // The frame was whole, so the next request can be read.
-            submit(
+            return new Decoded(
                     inProgress(xid, OpCode.UNREADABLE, List.of(), List.of(), List.of(), bytes),
                     new Request.Malformed(Refusal.badArguments(opCode + " can't be read: " + e)));
-            return;
         }
         List<Command> followUps = QuotaZnodes.implied(request, isQuotaEnforced);
-        submit(inProgress(xid, opCode, paths, operations, followUps, bytes), request);
+        return new Decoded(inProgress(xid, opCode, paths, operations, followUps, bytes), request);
     }
 
     private void authenticate(int xid, AuthPacket packet, int bytes) {
@@ -264,12 +308,14 @@ final class RequestIntake {
     }
 
     /** The request that has ended the session, if any has. */
-    @Nullable RequestInProgress closing() {
+    @Nullable
+    RequestInProgress closing() {
         return closing;
     }
 
     /** The oldest proof of an identity without an answer; it is what a refusal of the whole stream is about. */
-    @Nullable RequestInProgress authenticating() {
+    @Nullable
+    RequestInProgress authenticating() {
         return unanswered.entrySet().stream()
                 .filter(entry -> entry.getValue().opCode() == OpCode.AUTH)
                 .min(Map.Entry.comparingByKey())

@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -72,12 +73,15 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
         this.channel = channel;
         this.traffic = new Traffic(endpoint.connections().traffic());
         this.sinceMs = services.ticker().wallMillis();
-        frames = new Frames(services.config().get(Settings.ZOOKEEPER_REQUEST_BYTES_MAX));
+        frames = new Frames(
+                services.config().get(Settings.ZOOKEEPER_REQUEST_BYTES_MAX),
+                endpoint.transit().requestsOf(channel));
         times = new StreamTimes(services.meters(), services.ticker(), services.audit(), caller);
         drain = new SerialDrain(channel.eventLoop(), this::drain);
         stream = services.core().pipeline().connectUnnumbered(caller, Runnable::run, drain::request, this::encode);
-        RecordWriter writer = new RecordWriter(channel, traffic);
-        requests = new RequestIntake(stream, endpoint, times, writer);
+        RecordWriter writer =
+                new RecordWriter(channel, traffic, endpoint.transit().answersOf(channel));
+        requests = new RequestIntake(stream, endpoint, times, writer, this::afterDecoding);
         answers = new AnswerWriter(stream, requests, times, traffic, writer);
         readOnly = new ReadOnlyService(services, writer, channel.eventLoop(), caller, answers::end);
     }
@@ -85,6 +89,22 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
     /** From any thread. */
     private OutboundFrame encode(OutboundFrame.Answered answer) {
         return requests.encode(answer);
+    }
+
+    /** From any thread. */
+    private void afterDecoding(Runnable submit) {
+        try {
+            channel.eventLoop().execute(() -> {
+                try {
+                    submit.run();
+                    readOn();
+                } catch (RuntimeException | Error defect) {
+                    channel.pipeline().fireExceptionCaught(defect);
+                }
+            });
+        } catch (RejectedExecutionException ended) {
+            // The member stops, and the connection is gone, too.
+        }
     }
 
     /** With TLS the connection is open before. */
@@ -118,6 +138,7 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
         if (!isHandshakeRead && isWord()) {
             return;
         }
+        releaseFrames();
         stream.hold();
         try {
             while (canRead()) {
@@ -127,6 +148,7 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
                 }
                 traffic.frameReceived();
                 take(frame);
+                releaseFrames();
             }
         } catch (IOException malformed) {
             refuse(malformed.toString());
@@ -136,14 +158,20 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
         unanswered = requests.size();
         tryAgainIfThrottled();
         // Before there is a session something is read, though not taken, so that a client which goes is noticed.
-        isHeldBack = !canRead();
+        isHeldBack = !canRead() || frames.isWaitingForRoom();
         channel.config().setAutoRead(!isHeldBack || (isAwaitingSession() && frames.size() < EARLY_BYTES_MAX));
         channel.flush();
     }
 
+    private void releaseFrames() {
+        if (requests.isSubmitted()) {
+            frames.submitted();
+        }
+    }
+
     /** An overloaded member slows its clients down, as a ZooKeeper does: it takes nothing more from them meanwhile. */
     private void tryAgainIfThrottled() {
-        if (requests.isThrottled() && !isTryingAgain && !answers.isEnded()) {
+        if ((requests.isThrottled() || frames.isWaitingForRoom()) && !isTryingAgain && !answers.isEnded()) {
             isTryingAgain = true;
             Future<?> unused = channel.eventLoop().schedule(this::tryAgain, THROTTLED_MS, TimeUnit.MILLISECONDS);
         }
@@ -152,6 +180,10 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
     private void tryAgain() {
         isTryingAgain = false;
         requests.submitThrottled();
+        releaseFrames();
+        if (frames.isWaitingForRoom()) {
+            stream.alive(); // Its pings wait behind that frame.
+        }
         tryAgainIfThrottled();
         if (isHeldBack && canRead()) {
             readOn();

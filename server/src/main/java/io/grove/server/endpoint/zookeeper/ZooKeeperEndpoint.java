@@ -4,6 +4,8 @@ import io.grove.server.config.Settings;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.EndpointTls;
 import io.grove.server.endpoint.EventLoops;
+import io.grove.server.endpoint.LargeRequests;
+import io.grove.server.endpoint.Transit;
 import io.grove.server.time.Workers;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelFuture;
@@ -31,6 +33,7 @@ public final class ZooKeeperEndpoint implements AutoCloseable {
     private final EventLoops loops = new EventLoops();
     private final Connections connections = new Connections();
     private final Workers wordWorker = new Workers("grove-words", 1);
+    private final Workers parsers = LargeRequests.threads("grove-decode");
     private final HttpCommands commands;
     private final EndpointContext endpoint;
     private final List<Channel> listening = new ArrayList<>();
@@ -40,11 +43,17 @@ public final class ZooKeeperEndpoint implements AutoCloseable {
      *
      * @param tls secures its second port; null if there is none
      */
-    public ZooKeeperEndpoint(EndpointServices services, @Nullable EndpointTls tls) {
+    public ZooKeeperEndpoint(EndpointServices services, Transit transit, @Nullable EndpointTls tls) {
         this.services = services;
         this.tls = tls;
         commands = new HttpCommands(services, connections);
-        endpoint = new EndpointContext(services, connections, new FourLetterWords(services, connections), wordWorker);
+        endpoint = new EndpointContext(
+                services,
+                connections,
+                new FourLetterWords(services, connections),
+                wordWorker,
+                transit,
+                new LargeRequests(parsers));
     }
 
     /**
@@ -142,6 +151,7 @@ public final class ZooKeeperEndpoint implements AutoCloseable {
     public void close() {
         drain();
         wordWorker.close();
+        parsers.close();
         loops.close();
     }
 }

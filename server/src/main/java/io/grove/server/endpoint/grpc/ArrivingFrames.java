@@ -1,0 +1,140 @@
+package io.grove.server.endpoint.grpc;
+
+import io.grove.server.endpoint.Transit;
+import io.grove.server.endpoint.TransitBytes;
+import io.grpc.netty.shaded.io.grpc.netty.GrpcHttp2ConnectionHandler;
+import io.grpc.netty.shaded.io.grpc.netty.InternalProtocolNegotiator.ProtocolNegotiator;
+import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
+import io.grpc.netty.shaded.io.netty.buffer.ByteBufUtil;
+import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
+import io.grpc.netty.shaded.io.netty.channel.Channel;
+import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
+import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionAdapter;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Exception;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2FrameListenerDecorator;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Headers;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Stream;
+import io.grpc.netty.shaded.io.netty.util.AsciiString;
+import io.grpc.netty.shaded.io.netty.util.collection.IntObjectHashMap;
+import io.grpc.netty.shaded.io.netty.util.collection.IntObjectMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sees the frames of one connection before gRPC does. gRPC collects any number of incomplete messages and tells no
+ * interceptor of them, so their memory is counted here, by a {@link CallRoom} for each call. For the connection's thread.
+ */
+final class ArrivingFrames extends Http2FrameListenerDecorator {
+    /** Refusals are not subject to flow control: they pile up when a client makes calls and reads nothing. */
+    private static final long UNSENT_BYTES_MAX = 4 << 20;
+
+    /** gRPC calls the interceptors while it reads the headers, and gives them nothing that names the stream. */
+    private static final ThreadLocal<@Nullable CallRoom> BEGINNING = new ThreadLocal<>();
+
+    private final Transit transit;
+    private final int messageBytesMax;
+    private final IntObjectMap<CallRoom> calls = new IntObjectHashMap<>();
+    private @Nullable Holders holders;
+    private boolean isCutOff;
+
+    private record Holders(TransitBytes.Holder requests, TransitBytes.Holder answers) {}
+
+    private ArrivingFrames(GrpcHttp2ConnectionHandler grpc, Transit transit, int messageBytesMax) {
+        super(grpc.decoder().frameListener());
+        this.transit = transit;
+        this.messageBytesMax = messageBytesMax;
+    }
+
+    /** The same port with this listener on each connection, behind those that the port adds. */
+    static ProtocolNegotiator at(ProtocolNegotiator port, Transit transit, int messageBytesMax) {
+        return new ProtocolNegotiator() {
+            @Override
+            public AsciiString scheme() {
+                return port.scheme();
+            }
+
+            @Override
+            public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
+                ArrivingFrames frames = new ArrivingFrames(grpc, transit, messageBytesMax);
+                grpc.decoder().frameListener(frames);
+                grpc.connection().addListener(frames.new Ends());
+                return port.newHandler(grpc);
+            }
+
+            @Override
+            public void close() {
+                port.close();
+            }
+        };
+    }
+
+    /** The room of the call that begins on this thread; null if it does not come through gRPC's transport. */
+    static @Nullable CallRoom beginning() {
+        return BEGINNING.get();
+    }
+
+    @Override
+    public void onHeadersRead(
+            ChannelHandlerContext context,
+            int id,
+            Http2Headers headers,
+            int dependency,
+            short weight,
+            boolean isExclusive,
+            int padding,
+            boolean isEnd)
+            throws Http2Exception {
+        Channel channel = context.channel();
+        if (!isCutOff && channel.bytesBeforeWritable() > UNSENT_BYTES_MAX && channel.isActive()) {
+            isCutOff = true;
+            Transit.cutOff(channel, "the client begins calls and does not read");
+        }
+        if (holders == null) {
+            holders = new Holders(transit.requestsOf(channel), transit.answersOf(channel));
+        }
+        if (!calls.containsKey(id)) {
+            CallRoom call = new CallRoom(transit, holders.requests(), holders.answers(), channel.eventLoop());
+            calls.put(id, call);
+            BEGINNING.set(call);
+        }
+        try {
+            super.onHeadersRead(context, id, headers, dependency, weight, isExclusive, padding, isEnd);
+        } finally {
+            BEGINNING.set(null);
+        }
+    }
+
+    @Override
+    public int onDataRead(ChannelHandlerContext context, int id, ByteBuf data, int padding, boolean isEnd)
+            throws Http2Exception {
+        CallRoom call = calls.get(id);
+        if (call == null) {
+            return super.onDataRead(context, id, data, padding, isEnd);
+        }
+        return switch (call.arrives(data, messageBytesMax)) {
+            case PASSES -> super.onDataRead(context, id, data, padding, isEnd);
+            // A frame that waits would keep the whole buffer into which it was read.
+            case WAITS ->
+                super.onDataRead(context, id, Unpooled.wrappedBuffer(ByteBufUtil.getBytes(data)), padding, isEnd);
+            case DROPPED -> data.readableBytes() + padding;
+        };
+    }
+
+    private final class Ends extends Http2ConnectionAdapter {
+        @Override
+        public void onStreamHalfClosed(Http2Stream stream) {
+            CallRoom call = calls.get(stream.id());
+            if (call != null && stream.state() == Http2Stream.State.HALF_CLOSED_LOCAL) {
+                call.lingers();
+            }
+        }
+
+        @Override
+        public void onStreamClosed(Http2Stream stream) {
+            CallRoom call = calls.remove(stream.id());
+            if (call != null) {
+                call.ended();
+            }
+        }
+    }
+}

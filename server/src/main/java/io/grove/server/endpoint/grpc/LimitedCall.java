@@ -1,0 +1,155 @@
+package io.grove.server.endpoint.grpc;
+
+import com.google.protobuf.MessageLite;
+import io.grove.api.v1.CommitResponse;
+import io.grove.server.endpoint.Overloads;
+import io.grove.server.endpoint.Transit;
+import io.grove.server.endpoint.TransitBytes;
+import io.grove.server.session.Reply.Refusal;
+import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The outgoing side of a call. gRPC keeps any number of answers for a client that does not read, so they are counted
+ * here until they are sent. The call can be refused at any time; what its service sends afterwards is dropped.
+ * Thread-safe.
+ */
+final class LimitedCall<T, R> extends SimpleForwardingServerCall<T, R> {
+    /** Smaller answers are covered by the size of their call, see {@link CallRoom}. */
+    private static final int COUNTED_BYTES_MIN = 512;
+
+    /** Smaller answers are never refused. All answers to writes are smaller, except those to commits. */
+    private static final int REFUSABLE_BYTES_MIN = 16 << 10;
+
+    /** gRPC calls a stream ready as long as less than this waits in it. */
+    private static final int READY_BYTES = 32 << 10;
+
+    private final Transit transit;
+    private final TransitBytes.@Nullable Holder answers;
+    private final boolean isStream;
+
+    // Guarded by this object.
+    private long unsentBytes;
+    private boolean isClosed;
+    private boolean isOver;
+    private boolean isPaused;
+    private int withheld;
+
+    /** Counts the answers for this holder; null if the transport of the call counts them. */
+    LimitedCall(ServerCall<T, R> call, Transit transit, TransitBytes.@Nullable Holder answers) {
+        super(call);
+        this.transit = transit;
+        this.answers = answers;
+        this.isStream = !call.getMethodDescriptor().getType().serverSendsOneMessage();
+    }
+
+    /** Takes no further messages from the transport. */
+    synchronized void pause() {
+        isPaused = true;
+    }
+
+    /** Ends the pause, and takes the messages that the service has requested meanwhile. */
+    void resume() {
+        int messages;
+        synchronized (this) {
+            isPaused = false;
+            messages = withheld;
+            withheld = 0;
+        }
+        if (messages > 0) {
+            super.request(messages);
+        }
+    }
+
+    @Override
+    public void request(int messages) {
+        synchronized (this) {
+            if (isPaused) {
+                withheld += messages;
+                return;
+            }
+        }
+        super.request(messages);
+    }
+
+    @Override
+    public synchronized void sendHeaders(Metadata headers) {
+        if (!isClosed) {
+            super.sendHeaders(headers);
+        }
+    }
+
+    @Override
+    public synchronized void sendMessage(R message) {
+        if (isClosed || isOver) {
+            return;
+        }
+        if (answers == null) {
+            super.sendMessage(message);
+            return;
+        }
+        int size = ((MessageLite) message).getSerializedSize();
+        if (size >= (isStream ? REFUSABLE_BYTES_MIN : COUNTED_BYTES_MIN)) {
+            boolean isRefusable = size >= REFUSABLE_BYTES_MIN && !(message instanceof CommitResponse);
+            if (!(isRefusable ? answers.take(size) : answers.force(size))) {
+                // Without a refusal the connection is closing, and the client must not believe that nothing was done.
+                isClosed = !isRefusable;
+                refuse(transit.answers().refusal());
+                return;
+            }
+            unsentBytes += size;
+        }
+        super.sendMessage(message);
+        if (isStream && isReady()) {
+            release();
+        } else if (isStream && unsentBytes == 0 && answers.force(READY_BYTES)) {
+            unsentBytes = READY_BYTES;
+        }
+    }
+
+    /** The transport may have sent what waited. */
+    synchronized void ready() {
+        if (isStream && unsentBytes > 0 && isReady()) {
+            release();
+        }
+    }
+
+    /** The transport keeps nothing of this call any more. */
+    synchronized void over() {
+        isOver = true;
+        release();
+    }
+
+    private void release() {
+        if (answers != null && unsentBytes > 0) {
+            answers.release(unsentBytes);
+            unsentBytes = 0;
+        }
+    }
+
+    synchronized boolean isClosed() {
+        return isClosed || isOver;
+    }
+
+    /** Ends the call, unless it has ended. */
+    synchronized void refuse(Refusal refusal) {
+        if (!isClosed) {
+            Overloads.count(transit.meters(), refusal);
+            StatusRuntimeException error = ErrorMapping.toException(refusal);
+            close(error.getStatus(), Objects.requireNonNullElseGet(error.getTrailers(), Metadata::new));
+        }
+    }
+
+    @Override
+    public synchronized void close(Status status, Metadata trailers) {
+        if (!isClosed) {
+            isClosed = true;
+            super.close(status, trailers);
+        }
+    }
+}

@@ -1,0 +1,255 @@
+package io.grove.server.endpoint.grpc;
+
+import com.google.protobuf.Descriptors.Descriptor;
+import io.grove.server.endpoint.LargeRequests;
+import io.grove.server.endpoint.Transit;
+import io.grove.server.endpoint.TransitBytes;
+import io.grpc.Context;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.protobuf.ProtoMethodDescriptorSupplier;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks each message before it is parsed ({@link RequestBytes}), and decides which thread parses and submits it: the
+ * event loop if it is light, otherwise {@link LargeRequests}. A call waits meanwhile, so that its service still sees one
+ * event at a time, in order. All services need {@link LateParsing}.
+ */
+final class MessageLimits implements ServerInterceptor {
+    private final Transit transit;
+    private final LargeRequests large;
+    private final int messageBytesMax;
+
+    MessageLimits(Transit transit, LargeRequests large, int messageBytesMax) {
+        this.transit = transit;
+        this.large = large;
+        this.messageBytesMax = messageBytesMax;
+    }
+
+    @Override
+    public <T, R> ServerCall.Listener<T> interceptCall(
+            ServerCall<T, R> call, Metadata headers, ServerCallHandler<T, R> next) {
+        CallRoom room = ArrivingFrames.beginning();
+        LimitedCall<T, R> limited = new LimitedCall<>(call, transit, room == null ? null : room.answers());
+        boolean isStream = !call.getMethodDescriptor().getType().serverSendsOneMessage();
+        if (room != null && !room.begins(isStream, limited::refuse)) {
+            limited.refuse(transit.requests().refusal());
+            return new ServerCall.Listener<>() {};
+        }
+        return new Intake<>(limited, next.startCall(limited, headers), room);
+    }
+
+    /** The incoming side of a call. Thread-safe; the service is never called under its lock. */
+    private final class Intake<T> extends ServerCall.Listener<T> {
+        private final LimitedCall<T, ?> call;
+        private final ServerCall.Listener<T> service;
+        /** Null for a call that does not come through gRPC's transport. */
+        private final @Nullable CallRoom room;
+
+        private final Descriptor type;
+        private final Context context = Context.current();
+
+        /** The work since the event loop has last served others. Used by the transport's thread only. */
+        private int work;
+
+        // Guarded by this object.
+        /** The events that wait; null while the transport's thread passes them on itself. */
+        private @Nullable ArrayDeque<Runnable> backlog;
+        /** The size of a single request that waits for the end of its call's input; 0 if there is none. */
+        private long parkedBytes;
+
+        /** Counts a waiting message of a call without a room. */
+        private TransitBytes.@Nullable Holder ownRoom;
+
+        Intake(LimitedCall<T, ?> call, ServerCall.Listener<T> service, @Nullable CallRoom room) {
+            this.call = call;
+            this.service = service;
+            this.room = room;
+            Object schema = Objects.requireNonNull(call.getMethodDescriptor().getSchemaDescriptor());
+            type = ((ProtoMethodDescriptorSupplier) schema)
+                    .getMethodDescriptor()
+                    .getInputType();
+        }
+
+        @Override
+        public void onMessage(T stream) {
+            RequestBytes message;
+            try {
+                message = new RequestBytes(RequestBytes.copy((InputStream) stream), type, messageBytesMax);
+            } catch (IOException e) {
+                throw new UncheckedIOException("a message in memory cannot be read", e);
+            }
+            if (isQueued(new Message(message))) {
+                return;
+            }
+            RequestBytes.Checked light = message.ifLight();
+            if (light == null) {
+                handOver(message);
+                return;
+            }
+            work += light.work();
+            boolean isTurnOver = work > RequestBytes.LIGHT_FIELDS_MAX && !hasOneRequest();
+            if (isTurnOver && room != null) {
+                work = 0;
+                beginBacklog();
+                room.later(this::drain);
+            }
+            pass(light);
+            submitted(message);
+        }
+
+        private boolean hasOneRequest() {
+            return call.getMethodDescriptor().getType().clientSendsOneMessage();
+        }
+
+        private synchronized void handOver(RequestBytes message) {
+            if (room == null) {
+                ownRoom = transit.requests().open(refusal -> {});
+                if (!ownRoom.take(message.size())) {
+                    call.refuse(transit.requests().refusal());
+                    return;
+                }
+            }
+            beginBacklog().add(new Message(message));
+            if (hasOneRequest()) {
+                // The service does the work for a single request at the end of the input.
+                parkedBytes = message.inflatedSizeMax();
+            } else {
+                large.submit(message.inflatedSizeMax(), this::drain);
+            }
+        }
+
+        private synchronized ArrayDeque<Runnable> beginBacklog() {
+            call.pause();
+            backlog = new ArrayDeque<>();
+            return backlog;
+        }
+
+        private synchronized boolean isQueued(Runnable event) {
+            return backlog != null && backlog.add(event);
+        }
+
+        private void inOrder(Runnable event) {
+            if (!isQueued(event)) {
+                event.run();
+            }
+        }
+
+        private void drain() {
+            Context outer = context.attach();
+            try {
+                for (Runnable event = next(); event != null; event = next()) {
+                    event.run();
+                }
+            } finally {
+                context.detach(outer);
+            }
+            call.resume();
+        }
+
+        private synchronized @Nullable Runnable next() {
+            Runnable event = Objects.requireNonNull(backlog).poll();
+            if (event == null) {
+                backlog = null;
+            }
+            return event;
+        }
+
+        @SuppressWarnings("unchecked") // The requests of all methods are streams, see LateParsing.
+        private void pass(InputStream message) {
+            if (!call.isClosed()) {
+                service.onMessage((T) message);
+            }
+        }
+
+        private void submitted(RequestBytes message) {
+            if (room != null) {
+                room.submitted(message.size());
+            }
+        }
+
+        @Override
+        public void onHalfClose() {
+            inOrder(() -> {
+                if (!call.isClosed()) {
+                    service.onHalfClose();
+                }
+                closeOwnRoom();
+            });
+            long bytes = unpark();
+            if (bytes > 0) {
+                large.submit(bytes, this::drain);
+            }
+        }
+
+        private synchronized long unpark() {
+            long bytes = parkedBytes;
+            parkedBytes = 0;
+            return bytes;
+        }
+
+        private synchronized void closeOwnRoom() {
+            if (ownRoom != null) {
+                ownRoom.close();
+            }
+        }
+
+        @Override
+        public void onReady() {
+            call.ready();
+            inOrder(service::onReady);
+        }
+
+        @Override
+        public void onCancel() {
+            end(service::onCancel);
+        }
+
+        @Override
+        public void onComplete() {
+            end(service::onComplete);
+        }
+
+        /** What waits is dropped at once, because it is no longer counted. */
+        private void end(Runnable event) {
+            call.over();
+            synchronized (this) {
+                closeOwnRoom();
+                if (backlog != null) {
+                    backlog.clear();
+                }
+            }
+            inOrder(event);
+            if (unpark() > 0) {
+                drain();
+            }
+        }
+
+        /** A message that is checked and passed on later. */
+        private final class Message implements Runnable {
+            private final RequestBytes bytes;
+
+            Message(RequestBytes bytes) {
+                this.bytes = bytes;
+            }
+
+            @Override
+            public void run() {
+                try {
+                    pass(bytes.checked());
+                } catch (RefusedException e) {
+                    call.refuse(e.refusal());
+                } finally {
+                    submitted(bytes);
+                }
+            }
+        }
+    }
+}
