@@ -128,6 +128,8 @@ final class MembersPage implements Page {
         json.addProperty("applied_index", Long.toString(status.getAppliedIndex()));
         json.addProperty("lag", Math.max(0, committed - status.getAppliedIndex()));
         json.addProperty("znodes", status.getZnodes());
+        json.addProperty("state_bytes", status.getStateBytes());
+        json.addProperty("state_bytes_max", status.getStateBytesMax());
         json.addProperty("sessions", status.getSessions());
         json.addProperty("connections", status.getConnections());
         json.addProperty("watches", status.getWatches());

@@ -97,6 +97,15 @@ class EnsembleCheckTest {
     }
 
     @Test
+    void theStateIsNearItsLimit() {
+        change(0, status -> status.setStateBytes(799).setStateBytesMax(1_000));
+        assertThat(found()).isEmpty();
+
+        change(0, status -> status.setStateBytes(800));
+        assertThat(found()).containsExactly("warning GroveStateNearLimit");
+    }
+
+    @Test
     void aMemberHasSignsOfTrouble() {
         change(
                 0,

@@ -53,7 +53,8 @@
  *   zxid?: string | number, digest?: string, znodes?: string | number, sessions?: string | number,
  *   connections?: string | number, watches?: string | number, not_ready?: string, uptime_ms?: string | number,
  *   version?: string, feature_level?: number, known_feature_level?: number, voter?: boolean,
- *   lag?: string | number | null, disk_free_bytes?: string | number | null, console?: string | null
+ *   lag?: string | number | null, disk_free_bytes?: string | number | null, console?: string | null,
+ *   state_bytes?: number, state_bytes_max?: number
  * }} Member
  *
  * @typedef {{ severity: string, sentence: string, next?: string }} Finding

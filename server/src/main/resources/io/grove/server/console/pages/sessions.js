@@ -44,7 +44,7 @@ export function SessionsPage({ route }) {
       value.hasMore && h(Notice, null, `These are only the first ${count(sessions.length)} sessions.`),
       h(Filter, {
         route,
-        label: "Filter by client, address, identity, label or number",
+        label: "Filter the sessions",
         shown: shown.length,
         total: sessions.length,
       }),

@@ -61,6 +61,7 @@ function MemberCard({ member }) {
     ["Zxid", known(member.zxid) && String(member.zxid)],
     ["Digest", member.digest],
     ["Znodes", known(member.znodes) && count(member.znodes)],
+    ["Size of the state", stateOf(member)],
     ["Clients here", known(member.connections) && count(member.connections)],
     ["Runs for", known(member.uptime_ms) && duration(Number(member.uptime_ms))],
     ["Version", member.version && versionOf(member)],
@@ -84,6 +85,15 @@ function MemberCard({ member }) {
     ),
     member.console && !isHere && !isAway && h("a", { href: continuedAt(member.console, false) }, "Open its console"),
   );
+}
+
+/**
+ * Members of earlier versions report no limit.
+ *
+ * @param {Member} member
+ */
+function stateOf({ state_bytes: size = 0, state_bytes_max: most = 0 }) {
+  return most > 0 && `${bytes(size)} of ${bytes(most)} (${Math.floor((100 * size) / most)}\u00a0%)`;
 }
 
 /** @param {unknown} value */

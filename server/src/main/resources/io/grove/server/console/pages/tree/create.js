@@ -47,7 +47,7 @@ export function CreateDialog({ parent, onClose }) {
   };
   return h(
     Dialog,
-    { title: `New child of ${visible(parent)}`, onClose },
+    { title: `New child of ${visible(parent)}`, onClose, isWide: true },
     h(
       "label",
       null,
@@ -82,7 +82,7 @@ export function CreateDialog({ parent, onClose }) {
     ),
     fields,
     error && h(Problem, { error, isWrite: true }),
-    acl && h(Command, { command: commandLine("create", ...flags, path, data) }),
+    name && acl && h(Command, { command: commandLine("create", ...flags, path, data) }),
     h(Actions, { action: "Create", isBusy, isDisabled: !name || !acl, onAct: create, onClose }),
   );
 }
