@@ -240,7 +240,7 @@ class ArchitectureTest {
                 .consideringOnlyDependenciesInAnyPackage("io.grove.server..")
                 .withOptionalLayers(true)
                 .layer("ground")
-                .definedBy(server("collection", "config", "time", "metrics", "security"))
+                .definedBy(server("collection", "config", "time", "metrics", "security", "shares"))
                 .layer("tracing")
                 .definedBy(server("tracing"))
                 .layer("watch")
@@ -296,6 +296,7 @@ class ArchitectureTest {
                         "time",
                         "metrics",
                         "security",
+                        "shares",
                         "tracing",
                         "watch",
                         "session",

@@ -1,5 +1,6 @@
 package io.grove.server.admin;
 
+import io.grove.server.endpoint.OpenConnections;
 import io.grove.server.endpoint.grpc.json.Http1Connection;
 import io.grove.server.time.Workers;
 import io.grpc.netty.shaded.io.netty.bootstrap.ServerBootstrap;
@@ -13,9 +14,7 @@ import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
@@ -34,10 +33,6 @@ public final class AdminHttp implements AutoCloseable {
     private static final String JSON = "application/json";
     private static final String COMMANDS = "/commands/";
     private static final long REQUEST_MS = 10_000;
-    /**
-     * Beyond this number the oldest connection is closed, so that a probe can always connect, however many idle
-     * connections there are.
-     */
     private static final int CONNECTIONS_MAX = 1_000;
 
     private static final long CLOSE_MS = 500;
@@ -54,8 +49,7 @@ public final class AdminHttp implements AutoCloseable {
     private final long requestMs;
     private final Channel listening;
 
-    /** The open connections, oldest first. Used by the loop's thread only. */
-    private final Set<Channel> connections = new LinkedHashSet<>();
+    private final OpenConnections connections = new OpenConnections(CONNECTIONS_MAX);
 
     private AdminHttp(InetSocketAddress address, AdminPages asked, AdminGuard guard, long requestMs)
             throws IOException {
@@ -123,15 +117,9 @@ public final class AdminHttp implements AutoCloseable {
     }
 
     private void serve(Channel channel) {
-        if (connections.size() >= CONNECTIONS_MAX) {
-            end(connections.iterator().next());
-        }
         connections.add(channel);
         Future<?> limit = channel.eventLoop().schedule(() -> end(channel), requestMs, TimeUnit.MILLISECONDS);
-        Future<?> unused = channel.closeFuture().addListener(closed -> {
-            limit.cancel(false);
-            connections.remove(channel);
-        });
+        Future<?> unused = channel.closeFuture().addListener(closed -> limit.cancel(false));
         guard.secure(channel.pipeline());
         Http1Connection.addAfter(
                 channel.pipeline(),

@@ -2,6 +2,8 @@ package io.grove.server.audit;
 
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
+import io.grove.server.shares.FairWork;
+import io.grove.server.shares.Owner;
 import io.grove.server.time.Scheduler;
 import io.grove.server.time.Ticker;
 import java.io.IOException;
@@ -11,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +37,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class AuditLog implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AuditLog.class);
+    private static final int SEARCHES_MAX = 16;
     private static final int QUEUE_RECORDS = 50_000;
     private static final long QUEUE_CHARS = 16 << 20;
     private static final int BATCH = 500;
@@ -52,7 +56,7 @@ public final class AuditLog implements AutoCloseable {
     private final AuditSearch search;
     private final AuditQueue queue = new AuditQueue(QUEUE_RECORDS, QUEUE_CHARS);
     private final Executor writer;
-    private final Executor searches;
+    private final FairWork searches;
     private final AtomicBoolean isBusy = new AtomicBoolean();
     private final AtomicBoolean isPlanned = new AtomicBoolean();
     private volatile @Nullable Scheduler timer;
@@ -103,7 +107,12 @@ public final class AuditLog implements AutoCloseable {
             Executor writer,
             Executor searches) {
         this.writer = writer;
-        this.searches = searches;
+        this.searches = new FairWork(
+                searches,
+                1,
+                SEARCHES_MAX,
+                () -> new RejectedExecutionException(
+                        SEARCHES_MAX + " searches wait at this member, and this client is among those with most"));
         this.member = member;
         this.folder = folder;
         this.isEnabled = isEnabled;
@@ -231,24 +240,24 @@ public final class AuditLog implements AutoCloseable {
 
     /**
      * Finds records, with all that were added before, unless the disk is slow. Fails with {@link UncheckedIOException}
-     * when the files cannot be read.
+     * when the files cannot be read, and with {@link RejectedExecutionException} when too many searches wait.
      */
-    public CompletableFuture<AuditPage> find(AuditQuery query) {
+    public CompletableFuture<AuditPage> find(Owner owner, AuditQuery query) {
+        return searches.submit(owner, () -> page(query));
+    }
+
+    private AuditPage page(AuditQuery query) {
         CompletableFuture<Void> written = new CompletableFuture<>();
         writer.execute(() -> {
             write();
             written.complete(null);
         });
-        return written.completeOnTimeout(null, CLOSE_MS, TimeUnit.MILLISECONDS)
-                .thenApplyAsync(
-                        unused -> {
-                            try {
-                                return search.page(query);
-                            } catch (IOException e) {
-                                throw new UncheckedIOException(e);
-                            }
-                        },
-                        searches);
+        written.completeOnTimeout(null, CLOSE_MS, TimeUnit.MILLISECONDS).join();
+        try {
+            return search.page(query);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Writes what waits, within a second. */

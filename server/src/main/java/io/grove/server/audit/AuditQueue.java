@@ -1,19 +1,22 @@
 package io.grove.server.audit;
 
+import io.grove.server.shares.Owner;
+import io.grove.server.shares.Usage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * Records that are not on disk yet. When there is no room, a record is counted and forgotten, so that nobody who adds
- * one ever waits. Thread-safe; its lock is a leaf.
+ * one ever waits. The last of the room is kept for clients with few records. Thread-safe; its lock is a leaf.
  */
 final class AuditQueue {
     private final int recordsMax;
     private final long charsMax;
 
     private final ArrayDeque<AuditRecord> records = new ArrayDeque<>();
-    private long chars;
+    private final Usage counts = new Usage();
+    private final Usage chars = new Usage();
     private long lost;
 
     /**
@@ -28,12 +31,19 @@ final class AuditQueue {
 
     synchronized void add(AuditRecord record) {
         long length = chars(record);
-        if (records.size() >= recordsMax || chars + length > charsMax) {
+        Owner owner = owner(record);
+        if (!counts.allowsNearlyAll(owner, 1, recordsMax - counts.total())
+                || !chars.allowsNearlyAll(owner, length, charsMax - chars.total())) {
             lost++;
         } else {
             records.addLast(record);
-            chars += length;
+            counts.add(owner, 1);
+            chars.add(owner, length);
         }
+    }
+
+    private static Owner owner(AuditRecord record) {
+        return Owner.of(record.client().caller(), Owner.ANY_CONNECTION);
     }
 
     /** Counts a record that is not even added. */
@@ -66,7 +76,10 @@ final class AuditQueue {
     /** Removes the oldest records. */
     synchronized void remove(int count) {
         for (int i = 0; i < count; i++) {
-            chars -= chars(records.removeFirst());
+            AuditRecord record = records.removeFirst();
+            Owner owner = owner(record);
+            counts.add(owner, -1);
+            chars.add(owner, -chars(record));
         }
     }
 

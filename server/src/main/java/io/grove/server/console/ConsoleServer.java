@@ -4,6 +4,7 @@ import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.EndpointTls;
+import io.grove.server.endpoint.OpenConnections;
 import io.grove.server.endpoint.grpc.GrpcEndpoint;
 import io.grove.server.endpoint.grpc.json.Http1Connection;
 import io.grove.server.metrics.LoadHistory;
@@ -20,8 +21,6 @@ import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.LinkedHashSet;
-import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  * them.
  */
 public final class ConsoleServer implements AutoCloseable {
-    /** Beyond this number the oldest connection is closed, so that a browser can always connect. */
     private static final int CONNECTIONS_MAX = 1_000;
 
     private static final int THREADS = 2;
@@ -44,8 +42,7 @@ public final class ConsoleServer implements AutoCloseable {
     private final EventLoopGroup loops = new MultiThreadIoEventLoopGroup(
             THREADS, new DefaultThreadFactory("grove-console-io", true), NioIoHandler.newFactory());
 
-    /** Oldest first. Guarded by itself. */
-    private final Set<Channel> connections = new LinkedHashSet<>();
+    private final OpenConnections connections = new OpenConnections(CONNECTIONS_MAX);
 
     /**
      * Creates it; no port is bound yet.
@@ -75,7 +72,7 @@ public final class ConsoleServer implements AutoCloseable {
                 .childHandler(new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(Channel channel) {
-                        count(channel);
+                        connections.add(channel);
                         if (tls == null) {
                             String here = channel.pipeline().context(this).name();
                             Http1Connection.addAfter(channel.pipeline(), here, service);
@@ -92,25 +89,6 @@ public final class ConsoleServer implements AutoCloseable {
         LoadHistory history = services.meters().history();
         history.start(services.ticker().nanos());
         services.scheduler().repeat(() -> history.sample(services.ticker().nanos()), LoadHistory.PERIOD_MS);
-    }
-
-    private void count(Channel channel) {
-        Channel oldest = null;
-        synchronized (connections) {
-            if (connections.size() >= CONNECTIONS_MAX) {
-                oldest = connections.iterator().next();
-                connections.remove(oldest);
-            }
-            connections.add(channel);
-        }
-        if (oldest != null) {
-            Future<?> unused = oldest.close();
-        }
-        Future<?> unused = channel.closeFuture().addListener(closed -> {
-            synchronized (connections) {
-                connections.remove(channel);
-            }
-        });
     }
 
     @Override

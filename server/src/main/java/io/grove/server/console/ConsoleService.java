@@ -15,21 +15,26 @@ import io.grove.server.endpoint.grpc.json.Refused;
 import io.grove.server.members.MemberAdministration;
 import io.grove.server.peer.PeerCalls;
 import io.grove.server.pipeline.MemberCore;
+import io.grove.server.shares.FairWork;
 import io.grove.server.time.Workers;
 import io.grpc.Attributes;
 import io.grpc.netty.shaded.io.netty.channel.EventLoop;
 import java.util.Map;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Leads each request to its page, or to the services for clients. */
 final class ConsoleService implements HttpService, AutoCloseable {
+    private static final int THREADS = 2;
+    private static final int WAITING_PAGES_MAX = 200;
+
     private final JsonCalls calls;
     private final Refusals refusals;
     private final Entrance entrance;
     private final CallGate gate;
-    private final Workers workers = new Workers("grove-console", 2);
+    private final Workers workers = new Workers("grove-console", THREADS);
     private final SearchPage search;
     private final Route assets;
     private final Map<String, Route> routes;
@@ -45,7 +50,8 @@ final class ConsoleService implements HttpService, AutoCloseable {
         gate = new CallGate(config.get(Settings.CONSOLE_READ_ONLY));
         assets = new Route(Route.GET, true, new Assets(workers, refusals, () -> consoles(services.members(), scheme)));
         LoginPage login = new LoginPage(services, logins, entrance, refusals, members);
-        LivePlaces places = new LivePlaces(refusals);
+        LivePlaces places = new LivePlaces();
+        FairWork pages = new FairWork(workers, THREADS, WAITING_PAGES_MAX, ConsoleService::tooManyPages);
         search = new SearchPage(calls, members, refusals, places);
         MemberCore core = services.core();
         boolean isAudited = config.get(Settings.AUDIT_ENABLED);
@@ -58,18 +64,23 @@ final class ConsoleService implements HttpService, AutoCloseable {
                 read("api/watch", new WatchPage(calls, members, refusals, places)),
                 read("api/search", search),
                 read("api/load", new LoadPage(services.meters().history())),
-                read("api/locks", new LocksPage(members, core, refusals, places, workers)),
+                read("api/locks", new LocksPage(members, core, refusals, pages)),
                 read("api/sessions", new SessionsPage(services, members, peers, refusals)),
                 read("api/members", new MembersPage(services.members(), clients, peers, refusals, scheme)),
                 read(
                         "api/audit",
                         new AuditPage(core, services.members(), members, clients, peers, refusals, isAudited)),
-                read("api/history", new HistoryPage(core, members, refusals, workers)));
+                read("api/history", new HistoryPage(core, members, refusals, pages)));
     }
 
     /** A page that only reads, and that needs a login where the console is closed. */
     private static Map.Entry<String, Route> read(String path, Page page) {
         return Map.entry(path, new Route(Route.GET, false, page));
+    }
+
+    private static RuntimeException tooManyPages() {
+        return new RejectedExecutionException(WAITING_PAGES_MAX
+                + " pages of locks and history wait at this member, and this client is among those with most");
     }
 
     /** Where the consoles of all members may be, as sources of a policy. When one has gone, its page looks there. */

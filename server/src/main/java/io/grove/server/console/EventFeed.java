@@ -41,11 +41,6 @@ final class EventFeed {
         return stream == null ? !isBegun : stream.isReady();
     }
 
-    /** Whether an event was sent, so that it is too late for another answer. */
-    synchronized boolean isBegun() {
-        return isBegun;
-    }
-
     /**
      * Sends an event.
      *
@@ -60,6 +55,9 @@ final class EventFeed {
 
     private void send(ByteString event) {
         synchronized (this) {
+            if (isEnded) {
+                return;
+            }
             if (stream != null) {
                 stream.send(event);
                 return;
@@ -88,6 +86,22 @@ final class EventFeed {
         opened.onReady(onReady);
         opened.onEnd(onEnd);
         onReady.run();
+    }
+
+    /** Ends with a refusal: as the whole answer if no event was sent, otherwise as the last event. */
+    void refuse(HttpAnswer refusal) {
+        synchronized (this) {
+            if (isEnded) {
+                return;
+            }
+            if (isBegun) {
+                send("refused", "", refusal.body());
+                end();
+                return;
+            }
+            isEnded = true;
+        }
+        receiver.accept(refusal);
     }
 
     /** No event follows. */

@@ -7,12 +7,11 @@ import io.grove.server.endpoint.grpc.json.HttpAnswer;
 import io.grove.server.pipeline.MemberCore;
 import io.grove.server.read.PastValues;
 import io.grove.server.read.PastValues.Past;
+import io.grove.server.shares.FairWork;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
 import java.util.Base64;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /** {@code api/history}: the values that a znode had in the states which the member still keeps, newest first. */
@@ -23,9 +22,9 @@ final class HistoryPage implements Page {
     private final MemberCore core;
     private final MemberCalls members;
     private final Refusals refusals;
-    private final Executor workers;
+    private final FairWork workers;
 
-    HistoryPage(MemberCore core, MemberCalls members, Refusals refusals, Executor workers) {
+    HistoryPage(MemberCore core, MemberCalls members, Refusals refusals, FairWork workers) {
         this.core = core;
         this.members = members;
         this.refusals = refusals;
@@ -42,9 +41,9 @@ final class HistoryPage implements Page {
             return;
         }
         refusals.deliver(
-                CompletableFuture.supplyAsync(
-                        () -> Answers.json(json(PastValues.of(core.recentStates(), path, members.viewer(visit)))),
-                        workers),
+                workers.submit(
+                        visit.owner(),
+                        () -> Answers.json(json(PastValues.of(core.recentStates(), path, members.viewer(visit))))),
                 visit,
                 receiver);
     }

@@ -12,11 +12,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Passes the answers of a call on to a browser, as long as it reads them, and ends the call when it has gone. */
-final class LiveCall implements MemberStream.Receiver {
+final class LiveCall implements MemberStream.Receiver, LivePlaces.Holder {
     private final JsonCalls calls;
     private final Visit visit;
-    private final Consumer<HttpAnswer> receiver;
-    private final Runnable place;
+    private final LivePlaces places;
     private final Translation translation;
     private final EventFeed feed;
     private volatile @Nullable MemberStream<?, ?> stream;
@@ -25,6 +24,9 @@ final class LiveCall implements MemberStream.Receiver {
     interface Translation {
         /** Whether it can take another answer; {@link LiveCall#resume} says when it can again. */
         boolean isReady();
+
+        /** Whether the browser can continue later where the events end. */
+        boolean isResumable();
 
         void received(Message message, LiveCall call);
 
@@ -36,20 +38,20 @@ final class LiveCall implements MemberStream.Receiver {
      * Creates it.
      *
      * @param calls makes refusals readable
-     * @param place is given back at the end
      */
-    LiveCall(JsonCalls calls, Visit visit, Consumer<HttpAnswer> receiver, Runnable place, Translation translation) {
+    LiveCall(JsonCalls calls, Visit visit, Consumer<HttpAnswer> receiver, LivePlaces places, Translation translation) {
         this.calls = calls;
         this.visit = visit;
-        this.receiver = receiver;
-        this.place = place;
+        this.places = places;
         this.translation = translation;
         feed = new EventFeed(receiver, this::resume, this::stop);
     }
 
-    /** Begins, on the thread of the connection, where the first answer comes after this. */
+    /** Begins if it gets a place, on the thread of the connection, where the first answer comes after this. */
     void begin(MemberCalls members, String method, Message request) {
-        stream = members.stream(visit, method, request, this);
+        if (places.take(visit.owner(), this)) {
+            stream = members.stream(visit, method, request, this);
+        }
     }
 
     /** Sends an event, see {@link EventFeed#send}. */
@@ -69,8 +71,28 @@ final class LiveCall implements MemberStream.Receiver {
 
     /** The browser has gone, or has all that it needs. */
     void stop() {
-        Objects.requireNonNull(stream).cancel();
-        place.run();
+        MemberStream<?, ?> begun = stream;
+        if (begun != null) {
+            begun.cancel();
+        }
+        places.release(this);
+    }
+
+    @Override
+    public boolean isResumable() {
+        return translation.isResumable();
+    }
+
+    @Override
+    public void giveWay() {
+        visit.later(() -> {
+            stop();
+            feed.refuse(new Refusals(calls)
+                    .busy(
+                            visit.question(),
+                            "this member's console has " + LivePlaces.MAX
+                                    + " live pages and searches, and this client is among those with most"));
+        });
     }
 
     @Override
@@ -89,13 +111,7 @@ final class LiveCall implements MemberStream.Receiver {
             translation.completed(this);
             return;
         }
-        HttpAnswer refusal = calls.failure(visit.question(), status, trailers);
-        if (feed.isBegun()) {
-            feed.send("refused", "", refusal.body());
-            feed.end();
-        } else {
-            place.run();
-            receiver.accept(refusal);
-        }
+        places.release(this);
+        feed.refuse(calls.failure(visit.question(), status, trailers));
     }
 }

@@ -1,40 +1,43 @@
 package io.grove.server.console;
 
-import io.grove.server.endpoint.grpc.json.HttpAnswer;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
+import io.grove.server.shares.Owner;
+import io.grove.server.shares.Shares;
 import org.jspecify.annotations.Nullable;
 
-/** Limits the answers that last: live changes and searches. Thread-safe. */
+/**
+ * Limits the answers that last: live changes and searches. When all places are taken, an answer of the largest holder
+ * ends. Thread-safe.
+ */
 final class LivePlaces {
-    private static final int MAX = 200;
-    private static final int UNAVAILABLE = 503;
-    private static final int RETRY_SECONDS = 5;
+    static final int MAX = 200;
 
-    private final Refusals refusals;
-    private final AtomicInteger taken = new AtomicInteger();
+    /** Guarded by this object. */
+    private final Shares<Holder> places = new Shares<>(MAX, Holder::isResumable);
 
-    LivePlaces(Refusals refusals) {
-        this.refusals = refusals;
+    /** An answer that lasts. */
+    interface Holder {
+        /** Whether the browser can continue later without a loss. */
+        boolean isResumable();
+
+        /** Ends the answer with OVERLOADED. Called on any thread. */
+        void giveWay();
     }
 
-    /** Takes a place, and returns what gives it back, once; null after it has refused the request. */
-    @Nullable Runnable take(Visit visit, Consumer<HttpAnswer> receiver) {
-        if (taken.incrementAndGet() > MAX) {
-            taken.decrementAndGet();
-            receiver.accept(refusals.overloaded(
-                    visit.question(),
-                    UNAVAILABLE,
-                    RETRY_SECONDS,
-                    "this member's console has " + MAX + " live pages and searches, as many as it may"));
-            return null;
+    /** Gives a place to an answer, or makes it give way at once and returns false. */
+    boolean take(Owner owner, Holder holder) {
+        Holder loser = add(owner, holder);
+        if (loser != null) {
+            loser.giveWay();
         }
-        AtomicBoolean isHeld = new AtomicBoolean(true);
-        return () -> {
-            if (isHeld.compareAndSet(true, false)) {
-                taken.decrementAndGet();
-            }
-        };
+        return !holder.equals(loser);
+    }
+
+    private synchronized @Nullable Holder add(Owner owner, Holder holder) {
+        return places.add(owner, holder);
+    }
+
+    /** Frees the place of an answer. May be called repeatedly. */
+    synchronized void release(Holder holder) {
+        places.remove(holder);
     }
 }

@@ -11,6 +11,7 @@ import io.grove.server.endpoint.grpc.json.HttpAnswer;
 import io.grove.server.pipeline.MemberCore;
 import io.grove.server.read.Viewer;
 import io.grove.server.read.VisibleEphemerals;
+import io.grove.server.shares.FairWork;
 import io.grove.session.Session;
 import io.grove.session.SessionTable;
 import io.grove.tree.SessionId;
@@ -21,8 +22,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /** {@code api/locks}: who holds the locks and leads at and below a path, and who waits, in their order. */
@@ -33,14 +32,12 @@ final class LocksPage implements Page {
     private final MemberCalls members;
     private final MemberCore core;
     private final Refusals refusals;
-    private final LivePlaces places;
-    private final Executor workers;
+    private final FairWork workers;
 
-    LocksPage(MemberCalls members, MemberCore core, Refusals refusals, LivePlaces places, Executor workers) {
+    LocksPage(MemberCalls members, MemberCore core, Refusals refusals, FairWork workers) {
         this.members = members;
         this.core = core;
         this.refusals = refusals;
-        this.places = places;
         this.workers = workers;
     }
 
@@ -53,14 +50,8 @@ final class LocksPage implements Page {
             receiver.accept(refusals.badArguments(visit.question(), String.valueOf(e.getMessage())));
             return;
         }
-        Runnable place = places.take(visit, receiver);
-        if (place != null) {
-            refusals.deliver(
-                    CompletableFuture.supplyAsync(() -> Answers.json(locks(top, members.viewer(visit))), workers)
-                            .whenComplete((answer, failure) -> place.run()),
-                    visit,
-                    receiver);
-        }
+        refusals.deliver(
+                workers.submit(visit.owner(), () -> Answers.json(locks(top, members.viewer(visit)))), visit, receiver);
     }
 
     private JsonArray locks(ZnodePath top, Viewer viewer) {

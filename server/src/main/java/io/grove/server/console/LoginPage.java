@@ -129,7 +129,7 @@ final class LoginPage implements Page {
             logins.end(old);
         }
         HttpAnswer answer = Answers.nothing();
-        Login login = logins.begin(user, authorization, isSuper);
+        Login login = logins.begin(visit.address(), user, authorization, isSuper);
         answer.headers().put("set-cookie", entrance.cookie(login, visit.isEncrypted()));
         answer.headers().put(Entrance.TOKEN, login.token());
         return answer;

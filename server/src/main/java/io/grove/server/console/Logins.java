@@ -1,17 +1,18 @@
 package io.grove.server.console;
 
 import io.grove.server.security.SessionSecret;
+import io.grove.server.shares.Owner;
+import io.grove.server.shares.Shares;
 import io.grove.server.time.Ticker;
 import java.util.Base64;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The users that are logged in at this member, in memory only. The least recently used login ends when there are too
- * many. Thread-safe.
+ * The users that are logged in at this member, in memory only. When there are too many, a login of the largest
+ * holder ends. Thread-safe.
  */
 final class Logins {
     static final int MAX = 1_000;
@@ -22,10 +23,12 @@ final class Logins {
     /** The token of all users that are not logged in. Other pages can't read it. */
     private final String anonymousToken = secret();
 
-    /** Least recently used first. Guarded by this object. */
-    private final Map<String, Used> byId = new LinkedHashMap<>(16, 0.75f, true);
+    // Guarded by this object.
+    private final Map<String, Used> byId = new HashMap<>();
+    private final Shares<String> places = new Shares<>(MAX, this::isUnused);
+    private String newestId = "";
 
-    private record Used(Login login, long nanos) {}
+    private record Used(Login login, long nanos, boolean wasFound) {}
 
     Logins(Ticker ticker) {
         this.ticker = ticker;
@@ -35,15 +38,24 @@ final class Logins {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(SessionSecret.create());
     }
 
-    synchronized Login begin(String user, String authorization, boolean isSuper) {
+    /** Logs in a user who comes from an address. */
+    synchronized Login begin(String address, String user, String authorization, boolean isSuper) {
         Login login = new Login(secret(), user, authorization, isSuper, secret());
-        byId.put(login.id(), new Used(login, ticker.nanos()));
-        if (byId.size() > MAX) {
-            Iterator<String> ids = byId.keySet().iterator();
-            ids.next();
-            ids.remove();
+        byId.put(login.id(), new Used(login, ticker.nanos(), false));
+        newestId = login.id();
+        // Only the superuser's password is checked, so invented users at the same address must not count against it.
+        Owner owner = new Owner(isSuper ? "superuser at " + address : address, user, Owner.ANY_CONNECTION);
+        String loser = places.add(owner, login.id());
+        if (loser != null) {
+            byId.remove(loser);
         }
         return login;
+    }
+
+    /** Whether an earlier login was never used, or has expired. The newest one always gets a place. */
+    private boolean isUnused(String id) {
+        Used used = byId.get(id);
+        return used != null && !id.equals(newestId) && (!used.wasFound() || ticker.nanos() - used.nanos() > IDLE_NANOS);
     }
 
     /** The login with this id and token; null if there is none, or if it was not used for a long time. */
@@ -54,15 +66,17 @@ final class Logins {
         }
         long now = ticker.nanos();
         if (now - used.nanos() > IDLE_NANOS) {
-            byId.remove(used.login().id());
+            end(used.login());
             return null;
         }
-        byId.put(used.login().id(), new Used(used.login(), now));
+        byId.put(used.login().id(), new Used(used.login(), now, true));
+        places.use(used.login().id());
         return used.login();
     }
 
     synchronized void end(Login login) {
         byId.remove(login.id());
+        places.remove(login.id());
     }
 
     /** What a POST has to send in its header. */

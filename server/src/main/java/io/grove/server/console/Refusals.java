@@ -9,6 +9,7 @@ import io.grpc.Status.Code;
 import io.grpc.StatusRuntimeException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,6 +18,7 @@ import org.slf4j.LoggerFactory;
 final class Refusals {
     private static final Logger LOG = LoggerFactory.getLogger(Refusals.class);
     private static final String AUTH_FAILED = "AUTH_FAILED";
+    private static final int BUSY_SECONDS = 5;
 
     private final JsonCalls calls;
 
@@ -89,6 +91,11 @@ final class Refusals {
         return answer;
     }
 
+    /** A pool of the console is full. */
+    HttpAnswer busy(HttpQuestion question, String message) {
+        return overloaded(question, 503, BUSY_SECONDS, message);
+    }
+
     HttpAnswer defect(HttpQuestion question) {
         return calls.refused(question, 500, Code.INTERNAL, "INTERNAL", "a defect of the member, which has logged it");
     }
@@ -108,6 +115,9 @@ final class Refusals {
         if (cause instanceof StatusRuntimeException refusal) {
             Metadata trailers = refusal.getTrailers();
             return calls.failure(question, refusal.getStatus(), trailers == null ? new Metadata() : trailers);
+        }
+        if (cause instanceof RejectedExecutionException full) {
+            return busy(question, String.valueOf(full.getMessage()));
         }
         LOG.error("event=defect what=console_page page={}", question.call(), cause);
         return defect(question);

@@ -38,6 +38,11 @@ final class Search implements LiveCall.Translation {
     }
 
     @Override
+    public boolean isResumable() {
+        return false;
+    }
+
+    @Override
     public void received(Message message, LiveCall call) {
         isBusy = true;
         worker.execute(() -> {

@@ -47,17 +47,10 @@ final class SearchPage implements Page, AutoCloseable {
         } else if (!limit.matches("[1-9][0-9]{0,4}") || Integer.parseInt(limit) > MATCHES_MAX) {
             refuse(visit, receiver, "limit is 1 to " + MATCHES_MAX);
         } else {
-            Runnable place = places.take(visit, receiver);
-            if (place != null) {
-                Search search = new Search(
-                        new SearchedText(text),
-                        in.contains("path"),
-                        in.contains("data"),
-                        Integer.parseInt(limit),
-                        worker);
-                new LiveCall(calls, visit, receiver, place, search)
-                        .begin(members, "grove.v1.TreeService/Scan", request(visit, in.contains("data")));
-            }
+            Search search = new Search(
+                    new SearchedText(text), in.contains("path"), in.contains("data"), Integer.parseInt(limit), worker);
+            new LiveCall(calls, visit, receiver, places, search)
+                    .begin(members, "grove.v1.TreeService/Scan", request(visit, in.contains("data")));
         }
     }
 

@@ -1,12 +1,14 @@
 package io.grove.server.console;
 
 import io.grove.server.endpoint.grpc.json.HttpQuestion;
+import io.grove.server.shares.Owner;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.netty.shaded.io.netty.channel.EventLoop;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.QueryStringDecoder;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +54,14 @@ record Visit(
                         && remote.getAddress() != null
                 ? remote.getAddress().getHostAddress()
                 : "";
+    }
+
+    /** The owner of what this request holds. */
+    Owner owner() {
+        return new Owner(
+                address(),
+                login == null ? "" : login.user(),
+                Objects.requireNonNullElse(connection.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR), Owner.ANY_CONNECTION));
     }
 
     /** Whether the browser speaks TLS with this member, or with a proxy that says so. */

@@ -38,11 +38,8 @@ final class WatchPage implements Page, LiveCall.Translation {
             receiver.accept(refusals.badArguments(visit.question(), "'" + after + "' is no zxid"));
             return;
         }
-        Runnable place = places.take(visit, receiver);
-        if (place != null) {
-            new LiveCall(calls, visit, receiver, place, this)
-                    .begin(members, "grove.v1.WatchService/Watch", request(visit, after));
-        }
+        new LiveCall(calls, visit, receiver, places, this)
+                .begin(members, "grove.v1.WatchService/Watch", request(visit, after));
     }
 
     private static WatchRequest request(Visit visit, String after) {
@@ -59,6 +56,11 @@ final class WatchPage implements Page, LiveCall.Translation {
 
     @Override
     public boolean isReady() {
+        return true;
+    }
+
+    @Override
+    public boolean isResumable() {
         return true;
     }
 

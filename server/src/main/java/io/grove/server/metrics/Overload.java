@@ -28,7 +28,7 @@ public enum Overload {
     WATCHES_BYTES,
     /** Watch streams of the member. */
     WATCH_STREAMS,
-    /** States that paged reads use. */
+    /** Never reported, because pins give way instead. The label stays for existing dashboards. */
     PAGED_READS,
     /** Scans of the member. */
     SCANS,

@@ -3,6 +3,7 @@ package io.grove.server.peer;
 import io.grove.replication.PeerTls;
 import io.grove.replication.PeerTls.Mode;
 import io.grove.replication.TlsFailure;
+import io.grove.server.endpoint.OpenConnections;
 import io.grove.server.endpoint.PlainTextRefusal;
 import io.grpc.ServerCredentials;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcHttp2ConnectionHandler;
@@ -16,10 +17,7 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import io.grpc.netty.shaded.io.netty.util.AsciiString;
-import java.util.Iterator;
-import java.util.LinkedHashSet;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
@@ -38,8 +36,8 @@ final class PeerEntrance implements InternalProtocolNegotiator.ProtocolNegotiato
     private final PeerTls tls;
     private final InternalProtocolNegotiator.ProtocolNegotiator plain = InternalProtocolNegotiators.serverPlaintext();
 
-    /** Connections whose other side has not shown yet that it is a member, oldest first. */
-    private final Set<Channel> entering = new LinkedHashSet<>();
+    /** Connections whose other side has not shown yet that it is a member. */
+    private final OpenConnections entering = new OpenConnections(ENTERING_MAX);
 
     private PeerEntrance(PeerTls tls) {
         this.tls = tls;
@@ -64,28 +62,6 @@ final class PeerEntrance implements InternalProtocolNegotiator.ProtocolNegotiato
         plain.close();
     }
 
-    private void begin(Channel channel) {
-        Channel oldest = null;
-        synchronized (entering) {
-            if (entering.size() >= ENTERING_MAX) {
-                Iterator<Channel> all = entering.iterator();
-                oldest = all.next();
-                all.remove();
-            }
-            entering.add(channel);
-        }
-        if (oldest != null) {
-            Future<?> unusedEnd = oldest.close();
-        }
-        Future<?> unused = channel.closeFuture().addListener(closed -> entered(channel));
-    }
-
-    private void entered(Channel channel) {
-        synchronized (entering) {
-            entering.remove(channel);
-        }
-    }
-
     /** Chooses what comes next, and keeps the event with which gRPC starts that. */
     private final class FirstByte extends ChannelInboundHandlerAdapter {
         private final GrpcHttp2ConnectionHandler grpc;
@@ -98,7 +74,7 @@ final class PeerEntrance implements InternalProtocolNegotiator.ProtocolNegotiato
 
         @Override
         public void handlerAdded(ChannelHandlerContext context) {
-            begin(context.channel());
+            entering.add(context.channel());
         }
 
         @Override
@@ -121,7 +97,7 @@ final class PeerEntrance implements InternalProtocolNegotiator.ProtocolNegotiato
             if (first == HANDSHAKE && tls.mode() != Mode.OFF) {
                 proceed(context, InternalProtocolNegotiators.serverTls(PeerSecurity.context(tls, false)), message);
             } else if (first == PREFACE && tls.mode() != Mode.REQUIRED) {
-                entered(context.channel());
+                entering.remove(context.channel());
                 proceed(context, plain, message);
             } else {
                 isRefused = true;
@@ -145,7 +121,7 @@ final class PeerEntrance implements InternalProtocolNegotiator.ProtocolNegotiato
         }
 
         private void handshakeEnded(Channel channel, @Nullable Throwable failure) {
-            entered(channel);
+            entering.remove(channel);
             // Members that stop close connections, too.
             if (failure != null && TlsFailure.isOne(failure)) {
                 tls.refused(channel.remoteAddress(), TlsFailure.reason(failure));

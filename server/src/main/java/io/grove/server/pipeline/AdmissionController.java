@@ -2,19 +2,15 @@ package io.grove.server.pipeline;
 
 import io.grove.server.metrics.Overload;
 import io.grove.server.session.Reply;
+import io.grove.server.shares.Owner;
+import io.grove.server.shares.Usage;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the requests that wait at this member, by number and by bytes, and shares the capacity fairly.
- *
- * <p><b>The rule:</b> no client may have more in flight than is still free. So one client alone gets half of the
- * capacity, each of <i>n</i> greedy clients gets the <i>n</i>+1st part, and as much stays free for the next one. While
- * the member fills up, clients with much in flight are refused first, and clients with little hardly ever. No capacity
- * is reserved, and nothing has to be configured.
- *
- * <p>A share belongs to one session stream, or to all requests without a stream from one address.
+ * Limits the requests that wait at this member, by number and by bytes, and shares the capacity by the rule of
+ * {@link Usage}. A share belongs to one session stream, or to the requests without a stream of one owner.
  *
  * <p>Thread-safe; its lock is a leaf.
  */
@@ -25,9 +21,9 @@ final class AdmissionController {
     private final long bytesMax;
 
     // Guarded by this object.
-    private final Map<String, Share> sharesByAddress = new HashMap<>();
-    private int requests;
-    private long bytes;
+    private final Map<Owner, Share> unaryShares = new HashMap<>();
+    private final Usage allRequests = new Usage();
+    private final Usage allBytes = new Usage();
 
     AdmissionController(int requestsMax, long bytesMax) {
         this.requestsMax = requestsMax;
@@ -35,52 +31,48 @@ final class AdmissionController {
     }
 
     /** A new share, for a stream. */
-    Share share() {
-        return new Share("");
+    Share share(Owner owner) {
+        return new Share(owner);
     }
 
-    /**
-     * Admits a request to the share of an address, see {@link Share#admit}.
-     *
-     * @param address address of the client, empty when unknown
-     */
-    synchronized Reply.@Nullable Refusal admit(String address, long requestBytes) {
-        Share share = sharesByAddress.getOrDefault(address, new Share(address));
+    /** Admits a request without a stream, see {@link Share#admit}. */
+    synchronized Reply.@Nullable Refusal admit(Owner owner, long requestBytes) {
+        Share share = unaryShares.getOrDefault(owner, new Share(owner));
         Reply.Refusal refusal = share.admit(requestBytes);
         if (refusal == null) {
-            sharesByAddress.put(address, share);
+            unaryShares.put(owner, share);
         }
         return refusal;
     }
 
-    /** Releases a request from the share of an address. */
-    synchronized void release(String address, long requestBytes) {
-        Share share = sharesByAddress.get(address);
+    /** Releases a request without a stream. */
+    synchronized void release(Owner owner, long requestBytes) {
+        Share share = unaryShares.get(owner);
         if (share == null) {
-            throw new IllegalStateException("nothing is in flight for " + address);
+            throw new IllegalStateException("nothing is in flight for " + owner.address());
         }
         share.release(requestBytes);
         if (share.requests == 0) {
-            sharesByAddress.remove(address);
+            unaryShares.remove(owner);
         }
     }
 
-    synchronized int requests() {
-        return requests;
+    int requests() {
+        return (int) allRequests.total();
     }
 
-    synchronized long bytes() {
-        return bytes;
+    long bytes() {
+        return allBytes.total();
     }
 
     /** The requests that one client has in flight. Thread-safe. */
     final class Share {
-        private final String address;
+        private final Owner owner;
         private int requests;
         private long bytes;
 
-        private Share(String address) {
-            this.address = address;
+        private Share(Owner owner) {
+            this.owner = owner;
         }
 
         /**
@@ -90,12 +82,12 @@ final class AdmissionController {
          */
         Reply.@Nullable Refusal admit(long requestBytes) {
             synchronized (AdmissionController.this) {
-                int freeRequests = requestsMax - AdmissionController.this.requests;
-                long freeBytes = bytesMax - AdmissionController.this.bytes;
-                if (requests + 1 > freeRequests) {
+                long freeRequests = requestsMax - allRequests.total();
+                long freeBytes = bytesMax - allBytes.total();
+                if (!allRequests.allows(owner, requests, 1, freeRequests)) {
                     return refusal(Overload.REQUESTS, requests, freeRequests, requestsMax);
                 }
-                if (bytes + requestBytes > freeBytes) {
+                if (!allBytes.allows(owner, bytes, requestBytes, freeBytes)) {
                     return refusal(Overload.BYTES, bytes + requestBytes, freeBytes, bytesMax);
                 }
                 add(1, requestBytes);
@@ -104,11 +96,11 @@ final class AdmissionController {
         }
 
         private Reply.Refusal refusal(Overload limit, long own, long free, long max) {
-            String whose = address.isEmpty() ? "of this client" : "from " + address;
             return Reply.Refusal.overloaded(
                     limit,
                     "this member has room for " + free + " of " + max + " " + limit.label()
-                            + " in flight, and a client may hold no more than is free: " + own + " are " + whose,
+                            + " in flight, and a client may hold no more than is free: " + own + " are of this client"
+                            + Usage.NEIGHBOURS,
                     RETRY_AFTER_MS);
         }
 
@@ -128,8 +120,8 @@ final class AdmissionController {
         private void add(int moreRequests, long moreBytes) {
             requests += moreRequests;
             bytes += moreBytes;
-            AdmissionController.this.requests += moreRequests;
-            AdmissionController.this.bytes += moreBytes;
+            allRequests.add(owner, moreRequests);
+            allBytes.add(owner, moreBytes);
         }
     }
 }

@@ -1,10 +1,12 @@
 package io.grove.server.pipeline;
 
-import io.grove.server.collection.FairQueue;
 import io.grove.server.metrics.Overload;
 import io.grove.server.session.Answer;
 import io.grove.server.session.RefusalReason;
 import io.grove.server.session.Reply;
+import io.grove.server.shares.Owner;
+import io.grove.server.shares.OwnerQueue;
+import io.grove.server.shares.Usage;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
@@ -17,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Answers the reads that read many znodes, on their own threads: on the threads of the connections they would delay
  * heartbeats, and under the state lock every write. Clients take turns, with one read of each at a time. The total cost
- * of all waiting reads is limited and shared as in {@link AdmissionController}: no client may have more than is free.
+ * of all waiting reads is limited and shared by the rule of {@link Usage}.
  *
  * <p>Thread-safe; its lock is a leaf.
  */
@@ -29,9 +31,9 @@ final class CostlyReads {
     private final Executor executor;
 
     // Guarded by this object.
-    private final FairQueue<Object, Task> waiting = new FairQueue<>();
-    private final Map<Object, Long> costs = new HashMap<>();
-    private long cost;
+    private final OwnerQueue<Task> waiting = new OwnerQueue<>();
+    private final Map<Owner, Long> costs = new HashMap<>();
+    private final Usage usage = new Usage();
 
     /**
      * Limits for costly reads.
@@ -44,11 +46,11 @@ final class CostlyReads {
     /**
      * The client that waits for an answer.
      *
-     * @param client identifies the client: a stream, or an address
+     * @param client the owner of the read
      * @param isWaiting whether the client still waits
      * @param then receives the answer, on any thread
      */
-    record Asker(Object client, BooleanSupplier isWaiting, Consumer<Answer> then) {}
+    record Asker(Owner client, BooleanSupplier isWaiting, Consumer<Answer> then) {}
 
     private record Task(Asker asker, AimedRead read) {}
 
@@ -62,21 +64,17 @@ final class CostlyReads {
         return read.cost() > limits.cheapMax();
     }
 
-    /**
-     * Checks whether a client may submit a read; returns null, or the refusal.
-     *
-     * @param client identifies the client, see {@link Asker}
-     */
-    synchronized Reply.@Nullable Refusal check(Object client, AimedRead read) {
+    /** Checks whether a client may submit a read; returns null, or the refusal. */
+    synchronized Reply.@Nullable Refusal check(Owner client, AimedRead read) {
         long own = costs.getOrDefault(client, 0L);
-        long free = limits.waitingMax() - cost;
-        return own + read.cost() <= free
+        long free = limits.waitingMax() - usage.total();
+        return usage.allows(client, own, read.cost(), free)
                 ? null
                 : Reply.Refusal.overloaded(
                         Overload.READ_COST,
                         "the reads that wait at this member may look at " + limits.waitingMax() + " znodes, of which "
                                 + free + " are free, and no client may have more than that: this client has " + own
-                                + " and wants " + read.cost() + " more",
+                                + " and wants " + read.cost() + " more" + Usage.NEIGHBOURS,
                         RETRY_AFTER_MS);
     }
 
@@ -123,13 +121,13 @@ final class CostlyReads {
         }
     }
 
-    private void add(Object client, long more) {
-        cost += more;
+    private void add(Owner client, long more) {
+        usage.add(client, more);
         costs.merge(client, more, (own, change) -> own + change == 0 ? null : own + change);
     }
 
     /** Number of znodes that the waiting reads may read. */
     synchronized long waitingCost() {
-        return cost;
+        return usage.total();
     }
 }

@@ -5,9 +5,10 @@ import io.grove.command.CommandEnvelope;
 import io.grove.command.Result;
 import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
-import io.grove.server.collection.FairQueue;
 import io.grove.server.session.SecretHash;
 import io.grove.server.session.SecretSource;
+import io.grove.server.shares.Owner;
+import io.grove.server.shares.OwnerQueue;
 import io.grove.server.state.LocalState;
 import io.grove.server.time.Repetition;
 import io.grove.session.Session;
@@ -48,7 +49,7 @@ final class InternalSession {
     private final WritePath writePath;
 
     /** By client, so that a client with many writes does not delay the others. */
-    private final FairQueue<String, Write> waiting = new FairQueue<>();
+    private final OwnerQueue<Write> waiting = new OwnerQueue<>();
 
     private final ArrayDeque<Write> numbered = new ArrayDeque<>();
     private @Nullable SessionLane lane;
@@ -65,7 +66,7 @@ final class InternalSession {
 
     /** A write and its callbacks. */
     static final class Write {
-        private final String client;
+        private final Owner client;
         private final Caller caller;
         private final Command command;
         private final WriteCompletion completion;
@@ -73,7 +74,7 @@ final class InternalSession {
 
         /** A write of the member itself. */
         Write(Caller caller, Command command, WriteCompletion completion, Runnable onOutcomeUnknown) {
-            this("", caller, command, completion, onOutcomeUnknown);
+            this(Owner.of(caller, Owner.ANY_CONNECTION), caller, command, completion, onOutcomeUnknown);
         }
 
         /**
@@ -84,7 +85,7 @@ final class InternalSession {
          * @param completion called when it is applied
          * @param onOutcomeUnknown called instead when it may have been applied, but this can never be known
          */
-        Write(String client, Caller caller, Command command, WriteCompletion completion, Runnable onOutcomeUnknown) {
+        Write(Owner client, Caller caller, Command command, WriteCompletion completion, Runnable onOutcomeUnknown) {
             this.client = client;
             this.caller = caller;
             this.command = command;

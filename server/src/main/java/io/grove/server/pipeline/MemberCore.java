@@ -79,6 +79,7 @@ public final class MemberCore {
     private final InternalSession sessionless;
     private final ContactMonitor contact;
     private final AdmissionController admission;
+    private final SessionPlaces sessionPlaces;
     private final OutboxRoom outboxes;
     private final CostlyReads costlyReads;
     private final BarrierGate barriers;
@@ -135,6 +136,7 @@ public final class MemberCore {
         contact = new ContactMonitor(registry, ports.ticker(), config.get(Settings.STALENESS_MAX), times);
         admission = new AdmissionController(
                 config.get(Settings.REQUESTS_IN_FLIGHT_MAX), config.get(Settings.BYTES_IN_FLIGHT_MAX));
+        sessionPlaces = new SessionPlaces(config.get(Settings.SESSIONS_MAX));
         outboxes = new OutboxRoom(config.get(Settings.OUTBOXES_BYTES_MAX));
         costlyReads = new CostlyReads(
                 new CostlyReads.Limits(config.get(Settings.CHEAP_READ_MAX), config.get(Settings.READ_COST_MAX)),
@@ -149,6 +151,7 @@ public final class MemberCore {
         publisher = new ConfigPublisher(members, this::proposeForEnsemble);
         pipeline = new RequestPipeline(parts());
         state.observe(new ApplyFanout(writes, registry, List.of(internal, sessionless), expirer, reaper, clock));
+        state.observe(sessionPlaces);
     }
 
     private ProposalBatcher newBatcher(int writesInFlightMax) {
@@ -189,6 +192,7 @@ public final class MemberCore {
                 new ReadPath(roots),
                 costlyReads,
                 admission,
+                sessionPlaces,
                 outboxes,
                 stateLimit,
                 new RequestRules(config, ports.authenticator().extensions()),

@@ -24,6 +24,7 @@ record PipelineParts(
         ReadPath reads,
         CostlyReads costlyReads,
         AdmissionController admission,
+        SessionPlaces sessions,
         OutboxRoom outboxes,
         StateLimit stateLimit,
         RequestRules rules,

@@ -1,7 +1,6 @@
 package io.grove.server.pipeline;
 
 import io.grove.machine.MachineState;
-import io.grove.server.metrics.Overload;
 import io.grove.server.past.KeptState;
 import io.grove.server.read.Query;
 import io.grove.server.read.QueryCost;
@@ -9,14 +8,13 @@ import io.grove.server.read.QueryReader;
 import io.grove.server.read.Viewer;
 import io.grove.server.session.RefusalReason;
 import io.grove.server.session.Reply;
+import io.grove.server.shares.Owner;
 import io.grove.server.state.RootHistory;
 import io.grove.server.watch.WatchMode;
 import java.util.Map;
 
 /** Answers reads: from a root, or from a past state that is still kept. Thread-safe. */
 final class ReadPath {
-    private static final long RETRY_AFTER_MS = 1_000;
-
     private final RootHistory roots;
 
     ReadPath(RootHistory roots) {
@@ -28,7 +26,7 @@ final class ReadPath {
      *
      * @param current a root that is fresh enough for it
      */
-    AimedRead aim(MachineState current, Request.Read read, Viewer viewer) {
+    AimedRead aim(MachineState current, Request.Read read, Viewer viewer, Owner owner) {
         boolean isPast = read.options().atZxid().isPresent();
         long zxid = read.options().atZxid().orElse(current.zxid());
         KeptState kept = zxid == current.zxid() ? KeptState.present(current) : roots.view(zxid);
@@ -38,25 +36,22 @@ final class ReadPath {
                         kept.state(),
                         isPast,
                         QueryCost.of(kept.state(), read.query(), viewer),
-                        settled -> reply(kept, read.query(), viewer));
+                        settled -> reply(kept, read.query(), viewer, owner));
     }
 
     /** Pins the state if there are more pages, because the client will request them. */
-    private Reply reply(KeptState kept, Query query, Viewer viewer) {
+    private Reply reply(KeptState kept, Query query, Viewer viewer, Owner owner) {
         MachineState state = kept.state();
         Reply reply = QueryReader.read(kept, query, viewer);
         boolean isFirst = !(query instanceof Query.Paged paged) || paged.page().token() == null;
         if (!hasMore(reply)) {
             if (!isFirst) {
-                roots.readAll(state);
+                roots.readAll(owner, state);
             }
         } else if (!isFirst) {
-            roots.readOn(state);
-        } else if (!roots.pin(state)) {
-            return Reply.Refusal.overloaded(
-                    Overload.PAGED_READS,
-                    "pages are being read from as many states as this member keeps for that",
-                    RETRY_AFTER_MS);
+            roots.readOn(owner, state);
+        } else {
+            roots.pin(owner, state);
         }
         return reply;
     }

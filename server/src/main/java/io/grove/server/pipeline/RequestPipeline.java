@@ -8,9 +8,12 @@ import io.grove.server.session.Answer;
 import io.grove.server.session.AnswerEncoder;
 import io.grove.server.session.Credential;
 import io.grove.server.session.OutboxLimits;
+import io.grove.server.session.OutboxRoom;
 import io.grove.server.session.RefusalReason;
 import io.grove.server.session.Reply;
 import io.grove.server.session.SessionOutbox;
+import io.grove.server.shares.Owner;
+import io.grove.server.shares.Usage;
 import io.grove.server.watch.Watch;
 import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
@@ -75,6 +78,8 @@ public final class RequestPipeline {
     /** Guarded by the state lock. */
     private final Set<WatchStream> watchStreams = new LinkedHashSet<>();
 
+    private final Usage watchStreamUsage = new Usage();
+
     RequestPipeline(PipelineParts parts) {
         this.parts = parts;
         this.unaryCalls = new UnaryCalls(parts);
@@ -102,8 +107,10 @@ public final class RequestPipeline {
 
     private SessionStream connect(
             Caller caller, Numbering numbering, Executor executor, Runnable drain, AnswerEncoder encoder) {
-        SessionOutbox outbox = new SessionOutbox(outboxLimits(numbering), parts.outboxes(), executor, drain, encoder);
-        return new SessionStream(parts, caller, numbering, outbox);
+        Owner owner = Owner.of(caller, new Object());
+        SessionOutbox outbox =
+                new SessionOutbox(outboxLimits(numbering), parts.outboxes().of(owner), executor, drain, encoder);
+        return new SessionStream(parts, caller, owner, numbering, outbox);
     }
 
     /**
@@ -111,27 +118,33 @@ public final class RequestPipeline {
      * the state lock: callbacks must only pass the answer on.
      *
      * @param caller the known identities of the client
+     * @param connection identifies the client's connection, see {@link Owner}
      * @param timeoutMs how long the client waits
      */
+    public CompletableFuture<Answer> submitUnary(Request request, Caller caller, Object connection, long timeoutMs) {
+        return unaryCalls.submit(request, new UnaryCalls.Client(caller, connection), timeoutMs);
+    }
+
+    /** The same for a request that is not told apart from others of its caller. */
     public CompletableFuture<Answer> submitUnary(Request request, Caller caller, long timeoutMs) {
-        return unaryCalls.submit(request, caller, timeoutMs);
+        return submitUnary(request, caller, Owner.ANY_CONNECTION, timeoutMs);
     }
 
     /** Opens a session outside of session streams: answers {@link Reply.SessionOpened}. Completes as above. */
     public CompletableFuture<Answer> openSession(OpenSessionParams params, Caller caller, long timeoutMs) {
-        return unaryCalls.openSession(params, caller, timeoutMs);
+        return unaryCalls.openSession(params, new UnaryCalls.Client(caller), timeoutMs);
     }
 
     /**
      * Closes any session of a client, for an administrator: answers {@link Reply.SessionClosed}. Completes as above.
      */
     public CompletableFuture<Answer> killSession(SessionId sessionId, Caller caller, long timeoutMs) {
-        return unaryCalls.killSession(sessionId, caller, timeoutMs);
+        return unaryCalls.killSession(sessionId, new UnaryCalls.Client(caller), timeoutMs);
     }
 
     /** Raises the feature level, for an administrator: answers {@link Reply.Synced}. Completes as above. */
     public CompletableFuture<Answer> raiseFeatureLevel(int level, Caller caller, long timeoutMs) {
-        return unaryCalls.raiseFeatureLevel(level, caller, timeoutMs);
+        return unaryCalls.raiseFeatureLevel(level, new UnaryCalls.Client(caller), timeoutMs);
     }
 
     /** Processes a heartbeat: answers {@link Reply.KeptAlive} when a leader has confirmed it. Completes as above. */
@@ -141,7 +154,7 @@ public final class RequestPipeline {
 
     /** Closes a session outside of session streams: answers {@link Reply.SessionClosed}. Completes as above. */
     public CompletableFuture<Answer> closeSession(Credential credential, Caller caller, long timeoutMs) {
-        return unaryCalls.closeSession(credential, caller, timeoutMs);
+        return unaryCalls.closeSession(credential, new UnaryCalls.Client(caller), timeoutMs);
     }
 
     /**
@@ -153,8 +166,9 @@ public final class RequestPipeline {
      * @param drain sends the frames in the stream's outbox, see {@link SessionOutbox}
      */
     public WatchStream watch(Watch watch, OptionalLong fromZxid, Caller caller, Executor executor, Runnable drain) {
-        SessionOutbox outbox = new SessionOutbox(outboxLimits(), parts.outboxes(), executor, drain);
-        WatchStream stream = new WatchStream(parts.state(), outbox, watch, caller, watchStreams::remove);
+        OutboxRoom room = parts.outboxes().of(Owner.of(caller, Owner.ANY_CONNECTION));
+        SessionOutbox outbox = new SessionOutbox(outboxLimits(), room, executor, drain);
+        WatchStream stream = new WatchStream(parts.state(), outbox, watch, caller, this::closed);
         parts.state().locked(() -> begin(stream, fromZxid));
         return stream;
     }
@@ -165,9 +179,13 @@ public final class RequestPipeline {
             stream.end(refusal);
             return;
         }
-        if (watchStreams.size() >= parts.config().get(Settings.SESSIONS_MAX)) {
+        int streamsMax = parts.config().get(Settings.SESSIONS_MAX);
+        if (!watchStreamUsage.allowsNearlyAll(stream.owner(), 1, streamsMax - watchStreams.size())) {
             stream.end(Reply.Refusal.overloaded(
-                    Overload.WATCH_STREAMS, "this member has too many watch streams", RETRY_AFTER_MS));
+                    Overload.WATCH_STREAMS,
+                    "this member has " + watchStreams.size() + " of " + streamsMax
+                            + " watch streams (sessions.max), and keeps the last ones for clients that have few",
+                    RETRY_AFTER_MS));
             return;
         }
         Reply.Refusal noRoom = StreamWatches.checkMember(
@@ -177,6 +195,7 @@ public final class RequestPipeline {
             return;
         }
         watchStreams.add(stream);
+        watchStreamUsage.add(stream.owner(), 1);
         ReadOptions options = new ReadOptions(Consistency.STALE, fromZxid.orElse(0));
         parts.gate()
                 .pass(
@@ -184,6 +203,12 @@ public final class RequestPipeline {
                         parts.config().get(Settings.REQUEST_TIMEOUT),
                         root -> stream.begin(root, fromZxid),
                         stream::end);
+    }
+
+    private void closed(WatchStream stream) {
+        if (watchStreams.remove(stream)) {
+            watchStreamUsage.add(stream.owner(), -1);
+        }
     }
 
     /**

@@ -2,31 +2,28 @@ package io.grove.server.pipeline;
 
 import io.grove.command.Command;
 import io.grove.server.config.Settings;
-import io.grove.server.metrics.Overload;
 import io.grove.server.session.Reply;
 import io.grove.server.session.SecretHash;
-import io.grove.session.SessionTable;
+import io.grove.server.shares.Owner;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The opening of a client's session: the rules for its parameters, and the command. */
 final class SessionOpening {
-    private static final long RETRY_AFTER_MS = 1_000;
-
     private SessionOpening() {}
 
-    /** Returns null, or the reason why the session may not be opened. */
-    static Reply.@Nullable Refusal check(PipelineParts parts, OpenSessionParams params) {
-        int sessionsMax = parts.config().get(Settings.SESSIONS_MAX);
-        SessionTable sessions = parts.state().current().sessions();
-        // Counting the sessions of clients takes a walk over all, so this happens only when it matters.
-        if (sessions.size() >= sessionsMax && sessions.clientCount() >= sessionsMax) {
-            return Reply.Refusal.overloaded(
-                    Overload.SESSIONS, "the ensemble has " + sessionsMax + " sessions", RETRY_AFTER_MS);
-        }
+    /**
+     * Reserves a place for the session, see {@link SessionPlaces#reserve}. Returns null, or the reason why the session
+     * may not be opened.
+     */
+    static Reply.@Nullable Refusal admit(PipelineParts parts, OpenSessionParams params, Object opening, Owner owner) {
         Reply.Refusal refusal = checkText("client_name", params.clientName());
-        return refusal == null ? checkLabels(params.labels()) : refusal;
+        refusal = refusal == null ? checkLabels(params.labels()) : refusal;
+        return refusal == null
+                ? parts.sessions()
+                        .reserve(opening, owner, parts.state().current().sessions())
+                : refusal;
     }
 
     private static Reply.@Nullable Refusal checkLabels(Map<String, String> labels) {

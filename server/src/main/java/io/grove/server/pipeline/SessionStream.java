@@ -17,6 +17,7 @@ import io.grove.server.session.Reply;
 import io.grove.server.session.SecretHash;
 import io.grove.server.session.SessionConnection;
 import io.grove.server.session.SessionOutbox;
+import io.grove.server.shares.Owner;
 import io.grove.server.time.ScheduledTask;
 import io.grove.session.Session;
 import io.grove.tree.Caller;
@@ -34,6 +35,7 @@ public final class SessionStream {
 
     private final PipelineParts parts;
     private final Caller caller;
+    private final Owner owner;
     private final Numbering numbering;
     private final SessionOutbox outbox;
     private final AdmissionController.Share share;
@@ -61,12 +63,13 @@ public final class SessionStream {
 
     private record Early(Consumer<StreamRequests> step, long bytes) {}
 
-    SessionStream(PipelineParts parts, Caller caller, Numbering numbering, SessionOutbox outbox) {
+    SessionStream(PipelineParts parts, Caller caller, Owner owner, Numbering numbering, SessionOutbox outbox) {
         this.parts = parts;
         this.caller = caller;
+        this.owner = owner;
         this.numbering = numbering;
         this.outbox = outbox;
-        this.share = parts.admission().share();
+        this.share = parts.admission().share(owner);
     }
 
     /** The frames to send to the client. */
@@ -76,7 +79,7 @@ public final class SessionStream {
 
     /** The first frame: opens a session. */
     public void open(OpenSessionParams params) {
-        Reply.Refusal refusal = SessionOpening.check(parts, params);
+        Reply.Refusal refusal = SessionOpening.admit(parts, params, this, owner);
         if (refusal != null) {
             parts.state().locked(() -> end(refusal));
             return;
@@ -101,6 +104,7 @@ public final class SessionStream {
     private void begin(Command command, WriteCompletion completion) {
         parts.state().locked(() -> {
             if (isEnded) {
+                parts.sessions().release(this);
                 return;
             }
             if (isBegun) {
@@ -115,7 +119,7 @@ public final class SessionStream {
             }
             handshakeNanos = parts.ticker().nanos();
             InternalSession.Write write =
-                    new InternalSession.Write(ClientAddress.of(caller), caller, command, completion, this::endUnknown);
+                    new InternalSession.Write(owner, caller, command, completion, this::endUnknown);
             handshake = write;
             parts.internal().submit(write);
             if (requests == null && !isEnded) {
@@ -188,6 +192,8 @@ public final class SessionStream {
                     "the session was closed, or attached elsewhere, meanwhile"));
             return;
         }
+        parts.sessions().release(this);
+        parts.sessions().own(attached.sessionId(), owner);
         if (lastZxidSeen > root.zxid()) {
             end(Reply.Refusal.of(
                     RefusalReason.STALE_READ_REFUSED,
@@ -393,6 +399,7 @@ public final class SessionStream {
     private void release() {
         isEnded = true;
         early.clear();
+        parts.sessions().release(this);
         share.releaseAll();
         if (handshake != null) {
             // If it was applied later, it would open a session without a client, or take one away from its next

@@ -39,8 +39,9 @@ final class StreamReads {
     }
 
     /** The answer from this root, or null when it will be added to the outbox later. */
-    @Nullable Answer answer(long xid, MachineState root, Request.Read read, Viewer viewer) {
-        AimedRead aimed = parts.reads().aim(root, read, viewer);
+    @Nullable
+    Answer answer(long xid, MachineState root, Request.Read read, Viewer viewer) {
+        AimedRead aimed = parts.reads().aim(root, read, viewer, connection.owner());
         if (!parts.costlyReads().isCostly(aimed)) {
             return watches.read(aimed, read);
         }
@@ -67,7 +68,7 @@ final class StreamReads {
 
     /** Reserves the capacity for a read; returns null, or the refusal. */
     private Reply.@Nullable Refusal admit(Request.Read read, AimedRead aimed) {
-        Reply.Refusal refusal = parts.costlyReads().check(connection, aimed);
+        Reply.Refusal refusal = parts.costlyReads().check(connection.owner(), aimed);
         return refusal == null ? share.admit(RequestWeight.of(read)) : refusal;
     }
 
@@ -75,7 +76,7 @@ final class StreamReads {
         parts.costlyReads()
                 .submit(
                         new CostlyReads.Asker(
-                                connection,
+                                connection.owner(),
                                 () -> connection.outbox().isWanted(place),
                                 answer -> workedOut(xid, read, place, answer)),
                         aimed);

@@ -220,7 +220,7 @@ final class StreamRequests {
         if (!lane.isIdle() && read.options().consistency() != Consistency.STALE) {
             return false;
         }
-        AimedRead aimed = parts.reads().aim(root, read, viewer());
+        AimedRead aimed = parts.reads().aim(root, read, viewer(), connection.owner());
         return !parts.costlyReads().isCostly(aimed)
                 && connection.outbox().offer(new OutboundFrame.Answered(xid, aimed.answer()));
     }

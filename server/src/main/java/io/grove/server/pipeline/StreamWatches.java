@@ -11,6 +11,7 @@ import io.grove.server.session.RefusalReason;
 import io.grove.server.session.Reply;
 import io.grove.server.session.SessionConnection;
 import io.grove.server.session.SessionOutbox;
+import io.grove.server.shares.Usage;
 import io.grove.server.state.LocalState;
 import io.grove.server.watch.CatchUp;
 import io.grove.server.watch.ReplayBudget;
@@ -229,7 +230,7 @@ final class StreamWatches {
             replay(missed);
             return null;
         }
-        Reply.Refusal refusal = costlyReads.check(connection, looking);
+        Reply.Refusal refusal = costlyReads.check(connection.owner(), looking);
         if (refusal == null) {
             SessionOutbox.Place place = outbox.reserve(current.zxid());
             Consumer<Answer> send = answer -> outbox.fill(
@@ -237,7 +238,7 @@ final class StreamWatches {
                     answer.reply() instanceof Reply.Refusal defect
                             ? new OutboundFrame.Ended(defect)
                             : new OutboundFrame.Events(current.zxid(), true, missed));
-            costlyReads.submit(new CostlyReads.Asker(connection, () -> outbox.isWanted(place), send), looking);
+            costlyReads.submit(new CostlyReads.Asker(connection.owner(), () -> outbox.isWanted(place), send), looking);
         }
         return refusal;
     }
@@ -255,7 +256,7 @@ final class StreamWatches {
     }
 
     private List<WatchEvent> missed(Watch watch, long fromZxid, int eventsMax) {
-        return budget().take(fromZxid, watch)
+        return budget().take(connection.owner(), fromZxid, watch)
                 ? state.resume(connection, watch, fromZxid, eventsMax)
                 : state.resync(connection, watch);
     }
@@ -307,13 +308,13 @@ final class StreamWatches {
     static Reply.@Nullable Refusal checkMember(WatchTable watches, WatchSink sink, Watch watch, int watchesBytesMax) {
         long free = watchesBytesMax - watches.bytes();
         long wanted = watches.bytes(sink) + WatchTable.bytes(watch.path());
-        return wanted <= free
+        return watches.hasRoom(sink, watch.path(), watchesBytesMax)
                 ? null
                 : Reply.Refusal.overloaded(
                         Overload.WATCHES_BYTES,
                         "this member has room for " + free + " of " + watchesBytesMax
                                 + " bytes of watches, and no client may have more than is free: this client wants "
-                                + wanted,
+                                + wanted + Usage.NEIGHBOURS,
                         RETRY_AFTER_MS);
     }
 }

@@ -12,13 +12,15 @@ import io.grove.server.session.Credential;
 import io.grove.server.session.RefusalReason;
 import io.grove.server.session.Reply;
 import io.grove.server.session.SecretHash;
+import io.grove.server.shares.Owner;
 import io.grove.server.state.LocalState;
 import io.grove.server.time.ScheduledTask;
 import io.grove.session.Session;
 import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -35,102 +37,123 @@ final class UnaryCalls {
     private static final int KEEP_ALIVES_SPARE = 10_000;
     private static final long RETRY_AFTER_MS = 100;
 
-    private final AtomicInteger keepAlives = new AtomicInteger();
+    /** Heartbeats that wait for their confirmation. Guarded by the map. */
+    private final Map<SessionId, Integer> keepAlivesBySession = new HashMap<>();
+
+    private int keepAlives;
     private final PipelineParts parts;
     private final LocalState state;
+
+    /** The sender of a request: its identities, and the owner of the room that the request takes. */
+    record Client(Caller caller, Owner owner) {
+        Client(Caller caller, Object connection) {
+            this(caller, Owner.of(caller, connection));
+        }
+
+        Client(Caller caller) {
+            this(caller, Owner.ANY_CONNECTION);
+        }
+    }
 
     UnaryCalls(PipelineParts parts) {
         this.parts = parts;
         this.state = parts.state();
     }
 
-    CompletableFuture<Answer> submit(Request request, Caller caller, long timeoutMs) {
+    CompletableFuture<Answer> submit(Request request, Client client, long timeoutMs) {
         Reply.Refusal refusal = parts.rules().checkUnary(request);
         if (refusal != null) {
             return refused(refusal);
         }
         if (request instanceof Request.Write write) {
-            return write(write, caller, timeoutMs);
+            return write(write, client, timeoutMs);
         }
         if (request instanceof Request.Read read) {
-            return read(read, caller, timeoutMs);
+            return read(read, client, timeoutMs);
         }
         if (request instanceof Request.WhoAmI) {
-            return answered(new Reply.CallerKnown(caller.identities()));
+            return answered(new Reply.CallerKnown(client.caller().identities()));
         }
         return atRoot(
                 LINEARIZABLE,
-                ordinary(caller, RequestWeight.of(request)),
+                ordinary(client, RequestWeight.of(request)),
                 timeoutMs,
                 root -> Answer.at(root.zxid(), new Reply.Synced()));
     }
 
-    private CompletableFuture<Answer> write(Request.Write write, Caller caller, long timeoutMs) {
+    private CompletableFuture<Answer> write(Request.Write write, Client client, long timeoutMs) {
         Credential owner = write.owner();
         Reply.Refusal refusal = RequestRules.checkOwner(write.command(), owner);
         if (refusal != null) {
             return refused(refusal);
         }
         if (owner == null) {
-            return proposeWrite(caller, write.command(), timeoutMs);
+            return proposeWrite(client, write.command(), timeoutMs);
         }
         Command owned = RequestRules.owned(write.command(), owner.sessionId());
         return verified(
-                owner, ordinary(caller, SMALL_REQUEST_BYTES), timeoutMs, () -> proposeWrite(caller, owned, timeoutMs));
+                owner, ordinary(client, SMALL_REQUEST_BYTES), timeoutMs, () -> proposeWrite(client, owned, timeoutMs));
     }
 
-    private CompletableFuture<Answer> proposeWrite(Caller caller, Command command, long timeoutMs) {
-        return propose(parts.sessionless(), caller, command, timeoutMs, UnaryCalls::written);
+    private CompletableFuture<Answer> proposeWrite(Client client, Command command, long timeoutMs) {
+        return propose(parts.sessionless(), client, command, timeoutMs, UnaryCalls::written);
     }
 
     private static Reply written(Applied applied) {
         return Reply.of(applied);
     }
 
-    private CompletableFuture<Answer> read(Request.Read read, Caller caller, long timeoutMs) {
+    private CompletableFuture<Answer> read(Request.Read read, Client client, long timeoutMs) {
         Credential owner = read.owner();
-        Viewer viewer = new Viewer(owner == null ? SessionId.NONE : owner.sessionId(), caller);
-        Supplier<CompletableFuture<Answer>> answer = () -> read(read, viewer, timeoutMs);
-        return owner == null ? answer.get() : verified(owner, ordinary(caller, SMALL_REQUEST_BYTES), timeoutMs, answer);
+        Viewer viewer = new Viewer(owner == null ? SessionId.NONE : owner.sessionId(), client.caller());
+        Supplier<CompletableFuture<Answer>> answer = () -> read(read, viewer, client, timeoutMs);
+        return owner == null ? answer.get() : verified(owner, ordinary(client, SMALL_REQUEST_BYTES), timeoutMs, answer);
     }
 
-    private CompletableFuture<Answer> read(Request.Read read, Viewer viewer, long timeoutMs) {
-        Room ordinary = ordinary(viewer.caller(), RequestWeight.of(read));
+    private CompletableFuture<Answer> read(Request.Read read, Viewer viewer, Client client, long timeoutMs) {
+        Room ordinary = ordinary(client, RequestWeight.of(read));
         return atRoot(read.options(), ordinary, timeoutMs, (root, room, future) -> {
-            AimedRead aimed = parts.reads().aim(root, read, viewer);
+            AimedRead aimed = parts.reads().aim(root, read, viewer, client.owner());
             if (!parts.costlyReads().isCostly(aimed)) {
                 future.complete(aimed.answer());
             } else if (room.takes(future)) {
-                answerInTurn(aimed, ClientAddress.of(viewer.caller()), timeoutMs, future);
+                answerInTurn(aimed, client.owner(), timeoutMs, future);
             }
         });
     }
 
-    private void answerInTurn(AimedRead aimed, String address, long timeoutMs, CompletableFuture<Answer> future) {
-        Reply.Refusal refusal = parts.costlyReads().check(address, aimed);
+    private void answerInTurn(AimedRead aimed, Owner owner, long timeoutMs, CompletableFuture<Answer> future) {
+        Reply.Refusal refusal = parts.costlyReads().check(owner, aimed);
         if (refusal != null) {
             refuse(future, refusal);
             return;
         }
-        parts.costlyReads().submit(new CostlyReads.Asker(address, () -> !future.isDone(), future::complete), aimed);
+        parts.costlyReads().submit(new CostlyReads.Asker(owner, () -> !future.isDone(), future::complete), aimed);
         giveUpAfter(timeoutMs, future, CostlyReads::tooLate);
     }
 
-    CompletableFuture<Answer> openSession(OpenSessionParams params, Caller caller, long timeoutMs) {
-        Reply.Refusal refusal = SessionOpening.check(parts, params);
+    CompletableFuture<Answer> openSession(OpenSessionParams params, Client client, long timeoutMs) {
+        Object place = new Object();
+        Reply.Refusal refusal = SessionOpening.admit(parts, params, place, client.owner());
         if (refusal != null) {
             return refused(refusal);
         }
         byte[] secret = params.secret(parts.secrets().next());
         Command.OpenSession opening = SessionOpening.command(parts, params, secret);
-        return propose(
-                parts.internal(),
-                caller,
-                opening,
-                timeoutMs,
-                applied -> applied.result() instanceof Result.SessionAttached opened
-                        ? new Reply.SessionOpened(opened.sessionId(), secret, opened.timeoutMs())
-                        : Reply.of(applied.result()));
+        Function<Applied, Reply> reply = applied -> {
+            parts.sessions().release(place);
+            if (!(applied.result() instanceof Result.SessionAttached opened)) {
+                return Reply.of(applied.result());
+            }
+            if (applied.next().sessions().find(opened.sessionId()) != null) {
+                parts.sessions().own(opened.sessionId(), client.owner());
+            }
+            return new Reply.SessionOpened(opened.sessionId(), secret, opened.timeoutMs());
+        };
+        CompletableFuture<Answer> future = propose(parts.internal(), client, opening, timeoutMs, reply);
+        CompletableFuture<Answer> unused =
+                future.whenComplete((answer, failure) -> parts.sessions().release(place));
+        return future;
     }
 
     /**
@@ -144,8 +167,7 @@ final class UnaryCalls {
                     RefusalReason.NO_LEADER, "this member has lost contact to the ensemble: keep alive elsewhere"));
         }
         return verified(credential, future -> true, timeoutMs, () -> {
-            if (keepAlives.incrementAndGet() > 2L * parts.config().get(Settings.SESSIONS_MAX) + KEEP_ALIVES_SPARE) {
-                keepAlives.decrementAndGet();
+            if (!admitKeepAlive(credential.sessionId())) {
                 return refused(Reply.Refusal.overloaded(
                         Overload.REQUESTS, "too many heartbeats wait for their confirmation", RETRY_AFTER_MS));
             }
@@ -153,28 +175,48 @@ final class UnaryCalls {
             KeepAliveCall call =
                     new KeepAliveCall(state, credential.sessionId(), session == null ? 0 : session.timeoutMs());
             parts.reporter().add(call);
-            return call.answer().whenComplete((answer, failure) -> keepAlives.decrementAndGet());
+            return call.answer().whenComplete((answer, failure) -> releaseKeepAlive(credential.sessionId()));
         });
     }
 
-    CompletableFuture<Answer> closeSession(Credential credential, Caller caller, long timeoutMs) {
+    /** No session may have more heartbeats waiting than there is room left. */
+    private boolean admitKeepAlive(SessionId session) {
+        long max = 2L * parts.config().get(Settings.SESSIONS_MAX) + KEEP_ALIVES_SPARE;
+        synchronized (keepAlivesBySession) {
+            if (keepAlivesBySession.getOrDefault(session, 0) >= max - keepAlives) {
+                return false;
+            }
+            keepAlivesBySession.merge(session, 1, Integer::sum);
+            keepAlives++;
+            return true;
+        }
+    }
+
+    private void releaseKeepAlive(SessionId session) {
+        synchronized (keepAlivesBySession) {
+            keepAlivesBySession.computeIfPresent(session, (id, count) -> count == 1 ? null : count - 1);
+            keepAlives--;
+        }
+    }
+
+    CompletableFuture<Answer> closeSession(Credential credential, Client client, long timeoutMs) {
         Command close = new Command.CloseSession(credential.sessionId(), Command.CloseReason.CLIENT, 0);
         return verified(
                 credential,
-                ordinary(caller, SMALL_REQUEST_BYTES),
+                ordinary(client, SMALL_REQUEST_BYTES),
                 timeoutMs,
-                () -> propose(parts.internal(), caller, close, timeoutMs, UnaryCalls::closed));
+                () -> propose(parts.internal(), client, close, timeoutMs, UnaryCalls::closed));
     }
 
-    CompletableFuture<Answer> killSession(SessionId sessionId, Caller caller, long timeoutMs) {
+    CompletableFuture<Answer> killSession(SessionId sessionId, Client client, long timeoutMs) {
         Command kill = new Command.CloseSession(sessionId, Command.CloseReason.KILLED, 0);
-        return propose(parts.internal(), caller, kill, timeoutMs, UnaryCalls::closed);
+        return propose(parts.internal(), client, kill, timeoutMs, UnaryCalls::closed);
     }
 
-    CompletableFuture<Answer> raiseFeatureLevel(int level, Caller caller, long timeoutMs) {
+    CompletableFuture<Answer> raiseFeatureLevel(int level, Client client, long timeoutMs) {
         return propose(
                 parts.internal(),
-                caller,
+                client,
                 new Command.RaiseFeatureLevel(level),
                 timeoutMs,
                 applied -> applied.result() instanceof Result.Done ? new Reply.Synced() : Reply.of(applied.result()));
@@ -214,11 +256,11 @@ final class UnaryCalls {
 
     /** Proposes a command of a client in one of the member's sessions. */
     private CompletableFuture<Answer> propose(
-            InternalSession session, Caller client, Command command, long timeoutMs, Function<Applied, Reply> replyTo) {
+            InternalSession session, Client client, Command command, long timeoutMs, Function<Applied, Reply> replyTo) {
         CompletableFuture<Answer> future = new CompletableFuture<>();
         InternalSession.Write write = new InternalSession.Write(
-                ClientAddress.of(client),
-                client,
+                client.owner(),
+                client.caller(),
                 command,
                 applied ->
                         future.complete(new Answer(applied.next().zxid(), applied.writeZxid(), replyTo.apply(applied))),
@@ -267,17 +309,16 @@ final class UnaryCalls {
         void go(MachineState root, Room room, CompletableFuture<Answer> future);
     }
 
-    /** The room that the requests from a caller's address share. */
-    private Room ordinary(Caller caller, long bytes) {
-        String address = ClientAddress.of(caller);
+    /** The room that the requests of one owner share. */
+    private Room ordinary(Client client, long bytes) {
         return future -> {
-            Reply.Refusal refusal = parts.admission().admit(address, bytes);
+            Reply.Refusal refusal = parts.admission().admit(client.owner(), bytes);
             if (refusal != null) {
                 refuse(future, refusal);
                 return false;
             }
             CompletableFuture<Answer> unused =
-                    future.whenComplete((answer, failure) -> parts.admission().release(address, bytes));
+                    future.whenComplete((answer, failure) -> parts.admission().release(client.owner(), bytes));
             return true;
         };
     }

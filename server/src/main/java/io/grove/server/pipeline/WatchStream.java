@@ -45,7 +45,7 @@ public final class WatchStream implements WatchSink {
         isLeft = true;
         long zxid = fromZxid.orElse(current.zxid());
         outbox.offer(new OutboundFrame.Progress(zxid));
-        List<WatchEvent> missed = state.replayBudget().take(zxid, watch)
+        List<WatchEvent> missed = state.replayBudget().take(owner(), zxid, watch)
                 ? state.resume(this, watch, zxid, StreamWatches.REPLAYED_EVENTS_MAX)
                 : state.resync(this, watch);
         if (!missed.isEmpty()) {

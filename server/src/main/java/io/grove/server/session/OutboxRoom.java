@@ -1,19 +1,33 @@
 package io.grove.server.session;
 
-import java.util.concurrent.atomic.AtomicLong;
+import io.grove.server.shares.Owner;
+import io.grove.server.shares.Usage;
+import io.grove.tree.Caller;
 
 /**
  * The total size of all outboxes of a member. It is limited, so that a thousand slow clients do not fill the heap when
- * one of them would not. It is shared like the capacity for requests in flight: no outbox may hold more than is still
- * free, so that the fullest ones end first. Thread-safe, without a lock.
+ * one of them would not. It is shared by the rule of {@link Usage}, so that the fullest outboxes end first. Thread-safe,
+ * without a lock.
  */
 public final class OutboxRoom {
     private final long bytesMax;
-    private final AtomicLong bytes = new AtomicLong();
+    private final Usage usage;
+    private final Owner owner;
 
     /** With this limit in bytes. */
     public OutboxRoom(long bytesMax) {
+        this(bytesMax, new Usage(), Owner.of(Caller.ANONYMOUS, Owner.ANY_CONNECTION));
+    }
+
+    private OutboxRoom(long bytesMax, Usage usage, Owner owner) {
         this.bytesMax = bytesMax;
+        this.usage = usage;
+        this.owner = owner;
+    }
+
+    /** The same room, for the outbox of an owner. */
+    public OutboxRoom of(Owner client) {
+        return new OutboxRoom(bytesMax, usage, client);
     }
 
     /**
@@ -23,9 +37,10 @@ public final class OutboxRoom {
      * @param more size of the frame
      */
     boolean take(long own, long more) {
-        long before = bytes.getAndAdd(more);
-        if (own + more > bytesMax - before) {
-            bytes.addAndGet(-more);
+        // Added first, so that two threads cannot both take the last space.
+        usage.add(owner, more);
+        if (!usage.allows(owner, own + more, 0, bytesMax - usage.total() + more)) {
+            give(more);
             return false;
         }
         return true;
@@ -33,16 +48,16 @@ public final class OutboxRoom {
 
     /** Reserves space for a stream's last frame, which is small and must always be sent. */
     void takeForEnd(long more) {
-        bytes.addAndGet(more);
+        usage.add(owner, more);
     }
 
     /** Frees space. */
     void give(long less) {
-        bytes.addAndGet(-less);
+        usage.add(owner, -less);
     }
 
     /** Estimated total size of all outboxes. */
     public long bytes() {
-        return bytes.get();
+        return usage.total();
     }
 }

@@ -1,6 +1,7 @@
 package io.grove.server.session;
 
 import io.grove.command.Result;
+import io.grove.server.shares.Owner;
 import io.grove.server.watch.WatchEvent;
 import io.grove.server.watch.WatchSink;
 import io.grove.session.Session;
@@ -25,6 +26,7 @@ public final class SessionConnection implements WatchSink, Renewal {
     private final boolean knowsResync;
     private final Runnable onEnd;
     private volatile Caller caller;
+    private volatile Owner owner;
     private volatile boolean hasSentData;
     private volatile boolean hasEventsInSilence;
     private @Nullable Long silentSinceNanos;
@@ -53,6 +55,7 @@ public final class SessionConnection implements WatchSink, Renewal {
         this.timeoutMs = attached.timeoutMs();
         this.zxid = zxid;
         this.caller = caller;
+        this.owner = Owner.of(caller, sessionId);
         this.outbox = outbox;
         this.knowsResync = knowsResync;
         this.onEnd = onEnd;
@@ -85,6 +88,12 @@ public final class SessionConnection implements WatchSink, Renewal {
      */
     public void authenticated(Caller callerAfter) {
         caller = callerAfter;
+        owner = Owner.of(callerAfter, sessionId);
+    }
+
+    @Override
+    public Owner owner() {
+        return owner;
     }
 
     /** The frames to send to its client. */

@@ -9,15 +9,10 @@ import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
 import io.grove.server.past.Deletions;
 import io.grove.server.past.KeptState;
+import io.grove.server.shares.Owner;
 import io.grove.server.time.Ticker;
 import io.grove.tree.ZnodePath;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,8 +21,7 @@ import org.jspecify.annotations.Nullable;
  * state. States share unchanged parts, so each costs only what was replaced since.
  *
  * <p>The number of states and their estimated size are limited. A state from which pages are still being read can be
- * {@linkplain #pin pinned}: then it is kept for longer. The number of pins is limited, too: when all are in use, a new
- * reader is refused, so that the current ones can continue.
+ * {@linkplain Pins pinned}: then it is kept for longer.
  *
  * <p>Thread-safe; its lock is a leaf.
  */
@@ -51,10 +45,8 @@ public final class RootHistory {
     /** Limit of the current state and the pinned ones together. */
     private final long withOldBytesMax;
 
-    private final int pinsMax;
-    private final long pinMs;
     private final Timeline<Kept> states = new Timeline<>();
-    private final Map<Long, Pin> pins = new HashMap<>();
+    private final Pins pins;
     private final Deletions deletions = new Deletions();
 
     /** Bytes replaced in all states since the start, including those that are no longer kept. */
@@ -68,32 +60,20 @@ public final class RootHistory {
      */
     private record Kept(MachineState state, long replacedBytes) {}
 
-    /**
-     * A pinned state.
-     *
-     * @param state the state
-     * @param readers number of readers that have begun and not finished, as far as is known
-     * @param usedNanos time of the last use
-     * @param replacedBytes bytes replaced since the start, before this state
-     */
-    private record Pin(MachineState state, int readers, long usedNanos, long replacedBytes) {}
-
     /** A history with the state before the first command. */
     public RootHistory(Ticker ticker, GroveConfig config) {
         this.ticker = ticker;
         statesMax = config.get(Settings.HISTORY_STATES_MAX);
         bytesMax = config.get(Settings.HISTORY_STATES_BYTES_MAX);
         withOldBytesMax = config.get(Settings.STATE_BYTES_MAX) * 3 / 2;
-        pinsMax = config.get(Settings.PINS_MAX);
-        pinMs = config.get(Settings.PIN_TIME);
+        pins = new Pins(config.get(Settings.PINS_MAX), config.get(Settings.PIN_TIME));
         reset(MachineState.EMPTY);
     }
 
     /** Adds the state after a command; zxids come in order. */
     synchronized void record(Applied applied) {
         replacedBytes += replacedBytes(applied);
-        long pinnedBytesMax = pinnedBytesMax(applied.next());
-        pins.values().removeIf(pin -> replacedBytes - pin.replacedBytes() > pinnedBytesMax);
+        pins.dropBefore(replacedBytes - pinnedBytesMax(applied.next()));
         states.add(applied.next().zxid(), new Kept(applied.next(), replacedBytes));
         while (states.size() > statesMax || (bytes() > bytesMax && states.size() > 1)) {
             states.removeFirst();
@@ -104,7 +84,7 @@ public final class RootHistory {
     private void recordDeletions(Applied applied) {
         deletions.record(applied.next().zxid(), applied.changes());
         if (!deletions.isEmpty()) {
-            deletions.forgetUpTo(pins.keySet().stream().reduce(oldestZxid(), Math::min));
+            deletions.forgetUpTo(Math.min(oldestZxid(), pins.oldestZxid()));
         }
     }
 
@@ -144,11 +124,7 @@ public final class RootHistory {
     /** The state at a zxid, or null if it is no longer kept or does not exist yet. */
     public synchronized @Nullable MachineState at(long zxid) {
         Kept kept = states.at(zxid);
-        if (kept != null) {
-            return kept.state();
-        }
-        Pin pin = pins.get(zxid);
-        return pin == null ? null : pin.state();
+        return kept == null ? pins.at(zxid) : kept.state();
     }
 
     /** The same state for a client, whose access to it also depends on the present. */
@@ -173,51 +149,23 @@ public final class RootHistory {
         return states.time(0);
     }
 
-    /** Pins a state for a new reader; returns false when there are too many pins. */
-    public synchronized boolean pin(MachineState state) {
-        dropOldPins();
-        boolean hasRoom = pins.containsKey(state.zxid()) || pins.size() < pinsMax || dropUnread();
-        if (hasRoom) {
-            use(state, 1);
-        }
-        return hasRoom;
+    /** A client has read the first page of several, so the state is pinned. */
+    public void pin(Owner owner, MachineState state) {
+        read(owner, state, Pins.Step.FIRST);
     }
 
-    /** A reader requests its next page, so the pin is extended. */
-    public synchronized void readOn(MachineState state) {
-        if (pins.containsKey(state.zxid())) {
-            use(state, 0);
-        } else {
-            // The state is still among the newest, but its pin has expired: pin it again if possible.
-            pin(state);
-        }
+    /** A client has read another page, and more follow. */
+    public void readOn(Owner owner, MachineState state) {
+        read(owner, state, Pins.Step.NEXT);
     }
 
-    /**
-     * A reader has received its last page. The pin remains for a repeated request, until it is needed for another
-     * state.
-     */
-    public synchronized void readAll(MachineState state) {
-        if (pins.containsKey(state.zxid())) {
-            use(state, -1);
-        }
+    /** A client has read the last page of several. */
+    public void readAll(Owner owner, MachineState state) {
+        read(owner, state, Pins.Step.LAST);
     }
 
-    private void use(MachineState state, int moreReaders) {
-        Pin pinned = pins.get(state.zxid());
-        long before = pinned == null ? replacedBytesBefore(state.zxid()) : pinned.replacedBytes();
-        int readers = Math.max(0, (pinned == null ? 0 : pinned.readers()) + moreReaders);
-        pins.put(state.zxid(), new Pin(state, readers, ticker.nanos(), before));
-    }
-
-    /** Removes the least recently used pin without readers; returns false if there is none. */
-    private boolean dropUnread() {
-        Optional<Long> unread = pins.entrySet().stream()
-                .filter(entry -> entry.getValue().readers() == 0)
-                .min(Comparator.comparingLong(entry -> entry.getValue().usedNanos()))
-                .map(Map.Entry::getKey);
-        unread.ifPresent(pins::remove);
-        return unread.isPresent();
+    private synchronized void read(Owner owner, MachineState state, Pins.Step step) {
+        pins.read(owner, state, step, ticker.nanos(), replacedBytesBefore(state.zxid()));
     }
 
     private long replacedBytesBefore(long zxid) {
@@ -227,13 +175,7 @@ public final class RootHistory {
 
     /** Removes expired pins. Must be called periodically. */
     public synchronized void dropOldPins() {
-        long now = ticker.nanos();
-        long pinNanos = TimeUnit.MILLISECONDS.toNanos(pinMs);
-        for (Iterator<Pin> all = pins.values().iterator(); all.hasNext(); ) {
-            if (now - all.next().usedNanos() > pinNanos) {
-                all.remove();
-            }
-        }
+        pins.dropExpired(ticker.nanos());
     }
 
     /** Number of states that are kept, apart from pinned ones. */

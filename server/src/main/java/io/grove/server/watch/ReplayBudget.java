@@ -1,5 +1,7 @@
 package io.grove.server.watch;
 
+import io.grove.server.shares.Owner;
+
 /**
  * Limits how much of the history is searched for the watches of one stream. A search runs under the state lock, and one
  * client may resume very many watches, or very many clients may return at once. Beyond the limit watches get RESYNC,
@@ -30,9 +32,9 @@ public final class ReplayBudget {
     }
 
     /** Takes the cost of resuming a watch from a zxid; takes nothing and returns false when too little is left. */
-    public boolean take(long fromZxid, Watch watch) {
+    public boolean take(Owner owner, long fromZxid, Watch watch) {
         long cost = history.changesAfter(fromZxid, watch);
-        if (used + cost > changesMax + history.recorded() - recordedAtFirst || !pace.take(cost)) {
+        if (used + cost > changesMax + history.recorded() - recordedAtFirst || !pace.take(owner, cost)) {
             return false;
         }
         used += cost;

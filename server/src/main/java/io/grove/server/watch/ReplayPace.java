@@ -1,11 +1,15 @@
 package io.grove.server.watch;
 
+import io.grove.server.shares.Owner;
+import io.grove.server.shares.Usage;
 import io.grove.server.time.Ticker;
+import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Limits how much of the history is searched for all streams together, because a member to which a thousand clients
- * return at once has other work, too. Unused capacity accumulates, up to a limit. Guarded by the state lock.
+ * return at once has other work, too. Unused capacity accumulates, up to a limit, and is shared by the rule of
+ * {@link Usage}: a search counts for its owner until the capacity has grown back. Guarded by the state lock.
  */
 public final class ReplayPace {
     /** Searching a change takes less than 100 ns, so this is about a tenth of the time. */
@@ -14,8 +18,14 @@ public final class ReplayPace {
     private static final long GATHERED_MAX = 2_000_000;
 
     private final Ticker ticker;
-    private long left = GATHERED_MAX;
+    private final Usage usage = new Usage();
+
+    /** The searches whose capacity has not grown back, oldest first. */
+    private final ArrayDeque<Search> searches = new ArrayDeque<>();
+
     private long seenMs;
+
+    private record Search(Owner owner, long changes) {}
 
     /** Starts with the full capacity. */
     public ReplayPace(Ticker ticker) {
@@ -28,14 +38,31 @@ public final class ReplayPace {
     }
 
     /** Takes this number of changes; takes nothing and returns false when too few are left. */
-    boolean take(long changes) {
+    boolean take(Owner owner, long changes) {
         long now = nowMs();
-        left = Math.min(GATHERED_MAX, left + CHANGES_PER_MS * (now - seenMs));
+        growBack(CHANGES_PER_MS * (now - seenMs));
         seenMs = now;
-        if (changes > left) {
+        if (changes == 0) {
+            return true;
+        }
+        if (!usage.allows(owner, 0, changes, GATHERED_MAX - usage.total())) {
             return false;
         }
-        left -= changes;
+        searches.addLast(new Search(owner, changes));
+        usage.add(owner, changes);
         return true;
+    }
+
+    private void growBack(long changes) {
+        long left = changes;
+        while (left > 0 && !searches.isEmpty()) {
+            Search oldest = searches.removeFirst();
+            long part = Math.min(left, oldest.changes());
+            usage.add(oldest.owner(), -part);
+            left -= part;
+            if (part < oldest.changes()) {
+                searches.addFirst(new Search(oldest.owner(), oldest.changes() - part));
+            }
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.grove.server.watch;
 
+import io.grove.server.shares.Owner;
 import io.grove.tree.Caller;
 import java.util.List;
 
@@ -7,6 +8,11 @@ import java.util.List;
 public interface WatchSink {
     /** The caller, with the identities known so far: it receives no event of a znode that it may not read. */
     Caller caller();
+
+    /** The owner of what the stream takes from the pools of the member now. */
+    default Owner owner() {
+        return Owner.of(caller(), this);
+    }
 
     /** Largest size of the events that it receives together, in bytes; the data of znodes has the same limit again. */
     long eventBytesMax();

@@ -1,5 +1,7 @@
 package io.grove.server.watch;
 
+import io.grove.server.shares.Owner;
+import io.grove.server.shares.Usage;
 import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,12 +27,15 @@ public final class WatchTable {
     /** Size of a watch without its path: objects, and entries in this table. */
     private static final long WATCH_BYTES = 300;
 
-    private final Map<WatchSink, Long> bytesBySink = new HashMap<>();
-    private volatile long bytes;
+    private final Map<WatchSink, Holding> holdings = new HashMap<>();
+    private final Usage usage = new Usage();
     private volatile int count;
     private int recursiveCount;
     private final Turns turns = new Turns();
     private final LastMatches lastMatches = new LastMatches();
+
+    /** The size of the watches of a sink, and its owner at the time of the first one. */
+    private record Holding(Owner owner, long bytes) {}
 
     /** Adds a watch; returns false if the sink already has its id. */
     public boolean add(WatchSink sink, Watch watch) {
@@ -115,12 +120,23 @@ public final class WatchTable {
 
     /** Estimated size of all watches. Needs no lock. */
     public long bytes() {
-        return bytes;
+        return usage.total();
     }
 
     /** Estimated size of the watches of a sink. */
     public long bytes(WatchSink sink) {
-        return bytesBySink.getOrDefault(sink, 0L);
+        return holding(sink).bytes();
+    }
+
+    /** Whether a sink may add a watch at a path, if all watches together may have this size. */
+    public boolean hasRoom(WatchSink sink, ZnodePath path, long bytesMax) {
+        Holding held = holding(sink);
+        return usage.allows(held.owner(), held.bytes(), bytes(path), bytesMax - bytes());
+    }
+
+    private Holding holding(WatchSink sink) {
+        Holding held = holdings.get(sink);
+        return held == null ? new Holding(sink.owner(), 0) : held;
     }
 
     /** Estimated size of a watch at a path. */
@@ -230,8 +246,13 @@ public final class WatchTable {
     private void changeCounts(WatchSink sink, Watch watch, int by) {
         count += by;
         long more = by * bytes(watch.path());
-        bytes += more;
-        bytesBySink.merge(sink, more, (own, change) -> own + change == 0 ? null : own + change);
+        Holding held = holding(sink);
+        usage.add(held.owner(), more);
+        if (held.bytes() + more == 0) {
+            holdings.remove(sink);
+        } else {
+            holdings.put(sink, new Holding(held.owner(), held.bytes() + more));
+        }
         if (watch.mode() == WatchMode.PERSISTENT_RECURSIVE) {
             recursiveCount += by;
         }

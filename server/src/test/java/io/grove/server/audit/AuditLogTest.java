@@ -3,6 +3,7 @@ package io.grove.server.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.server.audit.AuditRecord.Client;
+import io.grove.server.shares.Owner;
 import io.grove.server.sim.SimClock;
 import io.grove.server.sim.SimTime;
 import io.grove.tree.Caller;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The files of who did what: what is found in them, and what happens to them. */
 class AuditLogTest {
+    private static final Owner CLIENT = new Owner("10.0.0.1", "", Owner.ANY_CONNECTION);
     private static final AuditAppender.Limits LIMITS = new AuditAppender.Limits(64 << 10, 10 * 86_400_000L, 0);
 
     @TempDir
@@ -71,16 +73,17 @@ class AuditLogTest {
     void pagesGoBackInTimeAndATokenShowsWhatCameLater() {
         try (AuditLog log = log()) {
             IntStream.rangeClosed(1, 25).forEach(zxid -> log.add(record(zxid, "/a" + zxid)));
-            AuditPage first = log.find(all("", "")).join();
+            AuditPage first = log.find(CLIENT, all("", "")).join();
             log.add(record(26, "/later"));
-            AuditPage second = log.find(all(first.nextPageToken(), "")).join();
-            AuditPage third = log.find(all(second.nextPageToken(), "")).join();
+            AuditPage second = log.find(CLIENT, all(first.nextPageToken(), "")).join();
+            AuditPage third = log.find(CLIENT, all(second.nextPageToken(), "")).join();
 
             assertThat(zxids(first)).startsWith(25L, 24L).hasSize(10);
             assertThat(zxids(second)).startsWith(15L).endsWith(6L);
             assertThat(zxids(third)).containsExactly(5L, 4L, 3L, 2L, 1L);
             assertThat(third.nextPageToken()).isEmpty();
-            assertThat(zxids(log.find(all("", first.newestToken())).join())).containsExactly(26L);
+            assertThat(zxids(log.find(CLIENT, all("", first.newestToken())).join()))
+                    .containsExactly(26L);
         }
     }
 
@@ -89,7 +92,7 @@ class AuditLogTest {
         String forged = "/a\"}\n{\"operation\":\"delete\",\"users\":[\"digest:eve\"]}\r\u0085\u2028\u202e\u009b31m";
         try (AuditLog log = log()) {
             log.add(record(1, forged));
-            AuditRecord found = log.find(all("", "")).join().records().get(0);
+            AuditRecord found = log.find(CLIENT, all("", "")).join().records().get(0);
 
             assertThat(found.paths()).containsExactly(forged);
             assertThat(found.client().users()).containsExactly(new Identity(Identity.DIGEST, "ann"));
@@ -106,10 +109,10 @@ class AuditLogTest {
             for (int zxid = 1; zxid <= 2_000; zxid++) {
                 log.add(record(zxid, "/a" + zxid));
                 if (zxid % 20 == 0) {
-                    log.find(all("", "")).join();
+                    log.find(CLIENT, all("", "")).join();
                 }
             }
-            assertThat(zxids(log.find(all("", "")).join())).startsWith(2_000L);
+            assertThat(zxids(log.find(CLIENT, all("", "")).join())).startsWith(2_000L);
         }
         long bytes = 0;
         for (Path file : files()) {
@@ -123,11 +126,11 @@ class AuditLogTest {
     void oldFilesAreDeletedAlthoughNothingIsWritten() throws Exception {
         try (AuditLog log = log()) {
             log.add(record(1, "/a"));
-            log.find(all("", "")).join();
+            log.find(CLIENT, all("", "")).join();
             long writtenMs = Files.getLastModifiedTime(files().get(0)).toMillis();
             clock.setWall(writtenMs - time.wallMillis() + 11 * 86_400_000L);
             time.advance(11 * 60_000);
-            log.find(all("", "")).join();
+            log.find(CLIENT, all("", "")).join();
 
             assertThat(files()).isEmpty();
         }
@@ -137,14 +140,14 @@ class AuditLogTest {
     void aDeletedOrMovedFileIsReplaced() throws Exception {
         try (AuditLog log = log()) {
             log.add(record(1, "/a"));
-            log.find(all("", "")).join();
+            log.find(CLIENT, all("", "")).join();
             Files.delete(files().get(0));
             log.add(record(2, "/a"));
-            assertThat(zxids(log.find(all("", "")).join())).containsExactly(2L);
+            assertThat(zxids(log.find(CLIENT, all("", "")).join())).containsExactly(2L);
 
             Files.move(files().get(0), parent.resolve("moved"));
             log.add(record(3, "/a"));
-            assertThat(zxids(log.find(all("", "")).join())).containsExactly(3L);
+            assertThat(zxids(log.find(CLIENT, all("", "")).join())).containsExactly(3L);
             assertThat(Files.readString(parent.resolve("moved"))).contains("\"zxid\":2");
         }
     }
@@ -166,7 +169,7 @@ class AuditLogTest {
     }
 
     private static List<AuditRecord> found(AuditLog log, AuditFilter filter) {
-        return log.find(new AuditQuery(filter, 10, "", "")).join().records();
+        return log.find(CLIENT, new AuditQuery(filter, 10, "", "")).join().records();
     }
 
     @Test
@@ -177,7 +180,7 @@ class AuditLogTest {
         Files.write(files().get(0), "{\"time\":\"2026".getBytes(StandardCharsets.UTF_8), StandardOpenOption.APPEND);
         try (AuditLog log = log()) {
             log.add(record(2, "/a"));
-            assertThat(zxids(log.find(all("", "")).join())).containsExactly(2L, 1L);
+            assertThat(zxids(log.find(CLIENT, all("", "")).join())).containsExactly(2L, 1L);
         }
         assertThat(files()).hasSize(2);
     }

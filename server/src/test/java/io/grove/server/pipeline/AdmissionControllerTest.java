@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.server.session.RefusalReason;
 import io.grove.server.session.Reply;
+import io.grove.server.shares.Owner;
+import io.grove.server.shares.Usage;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -13,29 +15,30 @@ class AdmissionControllerTest {
     private static final long BYTES_MAX = 1_000;
 
     private final AdmissionController admission = new AdmissionController(REQUESTS_MAX, BYTES_MAX);
+    private int clients;
 
     @Test
     void aloneOneHasHalfOfAll() {
-        assertThat(fill(admission.share(), 1)).isEqualTo(REQUESTS_MAX / 2);
+        assertThat(fill(share(), 1)).isEqualTo(REQUESTS_MAX / 2);
         assertThat(admission.requests()).isEqualTo(REQUESTS_MAX / 2);
     }
 
     @Test
     void manyThatWantEverythingLeaveRoomForOneMore() {
         List<AdmissionController.Share> greedy =
-                Stream.generate(admission::share).limit(9).toList();
+                Stream.generate(this::share).limit(9).toList();
         for (int round = 0; round < REQUESTS_MAX; round++) {
             greedy.forEach(share -> share.admit(1));
         }
 
         assertThat(admission.requests()).isEqualTo(90);
-        assertThat(fill(admission.share(), 1)).isEqualTo(5);
+        assertThat(fill(share(), 1)).isEqualTo(5);
     }
 
     @Test
     void whoHasMuchIsRefusedBeforeWhoHasLittle() {
-        AdmissionController.Share much = admission.share();
-        AdmissionController.Share little = admission.share();
+        AdmissionController.Share much = share();
+        AdmissionController.Share little = share();
         fill(much, 1);
         assertThat(little.admit(1)).isNull();
 
@@ -45,25 +48,25 @@ class AdmissionControllerTest {
         assertThat(refusal.metadata()).containsEntry("limited_by", "requests").containsKey("retry_after_ms");
         assertThat(refusal.message())
                 .isEqualTo("this member has room for 49 of 100 requests in flight, and a client"
-                        + " may hold no more than is free: 50 are of this client");
+                        + " may hold no more than is free: 50 are of this client" + Usage.NEIGHBOURS);
     }
 
     @Test
     void bytesAreSharedInTheSameWay() {
-        AdmissionController.Share share = admission.share();
+        AdmissionController.Share share = share();
         assertThat(share.admit(400)).isNull();
 
         Reply.Refusal refusal = share.admit(201);
 
         assertThat(refusal.metadata()).containsEntry("limited_by", "bytes");
         assertThat(share.admit(200)).isNull();
-        assertThat(admission.share().admit(400)).isNull();
+        assertThat(share().admit(400)).isNull();
         assertThat(admission.bytes()).isEqualTo(1_000);
     }
 
     @Test
     void whatIsReleasedIsFree() {
-        AdmissionController.Share share = admission.share();
+        AdmissionController.Share share = share();
         fill(share, 10);
         share.release(10);
         assertThat(share.admit(10)).isNull();
@@ -77,15 +80,33 @@ class AdmissionControllerTest {
     @Test
     void requestsOfOneAddressShare() {
         for (int i = 0; i < REQUESTS_MAX / 2; i++) {
-            assertThat(admission.admit("10.0.0.1", 1)).isNull();
+            assertThat(admission.admit(owner("10.0.0.1"), 1)).isNull();
         }
-        assertThat(admission.admit("10.0.0.1", 1)).isNotNull();
-        assertThat(admission.admit("10.0.0.2", 1)).isNull();
+        assertThat(admission.admit(owner("10.0.0.1"), 1)).isNotNull();
+        assertThat(admission.admit(owner("10.0.0.2"), 1)).isNull();
 
-        admission.release("10.0.0.2", 1);
-        admission.release("10.0.0.1", 1);
+        admission.release(owner("10.0.0.2"), 1);
+        admission.release(owner("10.0.0.1"), 1);
 
-        assertThat(admission.admit("10.0.0.1", 1)).isNull();
+        assertThat(admission.admit(owner("10.0.0.1"), 1)).isNull();
+    }
+
+    @Test
+    void aThousandStreamsOfOneAddressLeaveRoomForAnother() {
+        for (int stream = 0; stream < 1_000; stream++) {
+            fill(admission.share(new Owner("10.0.0.1", "", stream)), 1);
+        }
+
+        assertThat(fill(share(), 1)).isGreaterThanOrEqualTo(REQUESTS_MAX / 10);
+    }
+
+    /** The share of a client with an address of its own. */
+    private AdmissionController.Share share() {
+        return admission.share(owner("10.0.1." + ++clients));
+    }
+
+    private static Owner owner(String address) {
+        return new Owner(address, "", Owner.ANY_CONNECTION);
     }
 
     private static int fill(AdmissionController.Share share, long bytes) {

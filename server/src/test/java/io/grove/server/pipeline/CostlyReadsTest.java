@@ -6,6 +6,7 @@ import io.grove.machine.MachineState;
 import io.grove.server.session.Answer;
 import io.grove.server.session.RefusalReason;
 import io.grove.server.session.Reply;
+import io.grove.server.shares.Owner;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,14 +35,14 @@ class CostlyReadsTest {
     void noClientMayHaveMoreWaitingThanIsFree() {
         submit("greedy", 500);
 
-        Reply.Refusal refusal = reads.check("greedy", read(100));
+        Reply.Refusal refusal = reads.check(owner("greedy"), read(100));
 
         assertThat(refusal).isNotNull();
         assertThat(refusal.reason()).isEqualTo(RefusalReason.OVERLOADED);
         assertThat(refusal.metadata()).containsEntry(Reply.Refusal.LIMITED_BY, "read_cost");
-        assertThat(reads.check("modest", read(100))).isNull();
+        assertThat(reads.check(owner("modest"), read(100))).isNull();
         runAll();
-        assertThat(reads.check("greedy", read(100))).isNull();
+        assertThat(reads.check(owner("greedy"), read(100))).isNull();
     }
 
     @Test
@@ -49,7 +50,7 @@ class CostlyReadsTest {
         AimedRead failing = new AimedRead(MachineState.EMPTY, false, 50, state -> {
             throw new AssertionError("computed");
         });
-        reads.submit(new CostlyReads.Asker("gone", () -> false, answer -> answered.add("gone")), failing);
+        reads.submit(new CostlyReads.Asker(owner("gone"), () -> false, answer -> answered.add("gone")), failing);
 
         runAll();
 
@@ -63,7 +64,7 @@ class CostlyReadsTest {
         AimedRead failing = new AimedRead(MachineState.EMPTY, false, 50, state -> {
             throw new StackOverflowError("a defect, on purpose");
         });
-        reads.submit(new CostlyReads.Asker("client", () -> true, answers::add), failing);
+        reads.submit(new CostlyReads.Asker(owner("client"), () -> true, answers::add), failing);
 
         runAll();
 
@@ -76,7 +77,11 @@ class CostlyReadsTest {
     }
 
     private void submit(String client, long cost) {
-        reads.submit(new CostlyReads.Asker(client, () -> true, answer -> answered.add(client)), read(cost));
+        reads.submit(new CostlyReads.Asker(owner(client), () -> true, answer -> answered.add(client)), read(cost));
+    }
+
+    private static Owner owner(String address) {
+        return new Owner(address, "", Owner.ANY_CONNECTION);
     }
 
     private static AimedRead read(long cost) {

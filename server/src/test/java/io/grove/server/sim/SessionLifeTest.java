@@ -20,6 +20,7 @@ import io.grove.server.watch.WatchSelection;
 import io.grove.session.Session;
 import io.grove.tree.Caller;
 import io.grove.tree.CreateMode;
+import io.grove.tree.Identity;
 import io.grove.tree.SessionId;
 import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
@@ -177,9 +178,18 @@ class SessionLifeTest {
     @Test
     void anEnsembleHasOnlySoManySessionsOfClients() {
         MemberCore member = ensemble.cores.get(0);
-        for (int i = 0; i < SimEnsemble.SESSIONS_MAX; i++) {
+        // Ten at once, so that some are not applied yet when the next one is checked.
+        for (int i = 0; i < 3 * SimEnsemble.SESSIONS_MAX; i++) {
             var unused = member.pipeline().openSession(new OpenSessionParams(TIMEOUT_MS, ""), Caller.ANONYMOUS, 500);
-            ensemble.time.advance(5);
+            ensemble.time.advance(i % 10 == 0 ? 10 : 0);
+        }
+        ensemble.time.advance(500);
+        assertThat(ensemble.oracle.state().sessions().clientCount())
+                .as("one client gets nearly all")
+                .isBetween(SimEnsemble.SESSIONS_MAX * 96 / 100, SimEnsemble.SESSIONS_MAX * 98 / 100);
+        for (int i = 0; i < 20; i++) {
+            Caller other = Caller.ANONYMOUS.with(new Identity(Identity.IP, "10.0.0." + i));
+            var unused = member.pipeline().openSession(new OpenSessionParams(TIMEOUT_MS, ""), other, 500);
         }
         ensemble.time.advance(500);
         assertThat(ensemble.oracle.state().sessions().clientCount()).isEqualTo(SimEnsemble.SESSIONS_MAX);

@@ -10,6 +10,7 @@ import io.grove.machine.CoordinationMachine;
 import io.grove.machine.MachineState;
 import io.grove.server.config.Settings;
 import io.grove.server.config.TestConfig;
+import io.grove.server.shares.Owner;
 import io.grove.server.time.Ticker;
 import io.grove.testing.States;
 import io.grove.tree.Caller;
@@ -20,6 +21,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class RootHistoryTest {
+    private static final Owner CLIENT = new Owner("10.0.0.1", "", Owner.ANY_CONNECTION);
+    private static final Owner OTHER = new Owner("10.0.0.2", "", Owner.ANY_CONNECTION);
     private static final long LARGE = 1L << 40;
 
     private long nowMs;
@@ -88,13 +91,13 @@ class RootHistoryTest {
     void aPinnedStateStaysUntilItWasNotUsedForLong() {
         RootHistory roots = history(1, LARGE);
         MachineState first = apply(roots, States.create("/a", null));
-        roots.pin(first);
+        roots.pin(CLIENT, first);
         apply(roots, States.create("/b", null));
         assertThat(roots.at(1)).isSameAs(first);
         assertThat(roots.oldestZxid()).as("a pin promises nothing to others").isEqualTo(2);
 
         nowMs += 59_000;
-        roots.pin(first);
+        roots.pin(CLIENT, first);
         nowMs += 59_000;
         roots.dropOldPins();
         assertThat(roots.at(1)).isSameAs(first);
@@ -107,34 +110,50 @@ class RootHistoryTest {
     }
 
     @Test
-    void whoBeginsToReadDoesNotTakeAStateFromOthers() {
+    void aListingThatIsContinuedOutlivesAbandonedFirstPages() {
         RootHistory roots = history(1, LARGE);
-        for (int i = 1; i <= 4; i++) {
-            assertThat(roots.pin(apply(roots, new Command.Barrier()))).isTrue();
+        MachineState listed = apply(roots, new Command.Barrier());
+        roots.pin(CLIENT, listed);
+        roots.readOn(CLIENT, listed);
+
+        for (int i = 0; i < 20; i++) {
+            roots.pin(CLIENT, apply(roots, new Command.Barrier()));
         }
 
-        assertThat(roots.pin(apply(roots, new Command.Barrier()))).isFalse();
-        assertThat(roots.pin(roots.at(1))).as("a state that is kept anyway").isTrue();
+        assertThat(roots.at(1)).isSameAs(listed);
+        assertThat(roots.at(2)).isNull();
+        assertThat(roots.pinCount()).isEqualTo(4);
+    }
+
+    @Test
+    void theClientWithMostPinsLosesThemEvenIfItContinues() {
+        RootHistory roots = history(1, LARGE);
+        roots.pin(OTHER, apply(roots, new Command.Barrier()));
+
+        for (int i = 0; i < 20; i++) {
+            roots.pin(CLIENT, apply(roots, new Command.Barrier()));
+            roots.readOn(CLIENT, state);
+        }
+        roots.pin(OTHER, apply(roots, new Command.Barrier()));
         apply(roots, new Command.Barrier());
 
-        assertThat(roots.at(5)).isNull();
-        for (int zxid = 1; zxid <= 4; zxid++) {
-            assertThat(roots.at(zxid)).isNotNull();
-        }
+        assertThat(roots.at(1)).isNotNull();
+        assertThat(roots.at(22)).isNotNull();
+        assertThat(roots.at(2)).isNull();
     }
 
     @Test
     void statesThatWereReadToTheEndGiveWayTheOldestFirst() {
         RootHistory roots = history(1, LARGE);
         for (int i = 1; i <= 4; i++) {
-            roots.pin(apply(roots, new Command.Barrier()));
+            roots.pin(CLIENT, apply(roots, new Command.Barrier()));
         }
         for (int zxid = 2; zxid <= 3; zxid++) {
             nowMs++;
-            roots.readAll(roots.at(zxid));
+            roots.readAll(CLIENT, roots.at(zxid));
         }
 
-        assertThat(roots.pin(apply(roots, new Command.Barrier()))).isTrue();
+        roots.pin(CLIENT, apply(roots, new Command.Barrier()));
 
         assertThat(roots.at(2)).isNull();
         assertThat(roots.at(3)).isNotNull();
@@ -143,10 +162,10 @@ class RootHistoryTest {
     @Test
     void aPinnedStateIsNotKeptWhateverItCosts() {
         RootHistory roots = history(2, 100_000);
-        roots.pin(apply(roots, States.create("/a", new byte[100_000])));
+        roots.pin(CLIENT, apply(roots, States.create("/a", new byte[100_000])));
         for (int i = 0; i < 7; i++) {
             apply(roots, set("/a", 100_000));
-            roots.pin(roots.at(1));
+            roots.pin(CLIENT, roots.at(1));
         }
         assertThat(roots.at(1)).isNotNull();
 
@@ -188,7 +207,7 @@ class RootHistoryTest {
     @Test
     void aReplacedStateBeginsAgain() {
         RootHistory roots = history(10, LARGE);
-        roots.pin(apply(roots, States.create("/a", null)));
+        roots.pin(CLIENT, apply(roots, States.create("/a", null)));
         apply(roots, set("/a", 0));
         MachineState installed = States.after(state, new Command.Barrier(), new Command.Barrier());
         roots.reset(installed);

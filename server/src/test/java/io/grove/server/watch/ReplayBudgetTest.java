@@ -2,11 +2,13 @@ package io.grove.server.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grove.server.shares.Owner;
 import io.grove.server.sim.SimTime;
 import io.grove.tree.ZnodePath;
 import org.junit.jupiter.api.Test;
 
 class ReplayBudgetTest {
+    private static final Owner CLIENT = new Owner("10.0.0.1", "", Owner.ANY_CONNECTION);
     private static final Watch BELOW = new Watch(1, new ZnodePath("/a"), WatchMode.PERSISTENT_RECURSIVE);
 
     private final ChangeHistory history = new ChangeHistory(new ChangeHistory.Limits(100, 1_000_000), zxid -> null);
@@ -42,25 +44,25 @@ class ReplayBudgetTest {
         record(1, 10);
         ReplayBudget budget = new ReplayBudget(history, new ReplayPace(time), 25);
 
-        assertThat(budget.take(0, BELOW)).isTrue();
-        assertThat(budget.take(0, BELOW)).isTrue();
-        assertThat(budget.take(0, BELOW)).isFalse();
-        assertThat(budget.take(5, BELOW)).as("less is still there").isTrue();
-        assertThat(budget.take(9, BELOW)).isFalse();
-        assertThat(budget.take(10, BELOW)).as("nothing was missed").isTrue();
+        assertThat(budget.take(CLIENT, 0, BELOW)).isTrue();
+        assertThat(budget.take(CLIENT, 0, BELOW)).isTrue();
+        assertThat(budget.take(CLIENT, 0, BELOW)).isFalse();
+        assertThat(budget.take(CLIENT, 5, BELOW)).as("less is still there").isTrue();
+        assertThat(budget.take(CLIENT, 9, BELOW)).isFalse();
+        assertThat(budget.take(CLIENT, 10, BELOW)).as("nothing was missed").isTrue();
     }
 
     @Test
     void newChangesPayForMore() {
         record(1, 10);
         ReplayBudget budget = new ReplayBudget(history, new ReplayPace(time), 10);
-        assertThat(budget.take(0, BELOW)).isTrue();
-        assertThat(budget.take(9, BELOW)).isFalse();
+        assertThat(budget.take(CLIENT, 0, BELOW)).isTrue();
+        assertThat(budget.take(CLIENT, 9, BELOW)).isFalse();
 
         record(11, 12);
 
-        assertThat(budget.take(10, BELOW)).isTrue();
-        assertThat(budget.take(10, BELOW)).isFalse();
+        assertThat(budget.take(CLIENT, 10, BELOW)).isTrue();
+        assertThat(budget.take(CLIENT, 10, BELOW)).isFalse();
     }
 
     @Test
@@ -68,11 +70,11 @@ class ReplayBudgetTest {
         record(1, 10);
         ReplayBudget budget = new ReplayBudget(history, new ReplayPace(time), 0);
 
-        assertThat(budget.take(0, new Watch(1, new ZnodePath("/b"), WatchMode.PERSISTENT)))
+        assertThat(budget.take(CLIENT, 0, new Watch(1, new ZnodePath("/b"), WatchMode.PERSISTENT)))
                 .isTrue();
-        assertThat(budget.take(0, new Watch(1, new ZnodePath("/a"), WatchMode.PERSISTENT)))
+        assertThat(budget.take(CLIENT, 0, new Watch(1, new ZnodePath("/a"), WatchMode.PERSISTENT)))
                 .isFalse();
-        assertThat(budget.take(10, new Watch(1, new ZnodePath("/a"), WatchMode.PERSISTENT)))
+        assertThat(budget.take(CLIENT, 10, new Watch(1, new ZnodePath("/a"), WatchMode.PERSISTENT)))
                 .isTrue();
         record(11, 150);
         history.reset(150);
@@ -84,13 +86,16 @@ class ReplayBudgetTest {
         record(1, 100);
         ReplayPace pace = new ReplayPace(time);
         int streams = 0;
-        while (new ReplayBudget(history, pace, 1_000).take(0, BELOW)) {
+        while (new ReplayBudget(history, pace, 1_000).take(CLIENT, 0, BELOW)) {
             streams++;
         }
-        assertThat(streams).isEqualTo(20_000);
+        assertThat(streams).as("four fifths for one client").isEqualTo(16_000);
+        Owner other = new Owner("10.0.0.2", "", Owner.ANY_CONNECTION);
+        assertThat(new ReplayBudget(history, pace, 1_000).take(other, 0, BELOW)).isTrue();
 
         time.advance(1);
 
-        assertThat(new ReplayBudget(history, pace, 1_000).take(0, BELOW)).isTrue();
+        assertThat(new ReplayBudget(history, pace, 1_000).take(CLIENT, 0, BELOW))
+                .isTrue();
     }
 }

@@ -5,6 +5,7 @@ import io.grove.server.security.Authenticator;
 import io.grove.server.security.CertificateIdentity;
 import io.grove.server.session.RefusalReason;
 import io.grove.server.session.Reply.Refusal;
+import io.grove.server.shares.Owner;
 import io.grove.tree.Caller;
 import io.grove.tree.Identity;
 import io.grpc.Attributes;
@@ -34,6 +35,7 @@ final class Callers implements ServerInterceptor {
             Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
     private static final Context.Key<Caller> CALLER = Context.keyWithDefault("caller", Caller.ANONYMOUS);
+    private static final Context.Key<Object> CONNECTION = Context.keyWithDefault("connection", Owner.ANY_CONNECTION);
     private static final String BASIC = "basic ";
 
     private final Authenticator authenticator;
@@ -49,6 +51,16 @@ final class Callers implements ServerInterceptor {
         return CALLER.get();
     }
 
+    /** The owner of what the current call on this thread holds. */
+    static Owner owner() {
+        return Owner.of(current(), connection());
+    }
+
+    /** Identifies the connection of the current call on this thread. */
+    static Object connection() {
+        return CONNECTION.get();
+    }
+
     @Override
     public <T, R> ServerCall.Listener<T> interceptCall(
             ServerCall<T, R> call, Metadata metadata, ServerCallHandler<T, R> next) {
@@ -56,7 +68,12 @@ final class Callers implements ServerInterceptor {
         return caller.isEmpty()
                 ? refused(new AuditedCall<>(call, audit, ofConnection(call.getAttributes())))
                 : Contexts.interceptCall(
-                        Context.current().withValue(CALLER, caller.get()),
+                        Context.current()
+                                .withValues(
+                                        CALLER,
+                                        caller.get(),
+                                        CONNECTION,
+                                        call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)),
                         new AuditedCall<>(call, audit, caller.get()),
                         metadata,
                         next);

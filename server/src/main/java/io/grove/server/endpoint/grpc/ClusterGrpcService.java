@@ -269,7 +269,7 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                 () -> {
                     AuditQuery query = AuditMapping.query(request);
                     requireAdministrator("reading who did what");
-                    return searches.find(query);
+                    return searches.find(Callers.owner(), query);
                 },
                 this::message);
     }
@@ -284,10 +284,19 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
     /** A page of records for a caller who may read them; fails with {@link RefusedException}. */
     CompletableFuture<ListAuditRecordsResponse> auditRecords(ListAuditRecordsRequest request) {
         try {
-            return searches.find(AuditMapping.query(request)).thenApply(this::message);
+            return searches.find(Callers.owner(), AuditMapping.query(request))
+                    .thenApply(this::message)
+                    .exceptionallyCompose(ClusterGrpcService::asStatus);
         } catch (RefusedException refused) {
             return CompletableFuture.failedFuture(ErrorMapping.toException(refused.refusal()));
         }
+    }
+
+    private static <T> CompletableFuture<T> asStatus(Throwable failure) {
+        return CompletableFuture.failedFuture(
+                failure.getCause() instanceof RefusedException refused
+                        ? ErrorMapping.toException(refused.refusal())
+                        : failure);
     }
 
     private void requireAdministrator(String what) {

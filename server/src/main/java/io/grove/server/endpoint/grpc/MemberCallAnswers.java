@@ -1,5 +1,6 @@
 package io.grove.server.endpoint.grpc;
 
+import io.grove.server.endpoint.Overloads;
 import io.grove.server.endpoint.StreamTimes;
 import io.grove.server.members.ChangeRefusedException;
 import io.grove.server.metrics.Operation;
@@ -70,6 +71,7 @@ final class MemberCallAnswers {
 
     private <T> void refuse(Operation operation, StreamObserver<T> observer, Refusal refusal, long start) {
         observer.onError(ErrorMapping.toException(refusal));
+        Overloads.count(meters, refusal);
         meters.requestAnswered(operation, StreamTimes.result(refusal), ticker.nanos() - start);
     }
 }

@@ -15,6 +15,7 @@ import io.grove.server.session.Answer;
 import io.grove.server.session.RefusalReason;
 import io.grove.server.session.Reply;
 import io.grove.server.session.Reply.Refusal;
+import io.grove.server.shares.Shares;
 import io.grove.server.time.ScheduledTask;
 import io.grove.server.time.Scheduler;
 import io.grove.server.time.Ticker;
@@ -23,8 +24,8 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,6 +43,9 @@ final class ScanCalls {
 
     private static final long RETRY_AFTER_MS = 1_000;
 
+    /** A scan whose page was not read for this time gives way before others. */
+    private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     /** How long a client may leave a page unread. */
     static final long PATIENCE_MS = 30_000;
 
@@ -51,7 +55,9 @@ final class ScanCalls {
     private final Ticker ticker;
     private final Executor executor;
     private final Scheduler scheduler;
-    private final AtomicInteger scans = new AtomicInteger();
+
+    /** Guarded by itself. */
+    private final Shares<Scan> places = new Shares<>(SCANS_MAX, Scan::isIdle);
 
     /** The source of the pages. */
     @FunctionalInterface
@@ -95,15 +101,34 @@ final class ScanCalls {
                             ticker.nanos());
             call.setOnReadyHandler(scan::resume);
             call.setOnCancelHandler(scan::end);
-            if (scans.incrementAndGet() > SCANS_MAX) {
-                scan.refuse(Refusal.overloaded(Overload.SCANS, "this member has too many scans", RETRY_AFTER_MS));
-            } else {
-                scan.ask();
-            }
+            begin(scan);
         } catch (RefusedException e) {
             call.onError(ErrorMapping.toException(e.refusal()));
             meters.requestAnswered(Operation.SCAN, StreamTimes.result(e.refusal()), 0);
         }
+    }
+
+    private void begin(Scan scan) {
+        Scan loser;
+        synchronized (places) {
+            loser = places.add(Callers.owner(), scan);
+            scan.isBegun = true;
+        }
+        if (scan.equals(loser)) {
+            scan.refuse(tooMany());
+            return;
+        }
+        if (loser != null) {
+            loser.giveWay();
+        }
+        scan.ask();
+    }
+
+    private static Refusal tooMany() {
+        return Refusal.overloaded(
+                Overload.SCANS,
+                "this member has " + SCANS_MAX + " scans, and this client is among those with most",
+                RETRY_AFTER_MS);
     }
 
     /** One scan. Its work moves from thread to thread, but only one works on it at a time. */
@@ -118,11 +143,26 @@ final class ScanCalls {
 
         private volatile ScheduledTask patience = () -> {};
         private volatile Request.Read next;
+        private volatile long sentNanos;
+        private volatile boolean hasLostPlace;
+
+        /** Guarded by the places. */
+        private boolean isBegun;
 
         Scan(ServerCallStreamObserver<ScanResponse> call, Caller caller, Request.Read first) {
             this.call = call;
             this.caller = caller;
             this.next = first;
+        }
+
+        boolean isIdle() {
+            return !isBegun || (!isBusy.get() && ticker.nanos() - sentNanos > IDLE_NANOS);
+        }
+
+        /** Ends the scan now, or after the page that is being read. */
+        void giveWay() {
+            hasLostPlace = true;
+            resume();
         }
 
         void ask() {
@@ -153,6 +193,7 @@ final class ScanCalls {
             } else {
                 next = ReadMapping.nextPage(next, page.nextPageToken());
                 patience = scheduler.schedule(this::cutOff, PATIENCE_MS);
+                sentNanos = ticker.nanos();
                 isBusy.set(false);
                 resume();
             }
@@ -160,9 +201,13 @@ final class ScanCalls {
 
         /** Requests the next page if the client can take it; otherwise gRPC calls this again when it can. */
         void resume() {
-            if (!isEnded.get() && call.isReady() && isBusy.compareAndSet(false, true)) {
+            if (!isEnded.get() && (hasLostPlace || call.isReady()) && isBusy.compareAndSet(false, true)) {
                 patience.cancel();
-                ask();
+                if (hasLostPlace) {
+                    refuse(tooMany());
+                } else {
+                    ask();
+                }
             }
         }
 
@@ -190,7 +235,9 @@ final class ScanCalls {
         void end() {
             patience.cancel();
             if (isEnded.compareAndSet(false, true)) {
-                scans.decrementAndGet();
+                synchronized (places) {
+                    places.remove(this);
+                }
             }
         }
     }

@@ -46,7 +46,7 @@ final class TreeGrpcService implements BindableService {
                 timeoutMs -> {
                     Caller caller = Callers.current();
                     Request decoded = calls.counted(operation.row().label(), operation.decode(request), caller);
-                    return pipeline.submitUnary(decoded, caller, timeoutMs);
+                    return pipeline.submitUnary(decoded, caller, Callers.connection(), timeoutMs);
                 },
                 answer -> operation.encode(request, answer, headers));
     }

@@ -194,6 +194,24 @@ class ScanCallsTest {
     }
 
     @Test
+    void aScanThatIsNotReadGivesWayToANewOne() {
+        List<Client> clients = new ArrayList<>();
+        isAnsweredAtOnce = false;
+        for (int scan = 0; scan < SCANS_MAX; scan++) {
+            clients.add(scan(ScanRequest.newBuilder().setPath("/")));
+        }
+        answers.get(7).complete(page(1));
+        time.advance(2_000);
+
+        Client newcomer = scan(ScanRequest.newBuilder().setPath("/"));
+
+        assertThat(newcomer.end).isNull();
+        assertThat(asked).hasSize(SCANS_MAX + 1);
+        assertThat(clients.remove(7).reason()).startsWith("OVERLOADED");
+        assertThat(clients).allSatisfy(client -> assertThat(client.end).isNull());
+    }
+
+    @Test
     void aClientThatDoesNotReadOnIsCutOff() {
         Client client = scan(ScanRequest.newBuilder().setPath("/"));
         client.call.request(1);

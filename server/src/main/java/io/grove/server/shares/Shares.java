@@ -1,0 +1,98 @@
+package io.grove.server.shares;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A pool of places that can be taken back. One client alone may use all of them. When the pool is full, the largest
+ * holder gives way: the address with most places, there the user with most, and there the connection with most.
+ *
+ * <p>Idle items give way before busy ones, except that a holder of more than an eighth of the pool gives way before all
+ * smaller ones in any case. Among equals the least recently used item gives way.
+ *
+ * <p>Making room takes a walk over all items, so a pool should have no more than a few thousand. Not thread-safe.
+ *
+ * @param <T> items, compared by {@code equals}
+ */
+public final class Shares<T> {
+    private static final int LARGE_PART = 8;
+
+    private final int size;
+    private final Predicate<T> isIdle;
+
+    /** Least recently used first. */
+    private final Map<T, Owner> owners = new LinkedHashMap<>();
+
+    /**
+     * An empty pool.
+     *
+     * @param isIdle whether the owner of an item loses little with it; an idle newcomer does not displace a busy item
+     *     of an equal holder
+     */
+    public Shares(int size, Predicate<T> isIdle) {
+        this.size = size;
+        this.isIdle = isIdle;
+    }
+
+    /**
+     * Adds an item, or records another use of it.
+     *
+     * @return the item that has lost its place, which may be the new one; null if there was room
+     */
+    public @Nullable T add(Owner owner, T item) {
+        owners.remove(item);
+        owners.put(item, owner);
+        if (owners.size() <= size) {
+            return null;
+        }
+        T loser = loser(item);
+        owners.remove(loser);
+        return loser;
+    }
+
+    /** Records a use of an item, if it has a place. */
+    public void use(T item) {
+        Owner owner = owners.remove(item);
+        if (owner != null) {
+            owners.put(item, owner);
+        }
+    }
+
+    /** Frees the place of an item; returns false if it has none. */
+    public boolean remove(T item) {
+        return owners.remove(item) != null;
+    }
+
+    private T loser(T newcomer) {
+        List<Map.Entry<T, Owner>> large = ofLargest(List.copyOf(owners.entrySet()), Math.max(1, size / LARGE_PART));
+        List<Map.Entry<T, Owner>> idle = large.stream()
+                .filter(held -> !held.getKey().equals(newcomer) && isIdle.test(held.getKey()))
+                .toList();
+        List<Map.Entry<T, Owner>> equals = ofLargest(idle.isEmpty() ? large : idle, 0);
+        boolean isRefused = equals.get(equals.size() - 1).getKey().equals(newcomer) && isIdle.test(newcomer);
+        return isRefused ? newcomer : equals.get(0).getKey();
+    }
+
+    /** Narrows items to those of the largest holders, level by level, while these hold more than a given number. */
+    private List<Map.Entry<T, Owner>> ofLargest(List<Map.Entry<T, Owner>> items, int moreThan) {
+        List<Map.Entry<T, Owner>> left = items;
+        for (int next = 0; next < Owner.LEVELS; next++) {
+            int level = next;
+            Map<Object, Integer> counts = new HashMap<>();
+            left.forEach(held -> counts.merge(held.getValue().group(level), 1, Integer::sum));
+            Integer most = Collections.max(counts.values());
+            if (most <= moreThan) {
+                break;
+            }
+            left = left.stream()
+                    .filter(held -> most.equals(counts.get(held.getValue().group(level))))
+                    .toList();
+        }
+        return left;
+    }
+}

@@ -1,0 +1,76 @@
+package io.grove.server.shares;
+
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicLongArray;
+
+/**
+ * What clients hold of a pool whose parts cannot be taken back. The pool keeps a reserve for small holders instead.
+ *
+ * <p><b>The rule:</b> no client may hold more than is still free. What its neighbours hold counts for it in part: a
+ * quarter for the other connections of its user and address, an eighth for other users at its address. So one
+ * connection gets half of the pool, one user with any number of connections four fifths, and one address eight ninths.
+ * While the pool fills, the largest holders are refused first.
+ *
+ * <p>Addresses and users are counted in tables of a fixed size, by their hashes, so that counting needs neither a lock
+ * nor memory. One pair in a thousand shares a counter, and is treated as neighbours. Thread-safe.
+ */
+public final class Usage {
+    /** The end of a refusal that says what a client holds. */
+    public static final String NEIGHBOURS = "; other connections from its address count in part";
+
+    private static final int COUNTER_BITS = 10;
+    private static final int GOLDEN_RATIO = 0x9E3779B9;
+    private static final int NEIGHBOUR_PART = 8;
+
+    /** The rule applies to the last part of a pool only, if the free room counts this many times. */
+    private static final int LATE_FACTOR = 8;
+
+    private final AtomicLongArray byAddress = new AtomicLongArray(1 << COUNTER_BITS);
+    private final AtomicLongArray byUser = new AtomicLongArray(1 << COUNTER_BITS);
+    private final AtomicLong total = new AtomicLong();
+
+    /** Records that an owner holds more, or less if the amount is negative. */
+    public void add(Owner owner, long amount) {
+        if (amount != 0) {
+            byAddress.addAndGet(addressCounter(owner), amount);
+            byUser.addAndGet(userCounter(owner), amount);
+            total.addAndGet(amount);
+        }
+    }
+
+    /**
+     * Whether an owner may take more.
+     *
+     * @param own what its connection holds
+     * @param free what is free in the pool
+     */
+    public boolean allows(Owner owner, long own, long more, long free) {
+        long neighbours = byAddress.get(addressCounter(owner)) + byUser.get(userCounter(owner)) - 2 * own;
+        return own + more + Math.max(0, neighbours) / NEIGHBOUR_PART <= free;
+    }
+
+    /**
+     * The same with a small reserve, for a pool in which each item counts as a connection of its own: one user at one
+     * address gets 97 % of the pool.
+     */
+    public boolean allowsNearlyAll(Owner owner, long more, long free) {
+        return more <= free && allows(owner, 0, more, LATE_FACTOR * free);
+    }
+
+    /** What all owners hold. */
+    public long total() {
+        return total.get();
+    }
+
+    private static int addressCounter(Owner owner) {
+        return counter(owner.address().hashCode());
+    }
+
+    private static int userCounter(Owner owner) {
+        return counter(owner.address().hashCode() * GOLDEN_RATIO + owner.user().hashCode());
+    }
+
+    private static int counter(int hash) {
+        return (hash * GOLDEN_RATIO) >>> (Integer.SIZE - COUNTER_BITS);
+    }
+}

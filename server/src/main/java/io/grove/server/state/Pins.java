@@ -1,0 +1,145 @@
+package io.grove.server.state;
+
+import io.grove.machine.MachineState;
+import io.grove.server.shares.Owner;
+import io.grove.server.shares.Shares;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The past states from which clients read pages. The listings of one user and address share one pin for each state.
+ *
+ * <p>When all pins are in use, one whose listings are complete gives way, and otherwise one of the largest holder: a
+ * first page before a listing that was continued. Losing a pin refuses nothing yet: the listing continues while its
+ * state is among the newest, and each page tries to pin it again. Guarded by the lock of {@link RootHistory}.
+ */
+final class Pins {
+    private final int pinsMax;
+    private final long pinNanos;
+    private final Map<Key, Pin> pins = new HashMap<>();
+    private final Shares<Key> places;
+
+    /** The page that a client has read. */
+    enum Step {
+        FIRST,
+        NEXT,
+        LAST
+    }
+
+    private record Key(long zxid, String address, String user) {}
+
+    /**
+     * A pinned state.
+     *
+     * @param state the state
+     * @param listings number of listings that have begun and not finished, as far as is known
+     * @param isContinued whether a page after the first one was read
+     * @param usedNanos time of the last use
+     * @param replacedBytes bytes replaced since the start, before this state
+     */
+    private record Pin(MachineState state, int listings, boolean isContinued, long usedNanos, long replacedBytes) {}
+
+    Pins(int pinsMax, long pinMs) {
+        this.pinsMax = pinsMax;
+        this.pinNanos = TimeUnit.MILLISECONDS.toNanos(pinMs);
+        this.places = new Shares<>(pinsMax, this::isFirstPage);
+    }
+
+    private boolean isFirstPage(Key key) {
+        Pin pin = pins.get(key);
+        return pin == null || !pin.isContinued();
+    }
+
+    /**
+     * Records that a client has read a page. After the last page the pin remains for a repeated request.
+     *
+     * @param replacedBytes bytes replaced before this state; ignored if the state has a pin already
+     */
+    void read(Owner owner, MachineState state, Step step, long nanos, long replacedBytes) {
+        Key key = new Key(state.zxid(), owner.address(), owner.user());
+        Pin old = pins.get(key);
+        if (old == null && step == Step.LAST) {
+            return;
+        }
+        Pin ofState = old == null ? find(state.zxid()) : old;
+        long before = ofState == null ? replacedBytes : ofState.replacedBytes();
+        boolean wasContinued = old != null && old.isContinued();
+        if (old == null && pins.size() >= pinsMax) {
+            dropOneComplete();
+        }
+        pins.put(key, new Pin(state, listings(old, step), wasContinued || step != Step.FIRST, nanos, before));
+        Key loser = places.add(owner, key);
+        if (loser != null) {
+            pins.remove(loser);
+        }
+    }
+
+    private static int listings(@Nullable Pin old, Step step) {
+        int before = old == null ? 0 : old.listings();
+        return switch (step) {
+            case FIRST -> before + 1;
+            case NEXT -> Math.max(1, before);
+            case LAST -> Math.max(0, before - 1);
+        };
+    }
+
+    private void dropOneComplete() {
+        pins.entrySet().stream()
+                .filter(entry -> entry.getValue().listings() == 0)
+                .min(Comparator.comparingLong(entry -> entry.getValue().usedNanos()))
+                .map(Map.Entry::getKey)
+                .ifPresent(this::drop);
+    }
+
+    private void drop(Key key) {
+        pins.remove(key);
+        places.remove(key);
+    }
+
+    private @Nullable Pin find(long zxid) {
+        for (Pin pin : pins.values()) {
+            if (pin.state().zxid() == zxid) {
+                return pin;
+            }
+        }
+        return null;
+    }
+
+    /** The pinned state at a zxid, or null. */
+    @Nullable
+    MachineState at(long zxid) {
+        Pin pin = find(zxid);
+        return pin == null ? null : pin.state();
+    }
+
+    /** Zxid of the oldest pinned state; {@link Long#MAX_VALUE} if there is none. */
+    long oldestZxid() {
+        return pins.keySet().stream().mapToLong(Key::zxid).min().orElse(Long.MAX_VALUE);
+    }
+
+    /** Removes the pins that were not used for long. */
+    void dropExpired(long nanos) {
+        dropIf(pin -> nanos - pin.usedNanos() > pinNanos);
+    }
+
+    /** Removes the pins of states before which fewer bytes were replaced than this. */
+    void dropBefore(long replacedBytes) {
+        dropIf(pin -> pin.replacedBytes() < replacedBytes);
+    }
+
+    void clear() {
+        dropIf(pin -> true);
+    }
+
+    private void dropIf(Predicate<Pin> isOver) {
+        pins.entrySet().removeIf(entry -> isOver.test(entry.getValue()) && places.remove(entry.getKey()));
+    }
+
+    int size() {
+        return pins.size();
+    }
+}
