@@ -8,8 +8,9 @@ import java.util.concurrent.atomic.AtomicLongArray;
  *
  * <p><b>The rule:</b> no client may hold more than is still free. What its neighbours hold counts for it in part: a
  * quarter for the other connections of its user and address, an eighth for other users at its address. So one
- * connection gets half of the pool, one user with any number of connections four fifths, and one address eight ninths.
- * While the pool fills, the largest holders are refused first.
+ * connection gets half of the pool, one user with many connections four fifths, and one address eight ninths.
+ * While the pool fills, the largest holders are refused first. For a connection that holds very little, its neighbours
+ * count eight times less, because it may be another program on the same host.
  *
  * <p>Addresses and users are counted in tables of a fixed size, by their hashes, so that counting needs neither a lock
  * nor memory. One pair in a thousand shares a counter, and is treated as neighbours. Thread-safe.
@@ -22,8 +23,10 @@ public final class Usage {
     private static final int GOLDEN_RATIO = 0x9E3779B9;
     private static final int NEIGHBOUR_PART = 8;
 
-    /** The rule applies to the last part of a pool only, if the free room counts this many times. */
-    private static final int LATE_FACTOR = 8;
+    private static final int NEIGHBOUR_PART_IF_SMALL = 64;
+
+    /** A connection is small if it holds one item, or at most this part of the free room. */
+    private static final int SMALL_PART = 128;
 
     private final AtomicLongArray byAddress = new AtomicLongArray(1 << COUNTER_BITS);
     private final AtomicLongArray byUser = new AtomicLongArray(1 << COUNTER_BITS);
@@ -45,16 +48,19 @@ public final class Usage {
      * @param free what is free in the pool
      */
     public boolean allows(Owner owner, long own, long more, long free) {
-        long neighbours = byAddress.get(addressCounter(owner)) + byUser.get(userCounter(owner)) - 2 * own;
-        return own + more + Math.max(0, neighbours) / NEIGHBOUR_PART <= free;
+        long wanted = own + more;
+        boolean isSmall = wanted <= Math.max(1, free / SMALL_PART);
+        return wanted + neighbours(owner, own) / (isSmall ? NEIGHBOUR_PART_IF_SMALL : NEIGHBOUR_PART) <= free;
     }
 
-    /**
-     * The same with a small reserve, for a pool in which each item counts as a connection of its own: one user at one
-     * address gets 97 % of the pool.
-     */
+    /** The same for a pool in which each item counts as a small connection: one user at one address gets 97 %. */
     public boolean allowsNearlyAll(Owner owner, long more, long free) {
-        return more <= free && allows(owner, 0, more, LATE_FACTOR * free);
+        return more + neighbours(owner, 0) / NEIGHBOUR_PART_IF_SMALL <= free;
+    }
+
+    /** What the other connections of the address hold; those of the same user count twice. */
+    private long neighbours(Owner owner, long own) {
+        return Math.max(0, byAddress.get(addressCounter(owner)) + byUser.get(userCounter(owner)) - 2 * own);
     }
 
     /** What all owners hold. */

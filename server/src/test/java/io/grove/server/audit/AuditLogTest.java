@@ -157,14 +157,15 @@ class AuditLogTest {
         Files.writeString(folder(), "not a folder");
         try (AuditLog log = log()) {
             IntStream.rangeClosed(1, 50_003).forEach(zxid -> log.add(record(zxid, "/a")));
-            assertThat(log.lost()).isEqualTo(3);
+            long lost = log.lost();
+            assertThat(lost).as("3 % are kept for other clients").isBetween(1_500L, 1_550L);
 
             Files.delete(folder());
             AuditFilter losses = new AuditFilter("", 0, Long.MAX_VALUE, "", Set.of(AuditRecord.RECORDS_LOST), false);
             Files.createDirectory(folder());
             assertThat(found(log, losses))
                     .extracting(AuditRecord::detail)
-                    .containsExactly("3 records could not be written");
+                    .containsExactly(lost + " records could not be written");
         }
     }
 

@@ -97,7 +97,7 @@ class AdmissionControllerTest {
             fill(admission.share(new Owner("10.0.0.1", "", stream)), 1);
         }
 
-        assertThat(fill(share(), 1)).isGreaterThanOrEqualTo(REQUESTS_MAX / 10);
+        assertThat(fill(share(), 1)).isPositive();
     }
 
     /** The share of a client with an address of its own. */

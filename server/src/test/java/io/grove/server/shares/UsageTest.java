@@ -2,6 +2,7 @@ package io.grove.server.shares;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 
 class UsageTest {
@@ -16,23 +17,38 @@ class UsageTest {
     }
 
     @Test
-    void oneUserGetsFourFifthsWithAnyNumberOfConnections() {
-        for (int i = 0; i < 100; i++) {
-            fill(new Owner("a", "ben", i));
-        }
+    void oneUserGetsFourFifthsWithManyConnectionsAndLeavesRoomForASmallNeighbour() {
+        fillInTurns(100, i -> new Owner("a", "ben", i));
 
-        assertThat(usage.total()).isEqualTo(SIZE * 4 / 5);
-        assertThat(fill(new Owner("a", "ann", 0))).isEqualTo(SIZE / 20);
+        assertThat(percent()).isBetween(79L, 80L);
+        assertThat(fill(new Owner("a", "ben", "small"))).isGreaterThan(10);
+        assertThat(fill(new Owner("a", "ann", 0))).isGreaterThan(SIZE / 25);
     }
 
     @Test
-    void oneAddressGetsEightNinthsWithAnyNumberOfUsers() {
-        for (int i = 0; i < 100; i++) {
-            fill(new Owner("a", "user " + i, i));
-        }
+    void oneAddressGetsEightNinthsWithManyUsers() {
+        fillInTurns(100, i -> new Owner("a", "user " + i, i));
 
-        assertThat(usage.total()).isEqualTo(SIZE * 8 / 9);
-        assertThat(fill(new Owner("b", "", 0))).isEqualTo(SIZE / 18);
+        assertThat(percent()).isBetween(88L, 89L);
+        assertThat(fill(new Owner("b", "", 0))).isGreaterThan(SIZE / 20);
+    }
+
+    @Test
+    void noNumberOfConnectionsAndUsersTakesAll() {
+        fillInTurns(2 * SIZE, i -> new Owner("a", "user " + i, i));
+
+        assertThat(fill(new Owner("b", "", 0))).isGreaterThan(SIZE / 150);
+    }
+
+    /** The connections take one item each in turn, until one is refused. */
+    private void fillInTurns(int connections, IntFunction<Owner> owners) {
+        for (int i = 0; usage.allows(owners.apply(i % connections), i / connections, 1, SIZE - i); i++) {
+            usage.add(owners.apply(i % connections), 1);
+        }
+    }
+
+    private long percent() {
+        return Math.round(100.0 * usage.total() / SIZE);
     }
 
     @Test
@@ -42,7 +58,7 @@ class UsageTest {
             usage.add(owner, 1);
         }
 
-        assertThat(Math.round(100.0 * usage.total() / SIZE)).isEqualTo(97);
+        assertThat(percent()).isEqualTo(97);
         assertThat(usage.allowsNearlyAll(new Owner("b", "", 0), 1, 1)).isTrue();
         assertThat(usage.allowsNearlyAll(new Owner("b", "", 0), 2, 1)).isFalse();
         usage.add(owner, -usage.total());

@@ -21,6 +21,7 @@ import io.grove.server.read.QueryReader;
 import io.grove.server.read.Viewer;
 import io.grove.server.session.RefusalReason;
 import io.grove.server.session.Reply;
+import io.grove.server.shares.Owner;
 import io.grove.server.time.SystemTicker;
 import io.grove.tree.Acl;
 import io.grove.tree.AclEntry;
@@ -101,7 +102,7 @@ class PastAccessTest {
         apply(create(PARENT, Acl.OPEN));
         long zxid = apply(step("create-open"));
         Reply.Scanned first = (Reply.Scanned) read(zxid, scan(PARENT, new Page(1, null)), STRANGER);
-        roots.pin(state);
+        roots.pin(Owner.of(Caller.ANONYMOUS, Owner.ANY_CONNECTION), state);
         apply(step("close"));
         apply(step("delete"));
         for (int i = 0; i <= STATES_MAX; i++) {

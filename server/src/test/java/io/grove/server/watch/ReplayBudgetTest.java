@@ -89,7 +89,7 @@ class ReplayBudgetTest {
         while (new ReplayBudget(history, pace, 1_000).take(CLIENT, 0, BELOW)) {
             streams++;
         }
-        assertThat(streams).as("four fifths for one client").isEqualTo(16_000);
+        assertThat(streams).as("nearly all for one client").isBetween(19_000, 19_500);
         Owner other = new Owner("10.0.0.2", "", Owner.ANY_CONNECTION);
         assertThat(new ReplayBudget(history, pace, 1_000).take(other, 0, BELOW)).isTrue();
 

@@ -207,6 +207,7 @@ class ScanCallsTest {
 
         assertThat(newcomer.end).isNull();
         assertThat(asked).hasSize(SCANS_MAX + 1);
+        clients.get(7).call.request(1);
         assertThat(clients.remove(7).reason()).startsWith("OVERLOADED");
         assertThat(clients).allSatisfy(client -> assertThat(client.end).isNull());
     }
