@@ -106,20 +106,24 @@ class ClientTlsTest {
                 },
                 null);
 
-        HttpResponse<String> answer = HttpClient.newBuilder()
-                .version(version)
-                .sslContext(context)
-                .build()
-                .send(
-                        HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + member.clientPort("m1")
-                                        + "/grove.v1.SessionService/WhoAmI"))
-                                .header("Content-Type", "application/json")
-                                .POST(BodyPublishers.ofString("{}"))
-                                .build(),
-                        BodyHandlers.ofString());
+        HttpClient http =
+                HttpClient.newBuilder().version(version).sslContext(context).build();
+        HttpRequest.Builder who = HttpRequest.newBuilder(
+                        URI.create("https://127.0.0.1:" + member.clientPort("m1") + "/grove.v1.SessionService/WhoAmI"))
+                .header("Content-Type", "application/json")
+                .POST(BodyPublishers.ofString("{}"));
+
+        HttpResponse<String> answer = http.send(who.build(), BodyHandlers.ofString());
 
         assertThat(answer.body()).contains("{\"scheme\":\"x509\",\"id\":\"CN=client\"}");
         assertThat(answer.version()).isEqualTo(version);
+        assertThat(answer.headers().firstValue("Date")).isPresent();
+        HttpRequest head = who.copy().method("HEAD", BodyPublishers.noBody()).build();
+        assertThat(http.send(head, BodyHandlers.ofString()).body()).isEmpty();
+        HttpRequest ofPage = who.setHeader("Content-Type", "application/grpc")
+                .header("Origin", "https://page.test")
+                .build();
+        assertThat(http.send(ofPage, BodyHandlers.ofString()).statusCode()).isEqualTo(403);
     }
 
     private static KeyManager keys(TlsFiles own) throws Exception {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.api.v1.GetRequest;
+import io.grove.api.v1.GetResponse;
 import io.grove.api.v1.TreeServiceGrpc;
 import io.grove.server.testing.TestEnsemble;
 import java.io.IOException;
@@ -169,10 +170,64 @@ class HttpJsonTest {
     }
 
     @Test
+    void aCallEndsWhenItsTimeIsOver() throws Exception {
+        HttpRequest get = call("TreeService/Get")
+                .header("Connect-Timeout-Ms", "50")
+                .POST(BodyPublishers.ofString("{\"path\":\"/\",\"read\":{\"minZxid\":\"999999\"}}"))
+                .build();
+
+        HttpResponse<String> answer = HTTP.send(get, BodyHandlers.ofString());
+
+        assertThat(answer.body()).contains("deadline_exceeded");
+        assertThat(answer.statusCode()).isEqualTo(504);
+    }
+
+    @Test
+    void aBinaryRequestGetsABinaryAnswerOrAnErrorInJson() throws Exception {
+        answer("TreeService/Create", "{\"path\":\"/binary\",\"data\":\"djE=\"}");
+        HttpRequest.Builder get = call("TreeService/Get").setHeader("Content-Type", "application/proto");
+        byte[] request = GetRequest.newBuilder().setPath("/binary").build().toByteArray();
+
+        HttpResponse<byte[]> found =
+                HTTP.send(get.POST(BodyPublishers.ofByteArray(request)).build(), BodyHandlers.ofByteArray());
+        assertThat(found.headers().firstValue("Content-Type")).contains("application/proto");
+        assertThat(GetResponse.parseFrom(found.body()).getData().toStringUtf8()).isEqualTo("v1");
+
+        HttpResponse<String> cut =
+                HTTP.send(get.POST(BodyPublishers.ofByteArray(request, 0, 4)).build(), BodyHandlers.ofString());
+        assertThat(cut.headers().firstValue("Content-Type")).contains("application/json");
+        assertThat(cut.body()).contains("the message is malformed", "BAD_ARGUMENTS");
+    }
+
+    @Test
+    void theRefusalOfACodingNamesTheOneThatWorks() throws Exception {
+        HttpRequest.Builder who = call("SessionService/WhoAmI").POST(BodyPublishers.ofString("{}"));
+
+        HttpResponse<String> refused =
+                HTTP.send(who.setHeader("Content-Encoding", "gzip").build(), BodyHandlers.ofString());
+        assertThat(refused.statusCode()).isEqualTo(415);
+        assertThat(refused.headers().firstValue("Accept-Encoding")).contains("identity");
+        assertThat(HTTP.send(who.setHeader("Content-Encoding", "Identity").build(), BodyHandlers.ofString())
+                        .statusCode())
+                .isEqualTo(200);
+    }
+
+    @Test
+    void longJsonIsReadAndPrintedByOtherThreads() throws Exception {
+        String data = "\"data\":\"" + "A".repeat(40_000) + "\"";
+
+        assertThat(answer("TreeService/Create", "{\"path\":\"/long\"," + data + "}")
+                        .statusCode())
+                .isEqualTo(200);
+        assertThat(answer("TreeService/Get", "{\"path\":\"/long\"}").body()).contains(data);
+    }
+
+    @Test
     void aBodyThatIsTooLargeIsRefusedBeforeItIsRead() throws Exception {
-        assertThat(answer("TreeService/Set", "{\"data\":\"" + "A".repeat(120_000) + "\",\"path\":\"/\"}")
-                        .body())
-                .contains("TOO_LARGE");
+        HttpResponse<String> refused =
+                answer("TreeService/Set", "{\"data\":\"" + "A".repeat(120_000) + "\",\"path\":\"/\"}");
+        assertThat(refused.body()).contains("TOO_LARGE");
+        assertThat(refused.statusCode()).as("clients would repeat a 429").isEqualTo(413);
         assertThat(raw("POST /grove.v1.TreeService/Set HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\n"
                         + "Transfer-Encoding: chunked\r\n\r\n50000\r\n" + " ".repeat(250_000)))
                 .startsWith("HTTP/1.1 413")

@@ -3,6 +3,7 @@ package io.grove.server;
 import static io.grove.server.testing.TestEnsemble.LONG;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.grove.server.testing.TestEnsemble;
 import io.grove.testing.FreePorts;
@@ -10,6 +11,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -59,16 +62,21 @@ class HttpPortsTest {
             return request("HTTP/1.1", headers);
         }
 
-        /** Closes its side after the text, and returns what the member sends until it closes the other. */
-        String send(String text) throws IOException {
+        Socket open(String text) throws IOException {
             int number = switch (this) {
                 case CLIENT -> member.clientPort("m1");
                 case CONSOLE -> CONSOLE_PORT;
                 case ADMIN -> ADMIN_PORT;
             };
-            try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), number)) {
-                socket.setSoTimeout((int) LONG.toMillis());
-                socket.getOutputStream().write(text.replace("~", "\r\n").getBytes(ISO_8859_1));
+            Socket socket = new Socket(InetAddress.getLoopbackAddress(), number);
+            socket.setSoTimeout((int) LONG.toMillis());
+            socket.getOutputStream().write(text.replace("~", "\r\n").getBytes(ISO_8859_1));
+            return socket;
+        }
+
+        /** Closes its side after the text, and returns what the member sends until it closes the other. */
+        String send(String text) throws IOException {
+            try (Socket socket = open(text)) {
                 socket.shutdownOutput();
                 return new String(socket.getInputStream().readAllBytes(), ISO_8859_1).replace("\r\n", "~");
             }
@@ -207,6 +215,29 @@ class HttpPortsTest {
         assertThat(Port.CLIENT.status(Port.CLIENT.request(headers))).isEqualTo(client);
         assertThat(Port.CONSOLE.status(Port.CONSOLE.request(headers))).isEqualTo(console);
         assertThat(Port.ADMIN.status(Port.ADMIN.request(headers))).isEqualTo(admin);
+    }
+
+    @Test
+    void bodiesShareABoundedMemoryInWhichSmallOnesPass() throws IOException {
+        String large = call("Set", "Expect: 100-continue~Content-Length: 8000000~");
+        List<Socket> uploads = new ArrayList<>();
+        try {
+            String status;
+            do {
+                assertThat(uploads).as("bodies that were invited").hasSizeLessThan(40);
+                Socket upload = Port.CLIENT.open(large);
+                uploads.add(upload);
+                status = new String(upload.getInputStream().readNBytes(12), ISO_8859_1);
+            } while (status.endsWith("100"));
+
+            assertThat(Port.CLIENT.send(large)).startsWith("HTTP/1.1 429 ").contains("~retry-after: 1~", "OVERLOADED");
+            assertThat(Port.CLIENT.status(Port.CLIENT.request(HOST))).isEqualTo(200);
+        } finally {
+            for (Socket upload : uploads) {
+                upload.close();
+            }
+        }
+        await().atMost(LONG).until(() -> Port.CLIENT.status(large) == 100);
     }
 
     @Test

@@ -54,6 +54,7 @@ final class MemberCalls {
         HttpQuestion question = new HttpQuestion("POST", "/" + method, headers::get);
         visit.later(() -> {
             HttpExchange exchange = calls.begin(question, visit.connection(), visit.loop(), answered::complete);
+            CompletableFuture<Void> unused = answered.thenRun(exchange::end);
             exchange.read(Unpooled.copiedBuffer(request.toString(), StandardCharsets.UTF_8));
             exchange.complete();
         });

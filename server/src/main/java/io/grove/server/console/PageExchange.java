@@ -30,7 +30,7 @@ final class PageExchange implements HttpExchange {
         this.refusals = refusals;
         this.receiver = receiver;
         limit = visit.loop().schedule(() -> answer(refusals.late(visit.question())), BODY_MS, TimeUnit.MILLISECONDS);
-        if (visit.question().isLongerThan(BODY_BYTES_MAX)) {
+        if (visit.question().length() > BODY_BYTES_MAX) {
             answer(refusals.tooLarge(visit.question(), BODY_BYTES_MAX));
         }
     }

@@ -98,17 +98,20 @@ public final class GrpcEndpoint implements AutoCloseable {
                 LateParsing.of(watches),
                 LateParsing.of(cluster));
         callers = new Callers(services.authenticator(), services.audit());
-        MessageLimits messages = new MessageLimits(transit, new LargeRequests(parsers), messageBytesMax(config));
+        LargeRequests large = new LargeRequests(parsers);
+        MessageLimits messages = new MessageLimits(transit, large, messageBytesMax(config));
+        JsonCalls.Limits bodies =
+                new JsonCalls.Limits(messageBytesMax(config), config.get(Settings.REQUEST_TIMEOUT), transit, large);
         // The last one sees calls first, and so also those that the others refuse.
         List<ServerInterceptor> interceptors =
                 new ArrayList<>(List.of(callers, new CrashGuard(), messages, limits, new RefusedCalls()));
         if (spans != null) {
             interceptors.add(new TracedCalls(spans));
         }
-        consoleCalls = json(config, own, interceptors, limits, new PageGuard(List.of(), ""));
+        consoleCalls = json(own, interceptors, limits, bodies, new PageGuard(List.of(), ""));
         // The console's calls are exempt: their password has passed the guard at the login.
         interceptors.add(interceptors.indexOf(messages), new PasswordCalls(services, loops::current));
-        JsonCalls json = json(config, own, interceptors, limits, PageGuard.of(config));
+        JsonCalls json = json(own, interceptors, limits, bodies, PageGuard.of(config));
         NettyServerBuilder builder = builder(config, credentials(tls, json, transit, config));
         interceptors.forEach(builder::intercept);
         own.forEach(builder::addService);
@@ -120,22 +123,20 @@ public final class GrpcEndpoint implements AutoCloseable {
                 .build();
     }
 
-    /** The same services for clients that call them with JSON. */
+    /** The same services for clients that call them with the Connect protocol. */
     private static JsonCalls json(
-            GroveConfig config,
             List<ServerServiceDefinition> services,
             List<ServerInterceptor> interceptors,
             ClientLimits limits,
+            JsonCalls.Limits bodies,
             PageGuard guard) {
         return new JsonCalls(
                 services.stream()
                         .map(service -> ServerInterceptors.intercept(service, interceptors))
                         .toList(),
+                List.of("authorization", "traceparent", "tracestate"),
                 limits,
-                new JsonCalls.Limits(
-                        messageBytesMax(config),
-                        config.get(Settings.BYTES_IN_FLIGHT_MAX),
-                        config.get(Settings.REQUEST_TIMEOUT)),
+                bodies,
                 guard);
     }
 

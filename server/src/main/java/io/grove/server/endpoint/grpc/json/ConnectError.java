@@ -16,6 +16,7 @@ import io.grpc.protobuf.StatusProto;
 import java.util.Base64;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -30,7 +31,35 @@ final class ConnectError {
 
     private ConnectError() {}
 
-    static int httpStatus(Status.Code code) {
+    /** As Connect defines it, except for a request that is too large: clients repeat a 429, but not a 413. */
+    static int httpStatus(Status status, Metadata trailers) {
+        boolean isTooLarge = detail(status, trailers, ErrorInfo.class)
+                .filter(info -> info.getReason().equals("TOO_LARGE"))
+                .isPresent();
+        return isTooLarge ? 413 : httpStatus(status.getCode());
+    }
+
+    /** The value of {@code Retry-After}, in whole seconds; empty if the error names no delay. */
+    static Optional<String> retryAfter(Status status, Metadata trailers) {
+        return detail(status, trailers, RetryInfo.class)
+                .map(RetryInfo::getRetryDelay)
+                .map(delay -> Long.toString(delay.getSeconds() + Integer.signum(delay.getNanos())));
+    }
+
+    private static <T extends Message> Optional<T> detail(Status status, Metadata trailers, Class<T> type) {
+        for (Any detail : StatusProto.fromStatusAndTrailers(status, trailers).getDetailsList()) {
+            if (detail.is(type)) {
+                try {
+                    return Optional.of(detail.unpack(type));
+                } catch (InvalidProtocolBufferException e) {
+                    throw new IllegalStateException("a detail that this member has made", e);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static int httpStatus(Status.Code code) {
         return switch (code) {
             case OK -> 200;
             case CANCELLED -> 499;

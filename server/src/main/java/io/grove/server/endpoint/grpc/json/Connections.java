@@ -7,13 +7,16 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 
 /** What gRPC's interceptors know about a connection, for one that carries calls with JSON. */
 final class Connections {
+    static final Attributes.Key<Channel> CHANNEL = Attributes.Key.create("channel");
+
     private Connections() {}
 
     /** Announces the connection, and its end when it comes. */
     @SuppressWarnings("FutureReturnValueIgnored") // The listener is all that follows.
     static Attributes opened(HttpService calls, Channel channel) {
-        Attributes.Builder attributes =
-                Attributes.newBuilder().set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, channel.remoteAddress());
+        Attributes.Builder attributes = Attributes.newBuilder()
+                .set(CHANNEL, channel)
+                .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, channel.remoteAddress());
         SslHandler tls = channel.pipeline().get(SslHandler.class);
         if (tls != null) {
             attributes.set(Grpc.TRANSPORT_ATTR_SSL_SESSION, tls.engine().getSession());

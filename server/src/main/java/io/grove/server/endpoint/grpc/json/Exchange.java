@@ -1,82 +1,131 @@
 package io.grove.server.endpoint.grpc.json;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import io.grove.api.v1.CommitResponse;
+import io.grove.server.endpoint.TransitBytes;
 import io.grpc.Attributes;
 import io.grpc.Context;
-import io.grpc.Metadata;
+import io.grpc.Deadline;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
+import io.grpc.netty.shaded.io.netty.buffer.ByteBufUtil;
 import io.grpc.netty.shaded.io.netty.channel.EventLoop;
-import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One request and its answer, on either version of HTTP. Used by the loop of its connection only. */
+/**
+ * One call and its answer, on either version of HTTP. Its body counts as memory of the connection from the head until
+ * it is parsed, and its answer until it is sent. Used by the loop of its connection, which leaves long JSON to other
+ * threads.
+ */
 final class Exchange implements HttpExchange {
-    private static final Metadata.Key<String> AUTHORIZATION =
-            Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
-    private static final List<Metadata.Key<String>> TRACE_CONTEXT = List.of(
-            Metadata.Key.of("traceparent", Metadata.ASCII_STRING_MARSHALLER),
-            Metadata.Key.of("tracestate", Metadata.ASCII_STRING_MARSHALLER));
+    /** JSON of this size takes an event loop about a millisecond. */
+    private static final int LIGHT_BYTES_MAX = 8 << 10;
+
+    /** Smaller answers are never refused. All answers to writes are smaller, except those to commits. */
+    private static final int REFUSABLE_BYTES_MIN = 16 << 10;
+
+    /** A message takes about this many times its binary size as objects, and as JSON. */
+    private static final int JSON_FACTOR = 3;
 
     private final JsonCalls calls;
     private final HttpQuestion question;
+    private final BodyFormat format;
+    private final EventLoop loop;
     private final Consumer<HttpAnswer> receiver;
+    private final Lease bodyBytes;
+    private final Lease answerBytes;
     private final ByteString.Output body = ByteString.newOutput();
-    private @Nullable Future<?> limit;
+    private final @Nullable Deadline deadline;
+    private final Context.CancellableContext context;
+    private @Nullable Future<?> bodyLimit;
+    private @Nullable Future<?> callLimit;
     private @Nullable JsonCall<?, ?> call;
-    private Context.@Nullable CancellableContext context;
-    private int reserved;
     private boolean isAnswered;
 
-    private Exchange(JsonCalls calls, HttpQuestion question, Consumer<HttpAnswer> receiver) {
-        this.calls = calls;
-        this.question = question;
-        this.receiver = receiver;
+    /** Waits for another thread, and returns what the loop does next. The end drops it, and its memory with it. */
+    private volatile @Nullable Supplier<Runnable> work;
+
+    /** What one request holds of its connection's memory. */
+    private static final class Lease {
+        private final TransitBytes.Holder holder;
+        private long held;
+
+        Lease(TransitBytes.Holder holder) {
+            this.holder = holder;
+        }
+
+        /** Holds at least this much, if there is room. */
+        boolean grow(long bytes) {
+            if (bytes > held && !holder.take(bytes - held)) {
+                return false;
+            }
+            held = Math.max(held, bytes);
+            return true;
+        }
+
+        /** Holds exactly this much. If there is no room, the largest holder is disconnected. */
+        void set(long bytes) {
+            if (bytes > held) {
+                holder.force(bytes - held);
+            } else if (bytes < held) {
+                holder.release(held - bytes);
+            }
+            held = bytes;
+        }
     }
 
-    /** Begins with the head of a request. The receiver gets one answer, perhaps before the body has arrived. */
+    private Exchange(
+            JsonCalls calls,
+            HttpQuestion question,
+            JsonCalls.Room room,
+            EventLoop loop,
+            Consumer<HttpAnswer> receiver) {
+        this.calls = calls;
+        this.question = question;
+        this.loop = loop;
+        this.receiver = receiver;
+        format = BodyFormat.of(question.header("content-type")).orElseThrow();
+        bodyBytes = new Lease(room.requests());
+        answerBytes = new Lease(room.answers());
+        String timeout = question.header(JsonCalls.TIMEOUT);
+        deadline = timeout == null ? null : Deadline.after(Long.parseLong(timeout), TimeUnit.MILLISECONDS);
+        // The services round their time down, and must not give up before the deadline.
+        context = deadline == null
+                ? Context.ROOT.withCancellation()
+                : Context.ROOT.withDeadline(deadline.offset(1, TimeUnit.MILLISECONDS), loop);
+    }
+
+    /** Begins with a head that is a valid call. The receiver gets one answer, perhaps before the body has arrived. */
     static Exchange begin(
             JsonCalls calls,
             HttpQuestion question,
             Attributes connection,
             EventLoop loop,
             Consumer<HttpAnswer> receiver) {
-        Exchange exchange = new Exchange(calls, question, receiver);
-        calls.refusal(question).ifPresentOrElse(exchange::answer, () -> exchange.start(connection, loop));
+        Exchange exchange = new Exchange(calls, question, JsonCalls.room(connection), loop, receiver);
+        exchange.start(connection);
         return exchange;
     }
 
-    private void start(Attributes connection, EventLoop loop) {
-        Metadata headers = headers(question.header("authorization"));
-        for (Metadata.Key<String> key : TRACE_CONTEXT) {
-            String value = question.header(key.name());
-            if (value != null) {
-                headers.put(key, value);
-            }
+    private void start(Attributes connection) {
+        if (!bodyBytes.grow(question.length())) {
+            answer(calls.overloaded(question, calls.limits().transit().requests()));
+            return;
         }
-        limit = loop.schedule(
-                () -> answerWithoutCall(calls.late(question)), calls.limits().bodyMs(), TimeUnit.MILLISECONDS);
-        context = context(loop);
-        context.run(() -> call = JsonCall.begin(calls.method(question), headers, connection, loop, this::ended));
-    }
-
-    /** What gRPC's interceptors read. */
-    static Metadata headers(@Nullable String authorization) {
-        Metadata headers = new Metadata();
-        if (authorization != null) {
-            headers.put(AUTHORIZATION, authorization);
+        bodyLimit =
+                loop.schedule(() -> answer(calls.late(question)), calls.limits().bodyMs(), TimeUnit.MILLISECONDS);
+        if (deadline != null) {
+            callLimit = deadline.runOnExpiration(() -> answer(calls.timeIsOver(question)), loop);
         }
-        return headers;
-    }
-
-    private Context.CancellableContext context(EventLoop loop) {
-        String timeout = question.header(JsonCalls.TIMEOUT);
-        return timeout != null
-                ? Context.ROOT.withDeadlineAfter(Long.parseLong(timeout), TimeUnit.MILLISECONDS, loop)
-                : Context.ROOT.withCancellation();
+        context.run(() -> call =
+                JsonCall.begin(calls.method(question), calls.headers(question), connection, this::later, this::ended));
     }
 
     @Override
@@ -84,83 +133,139 @@ final class Exchange implements HttpExchange {
         if (isAnswered) {
             return;
         }
-        if (body.size() + part.readableBytes() > calls.limits().bodyBytesMax()) {
-            answerWithoutCall(calls.tooLarge(question));
-            return;
+        int size = body.size() + part.readableBytes();
+        if (size > calls.limits().bodyBytesMax()) {
+            answer(calls.tooLarge(question));
+        } else if (!bodyBytes.grow(size)) {
+            answer(calls.overloaded(question, calls.limits().transit().requests()));
+        } else {
+            body.write(ByteBufUtil.getBytes(part), 0, part.readableBytes());
         }
-        if (!calls.reserve(part.readableBytes())) {
-            answerWithoutCall(calls.overloaded(question));
-            return;
-        }
-        reserved += part.readableBytes();
-        byte[] bytes = new byte[part.readableBytes()];
-        part.getBytes(part.readerIndex(), bytes);
-        body.write(bytes, 0, bytes.length);
     }
 
     @Override
     public void complete() {
-        if (!isAnswered && call != null && context != null) {
-            bodyEnded();
-            JsonCall<?, ?> begun = call;
-            context.run(() -> begun.complete(body.toByteString()));
+        if (isAnswered) {
+            return;
+        }
+        cancel(bodyLimit);
+        ByteString request = body.toByteString();
+        body.reset();
+        JsonCall<?, ?> begun = Objects.requireNonNull(call);
+        run(request.size(), () -> {
+            Runnable submission = begun.parse(request, format);
+            return () -> submit(submission);
+        });
+    }
+
+    /** From here on the limits of the service count. */
+    private void submit(Runnable submission) {
+        bodyBytes.set(0);
+        if (isTimeOver()) {
+            answer(calls.timeIsOver(question));
+        } else {
+            context.run(submission);
+        }
+    }
+
+    private boolean isTimeOver() {
+        return deadline != null && deadline.isExpired();
+    }
+
+    private void ended(JsonCall.Outcome outcome) {
+        if (isAnswered) {
+            return;
+        }
+        Message message = outcome.answer();
+        if (message == null) {
+            boolean isLate = outcome.status().getCode() == Status.Code.UNAVAILABLE && isTimeOver();
+            answer(outcome.withMetadata(
+                    isLate
+                            ? calls.timeIsOver(question)
+                            : calls.failure(question, outcome.status(), outcome.trailers())));
+            return;
+        }
+        int size = message.getSerializedSize();
+        long memory = format == BodyFormat.JSON ? (long) JSON_FACTOR * size : size;
+        if (size < REFUSABLE_BYTES_MIN || message instanceof CommitResponse) {
+            answerBytes.set(memory);
+        } else if (!answerBytes.grow(memory)) {
+            answer(calls.overloaded(question, calls.limits().transit().answers()));
+            return;
+        }
+        run(memory, () -> {
+            HttpAnswer answer = outcome.withMetadata(calls.answer(question, 200, format, format.print(message)));
+            return () -> answer(answer);
+        });
+    }
+
+    /** Reads or prints a message of this size, and continues on the loop. */
+    private void run(long bytes, Supplier<Runnable> task) {
+        if (format == BodyFormat.BINARY || bytes <= LIGHT_BYTES_MAX) {
+            task.get().run();
+            return;
+        }
+        work = task;
+        calls.limits().large().submit(bytes, this::work);
+    }
+
+    /** On another thread than the loop. */
+    private void work() {
+        Supplier<Runnable> task = work;
+        if (task != null) {
+            Runnable next = task.get();
+            later(() -> {
+                if (task.equals(work)) {
+                    work = null;
+                    next.run();
+                }
+            });
+        }
+    }
+
+    private void later(Runnable task) {
+        try {
+            loop.execute(task);
+        } catch (RejectedExecutionException ended) {
+            // The member stops, and the connection is gone, too.
+        }
+    }
+
+    private void answer(HttpAnswer answer) {
+        if (!isAnswered) {
+            endCall();
+            answerBytes.set(answer.body().size());
+            receiver.accept(answer);
         }
     }
 
     @Override
     public void end() {
-        if (!isAnswered) {
-            isAnswered = true;
-            abort();
+        endCall();
+        answerBytes.set(0);
+    }
+
+    private void endCall() {
+        isAnswered = true;
+        work = null;
+        body.reset();
+        bodyBytes.set(0);
+        cancel(bodyLimit);
+        cancel(callLimit);
+        if (call != null) {
+            call.cancel();
+        }
+        context.cancel(null);
+    }
+
+    private static void cancel(@Nullable Future<?> limit) {
+        if (limit != null) {
+            limit.cancel(false);
         }
     }
 
     @Override
     public boolean isAwaited() {
         return !isAnswered;
-    }
-
-    private void ended(JsonCall.Outcome outcome) {
-        answer(
-                outcome.status().isOk()
-                        ? calls.answer(question, 200, outcome.body())
-                        : calls.failure(question, outcome.status(), outcome.trailers()));
-    }
-
-    private void answerWithoutCall(HttpAnswer answer) {
-        if (!isAnswered) {
-            answer(answer);
-            abort();
-        }
-    }
-
-    private void answer(HttpAnswer answer) {
-        if (!isAnswered) {
-            isAnswered = true;
-            bodyEnded();
-            receiver.accept(answer);
-            if (context != null) {
-                context.cancel(null);
-            }
-        }
-    }
-
-    private void abort() {
-        bodyEnded();
-        if (call != null) {
-            call.cancel();
-        }
-        if (context != null) {
-            context.cancel(Status.CANCELLED.asException());
-        }
-    }
-
-    /** From here on the limits of the service count. */
-    private void bodyEnded() {
-        calls.forget(reserved);
-        reserved = 0;
-        if (limit != null) {
-            limit.cancel(false);
-        }
     }
 }

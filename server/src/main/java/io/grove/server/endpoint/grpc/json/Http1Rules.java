@@ -65,13 +65,17 @@ final class Http1Rules {
         HttpHeaders headers = request.headers();
         Matcher absolute = ABSOLUTE.matcher(request.uri());
         if (!absolute.matches()) {
-            return new HttpQuestion(request.method().name(), request.uri(), headers::get);
+            return new HttpQuestion(request.method().name(), request.uri(), name -> value(headers, name));
         }
         String host = absolute.group(1);
         return new HttpQuestion(
                 request.method().name(),
                 "/" + absolute.group(2),
-                name -> name.equals("host") ? host : headers.get(name));
+                name -> name.equals("host") ? host : value(headers, name));
+    }
+
+    private static @Nullable String value(HttpHeaders headers, String name) {
+        return headers.contains(name) ? String.join(", ", headers.getAll(name)) : null;
     }
 
     /** Why a head is no request; null if it is one. */

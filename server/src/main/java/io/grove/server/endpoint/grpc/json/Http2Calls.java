@@ -4,7 +4,6 @@ import io.grove.server.endpoint.HttpDate;
 import io.grpc.Attributes;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
-import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelPromise;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.DefaultHttp2Headers;
@@ -144,8 +143,12 @@ final class Http2Calls extends Http2FrameListenerDecorator {
     }
 
     private static @Nullable String text(Http2Headers headers, String name) {
-        CharSequence value = headers.get(AsciiString.of(name));
-        return value == null ? null : value.toString();
+        AsciiString key = AsciiString.of(name);
+        CharSequence first = headers.get(key);
+        if (first == null) {
+            return null;
+        }
+        return name.startsWith(":") ? first.toString() : String.join(", ", headers.getAll(key));
     }
 
     @Override
@@ -185,7 +188,9 @@ final class Http2Calls extends Http2FrameListenerDecorator {
         if (isHead || answer.body().isEmpty()) {
             grpc.encoder().writeHeaders(context, id, headers, 0, true, sent);
         } else {
-            ByteBuf body = Unpooled.wrappedBuffer(answer.body().asReadOnlyByteBuffer());
+            // Answers that wait are counted as memory outside the heap.
+            ByteBuf body = context.alloc().directBuffer(answer.body().size());
+            body.writeBytes(answer.body().asReadOnlyByteBuffer());
             grpc.encoder().writeHeaders(context, id, headers, 0, false, context.newPromise());
             grpc.encoder().writeData(context, id, body, 0, true, sent);
         }

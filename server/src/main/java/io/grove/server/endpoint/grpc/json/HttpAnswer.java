@@ -1,6 +1,7 @@
 package io.grove.server.endpoint.grpc.json;
 
 import com.google.protobuf.ByteString;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,13 @@ public record HttpAnswer(
     /** With a complete body. */
     public HttpAnswer(int status, Map<String, String> headers, ByteString body) {
         this(status, headers, body, null);
+    }
+
+    /** The same with one more header. */
+    HttpAnswer with(String name, String value) {
+        Map<String, String> more = new HashMap<>(headers);
+        more.put(name, value);
+        return new HttpAnswer(status, more, body, rest);
     }
 
     /** Whether it states the length of its body: these two have none, and a 0 would describe the file of a 304. */

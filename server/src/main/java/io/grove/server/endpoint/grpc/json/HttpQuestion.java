@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param method the method of HTTP
  * @param target path and query
- * @param headers the value of a header by its name in small letters, null if it is missing
+ * @param headers the value of a header by its name in small letters, null if it is missing; commas join repeated ones
  */
 public record HttpQuestion(String method, String target, UnaryOperator<@Nullable String> headers) {
     /** The value of a header by its name in small letters; null if it is missing. */
@@ -25,10 +25,10 @@ public record HttpQuestion(String method, String target, UnaryOperator<@Nullable
         return method.equals("HEAD");
     }
 
-    /** Whether the head announces a body of more bytes than this. */
-    public boolean isLongerThan(int bytes) {
+    /** The length of the body as the head announces it; 0 if it does not. */
+    public long length() {
         String length = header("content-length");
-        return length != null && length.matches("[0-9]{1,18}") && Long.parseLong(length) > bytes;
+        return length != null && length.matches("[0-9]{1,18}") ? Long.parseLong(length) : 0;
     }
 
     /** The path without the first slash: of a call the service and the method, as gRPC names them. */

@@ -30,12 +30,34 @@ final class JsonCall<T, R> extends ServerCall<T, R> {
     private final Consumer<Outcome> receiver;
 
     private ServerCall.@Nullable Listener<T> listener;
+    private volatile Metadata headers = new Metadata();
     private volatile @Nullable Message answer;
     private volatile boolean isCancelled;
     private boolean isOver;
 
     /** How the call has ended, with the answer if that is OK. */
-    record Outcome(Status status, Metadata trailers, ByteString body) {}
+    record Outcome(
+            Status status,
+            Metadata headers,
+            Metadata trailers,
+            @Nullable Message answer) {
+        /** Adds the service's own metadata as Connect's headers. */
+        HttpAnswer withMetadata(HttpAnswer http) {
+            add(headers, "", http);
+            add(trailers, "trailer-", http);
+            return http;
+        }
+
+        /** Binary values are left out: Grove's only one is the status, which is in the body. */
+        private static void add(Metadata metadata, String prefix, HttpAnswer http) {
+            for (String name : metadata.keys()) {
+                if (!name.endsWith(Metadata.BINARY_HEADER_SUFFIX)) {
+                    Iterable<String> values = metadata.getAll(Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER));
+                    http.headers().put(prefix + name, String.join(", ", Objects.requireNonNull(values)));
+                }
+            }
+        }
+    }
 
     private JsonCall(MethodDescriptor<T, R> method, Attributes connection, Executor loop, Consumer<Outcome> receiver) {
         this.method = method;
@@ -55,18 +77,30 @@ final class JsonCall<T, R> extends ServerCall<T, R> {
         return call;
     }
 
-    /** The whole body has arrived. */
-    void complete(ByteString json) {
-        if (isOver) {
-            return;
-        }
-        ByteString request;
+    /**
+     * Translates the whole body to the binary form, which the interceptors check as they do for gRPC. From any thread.
+     *
+     * @return what the loop does next
+     */
+    Runnable parse(ByteString body, BodyFormat format) {
+        ProtoMethodDescriptorSupplier schema =
+                (ProtoMethodDescriptorSupplier) Objects.requireNonNull(method.getSchemaDescriptor());
         try {
-            request = parse(json);
+            ByteString request = format == BodyFormat.BINARY
+                    ? body
+                    : JsonRequest.toBinary(body, schema.getMethodDescriptor().getInputType());
+            return () -> submit(request);
         } catch (JsonRequest.InvalidException e) {
             RefusalReason reason = e.refusal().reason();
             Status status = reason == RefusalReason.TOO_LARGE ? Status.RESOURCE_EXHAUSTED : Status.INVALID_ARGUMENT;
-            end(status.withDescription(e.getMessage()), reason.name());
+            return () -> refuse(status.withDescription(e.getMessage()), reason.name());
+        } catch (RuntimeException defect) {
+            return () -> fail(defect);
+        }
+    }
+
+    private void submit(ByteString request) {
+        if (isOver) {
             return;
         }
         ServerCall.Listener<T> events = Objects.requireNonNull(listener);
@@ -74,21 +108,18 @@ final class JsonCall<T, R> extends ServerCall<T, R> {
             events.onMessage(method.parseRequest(request.newInput()));
             events.onHalfClose();
         } catch (RuntimeException defect) {
-            LOG.error("event=defect call={}", method.getFullMethodName(), defect);
-            end(Status.INTERNAL.withDescription("a defect of the member"), "INTERNAL");
+            fail(defect);
         }
     }
 
-    private ByteString parse(ByteString json) throws JsonRequest.InvalidException {
-        ProtoMethodDescriptorSupplier schema =
-                (ProtoMethodDescriptorSupplier) Objects.requireNonNull(method.getSchemaDescriptor());
-        return JsonRequest.toBinary(json, schema.getMethodDescriptor().getInputType());
+    private void fail(RuntimeException defect) {
+        LOG.error("event=defect call={}", method.getFullMethodName(), defect);
+        refuse(Status.INTERNAL.withDescription("a defect of the member"), "INTERNAL");
     }
 
-    private void end(Status status, String reason) {
-        isOver = true;
-        receiver.accept(new Outcome(status, ConnectError.trailers(status.getCode(), reason), ByteString.EMPTY));
-        Objects.requireNonNull(listener).onCancel();
+    private void refuse(Status status, String reason) {
+        cancel();
+        receiver.accept(new Outcome(status, headers, ConnectError.trailers(status.getCode(), reason), null));
     }
 
     /** The client has gone, or was answered without the call. */
@@ -106,8 +137,8 @@ final class JsonCall<T, R> extends ServerCall<T, R> {
     }
 
     @Override
-    public void sendHeaders(Metadata headers) {
-        // The services send none.
+    public void sendHeaders(Metadata sent) {
+        headers = sent;
     }
 
     @Override
@@ -117,13 +148,13 @@ final class JsonCall<T, R> extends ServerCall<T, R> {
 
     @Override
     public void close(Status status, Metadata trailers) {
-        Message message = answer;
-        ByteString body = status.isOk() && message != null ? ConnectError.print(message) : ByteString.EMPTY;
+        Outcome outcome = new Outcome(status, headers, trailers, status.isOk() ? answer : null);
+        answer = null;
         loop.execute(() -> {
             if (!isOver) {
                 isOver = true;
-                receiver.accept(new Outcome(status, trailers, body));
                 Objects.requireNonNull(listener).onComplete();
+                receiver.accept(outcome);
             }
         });
     }

@@ -2,6 +2,11 @@ package io.grove.server.endpoint.grpc.json;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.grove.server.endpoint.LargeRequests;
+import io.grove.server.endpoint.Overloads;
+import io.grove.server.endpoint.Transit;
+import io.grove.server.endpoint.TransitBytes;
+import io.grove.server.session.Reply.Refusal;
 import io.grpc.Attributes;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor.MethodType;
@@ -10,48 +15,60 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.ServerTransportFilter;
 import io.grpc.Status;
 import io.grpc.Status.Code;
+import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.EventLoop;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The methods that can be called with JSON, and what all these calls have in common. Thread-safe. */
+/** The methods that can be called with the Connect protocol, and what all these calls have in common. Thread-safe. */
 public final class JsonCalls implements HttpService {
     static final String TIMEOUT = "connect-timeout-ms";
-    private static final String JSON = "application/json";
+    private static final String IDENTITY = "identity";
+    private static final Attributes.Key<Room> ROOM = Attributes.Key.create("room");
 
     private final Map<String, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
     private final ServerTransportFilter connections;
     private final Limits limits;
     private final PageGuard guard;
-    private final AtomicLong waitingBytes = new AtomicLong();
+    private final List<Metadata.Key<String>> passed;
 
     /**
      * Limits of a call.
      *
      * @param bodyBytesMax largest body
-     * @param bodiesBytesMax size of all bodies that are not complete
      * @param bodyMs how long the client may take to send it
+     * @param transit the memory for the bodies and answers of all connections
+     * @param large reads and prints long JSON
      */
-    public record Limits(int bodyBytesMax, long bodiesBytesMax, long bodyMs) {}
+    public record Limits(int bodyBytesMax, long bodyMs, Transit transit, LargeRequests large) {}
+
+    /** The memory that one connection holds. */
+    record Room(TransitBytes.Holder requests, TransitBytes.Holder answers) {}
 
     /**
      * Creates it.
      *
      * @param services the services with all their interceptors
+     * @param headers the names of the headers that these read
      * @param connections receives each connection, as it does from gRPC
      * @param guard decides which web pages may make calls
      */
     public JsonCalls(
-            List<ServerServiceDefinition> services, ServerTransportFilter connections, Limits limits, PageGuard guard) {
+            List<ServerServiceDefinition> services,
+            List<String> headers,
+            ServerTransportFilter connections,
+            Limits limits,
+            PageGuard guard) {
         services.forEach(service -> service.getMethods()
                 .forEach(method -> methods.put(method.getMethodDescriptor().getFullMethodName(), method)));
+        passed = headers.stream()
+                .map(name -> Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER))
+                .toList();
         this.connections = connections;
         this.limits = limits;
         this.guard = guard;
@@ -67,7 +84,14 @@ public final class JsonCalls implements HttpService {
 
     @Override
     public Attributes opened(Attributes connection) {
-        return connections.transportReady(connection);
+        Channel channel = Objects.requireNonNull(connection.get(Connections.CHANNEL));
+        Room room =
+                new Room(limits.transit().requestsOf(channel), limits.transit().answersOf(channel));
+        return connections.transportReady(connection.toBuilder().set(ROOM, room).build());
+    }
+
+    static Room room(Attributes connection) {
+        return Objects.requireNonNull(connection.get(ROOM));
     }
 
     @Override
@@ -78,7 +102,21 @@ public final class JsonCalls implements HttpService {
     @Override
     public HttpExchange begin(
             HttpQuestion question, Attributes connection, EventLoop loop, Consumer<HttpAnswer> receiver) {
-        return Exchange.begin(this, question, connection, loop, receiver);
+        Optional<HttpAnswer> refusal = refusal(question);
+        refusal.ifPresent(receiver);
+        return refusal.isPresent() ? Refused.EXCHANGE : Exchange.begin(this, question, connection, loop, receiver);
+    }
+
+    /** What gRPC's interceptors read. */
+    Metadata headers(HttpQuestion question) {
+        Metadata headers = new Metadata();
+        for (Metadata.Key<String> key : passed) {
+            String value = question.header(key.name());
+            if (value != null) {
+                headers.put(key, value);
+            }
+        }
+        return headers;
     }
 
     /**
@@ -96,8 +134,9 @@ public final class JsonCalls implements HttpService {
             EventLoop loop,
             MemberStream.Receiver receiver) {
         ServerMethodDefinition<?, ?> known = Objects.requireNonNull(methods.get(method), method);
-        return MemberStream.begin(
-                known, request.toByteString(), Exchange.headers(authorization), connection, loop, receiver);
+        Metadata headers = headers(
+                new HttpQuestion("POST", "/" + method, name -> name.equals("authorization") ? authorization : null));
+        return MemberStream.begin(known, request.toByteString(), headers, connection, loop, receiver);
     }
 
     /** A message as calls return it. */
@@ -106,7 +145,7 @@ public final class JsonCalls implements HttpService {
     }
 
     /** The answer to a request whose head shows that it is no call, or empty. */
-    Optional<HttpAnswer> refusal(HttpQuestion question) {
+    private Optional<HttpAnswer> refusal(HttpQuestion question) {
         HttpRefusal ofPage = guard.refusal(question);
         if (ofPage != null) {
             return Optional.of(foreignPage(question, ofPage));
@@ -117,10 +156,11 @@ public final class JsonCalls implements HttpService {
             return Optional.of(error(question, 404, Code.UNIMPLEMENTED, message));
         }
         if (Origins.isAsking(question)) {
-            return Optional.of(answer(question, 204, ByteString.EMPTY));
+            return Optional.of(new HttpAnswer(204, guard.origins().headers(question), ByteString.EMPTY));
         }
         if (!question.method().equals("POST")) {
-            return Optional.of(error(question, 405, Code.UNIMPLEMENTED, "a call is a POST, not " + question.method()));
+            String message = "a call is a POST, not " + question.method();
+            return Optional.of(error(question, 405, Code.UNIMPLEMENTED, message).with("allow", "POST"));
         }
         if (method.getMethodDescriptor().getType() != MethodType.UNARY) {
             String message = question.call() + " is a stream, which needs a client with gRPC";
@@ -131,21 +171,28 @@ public final class JsonCalls implements HttpService {
 
     private Optional<HttpAnswer> refusalOfContent(HttpQuestion question) {
         String type = question.header("content-type");
-        if (type == null
-                || !type.split(";", 2)[0].strip().toLowerCase(Locale.ROOT).equals(JSON)) {
+        if (BodyFormat.of(type).isEmpty()) {
+            String known = BodyFormat.JSON.type() + ", " + BodyFormat.BINARY.type();
+            String message = "the content-type is " + type + ", not one of " + known;
             return Optional.of(
-                    error(question, 415, Code.INVALID_ARGUMENT, "the content-type is " + type + ", not " + JSON));
+                    error(question, 415, Code.INVALID_ARGUMENT, message).with("accept-post", known));
         }
         String encoding = question.header("content-encoding");
-        if (encoding != null && !encoding.equals("identity")) {
-            return Optional.of(error(question, 415, Code.UNIMPLEMENTED, "the content-encoding is " + encoding));
+        if (encoding != null && !encoding.isEmpty() && !encoding.equalsIgnoreCase(IDENTITY)) {
+            String message = "the content-encoding is " + encoding + "; the supported encodings are: " + IDENTITY;
+            return Optional.of(error(question, 415, Code.UNIMPLEMENTED, message).with("accept-encoding", IDENTITY));
+        }
+        String version = question.header("connect-protocol-version");
+        if (version != null && !version.equals("1")) {
+            return Optional.of(error(
+                    question, 400, Code.INVALID_ARGUMENT, "connect-protocol-version is '" + version + "', not 1"));
         }
         String timeout = question.header(TIMEOUT);
         if (timeout != null && !timeout.matches("[0-9]{1,10}")) {
             return Optional.of(error(
                     question, 400, Code.INVALID_ARGUMENT, TIMEOUT + " is '" + timeout + "', not up to 10 digits"));
         }
-        return question.isLongerThan(limits.bodyBytesMax()) ? Optional.of(tooLarge(question)) : Optional.empty();
+        return question.length() > limits.bodyBytesMax() ? Optional.of(tooLarge(question)) : Optional.empty();
     }
 
     /** The method of a request that was not refused. */
@@ -157,24 +204,17 @@ public final class JsonCalls implements HttpService {
         return method;
     }
 
-    /** Whether there is space for so many more bytes of a body; they count until they are {@link #forget}. */
-    boolean reserve(int bytes) {
-        if (waitingBytes.addAndGet(bytes) <= limits.bodiesBytesMax()) {
-            return true;
-        }
-        waitingBytes.addAndGet(-bytes);
-        return false;
+    /** A pool has no room for the body or for the answer of a read. */
+    HttpAnswer overloaded(HttpQuestion question, TransitBytes pool) {
+        Refusal refusal = pool.refusal();
+        Overloads.count(limits.transit().meters(), refusal);
+        return refused(question, 429, Code.RESOURCE_EXHAUSTED, "OVERLOADED", refusal.message())
+                .with("retry-after", "1");
     }
 
-    void forget(int bytes) {
-        waitingBytes.addAndGet(-bytes);
-    }
-
-    HttpAnswer overloaded(HttpQuestion question) {
-        return failure(
-                question,
-                Status.RESOURCE_EXHAUSTED.withDescription("too many bodies are not complete; try again later"),
-                ConnectError.trailers(Code.RESOURCE_EXHAUSTED, "OVERLOADED"));
+    HttpAnswer timeIsOver(HttpQuestion question) {
+        String message = "the time of " + TIMEOUT + " is over; a write may or may not be applied";
+        return refused(question, 504, Code.DEADLINE_EXCEEDED, "OUTCOME_UNKNOWN", message);
     }
 
     HttpAnswer tooLarge(HttpQuestion question) {
@@ -206,32 +246,33 @@ public final class JsonCalls implements HttpService {
             case RESOURCE_EXHAUSTED -> "TOO_LARGE";
             default -> "BAD_ARGUMENTS";
         };
-        HttpAnswer answer = refused(question, status, code, reason, message);
-        if (status == 405) {
-            answer.headers().put("allow", "POST");
-        }
-        return answer;
+        return refused(question, status, code, reason, message);
     }
 
     /** An error in the form of all others. */
     public HttpAnswer refused(HttpQuestion question, int status, Code code, String reason, String message) {
         Status why = code.toStatus().withDescription(message);
-        return answer(question, status, ConnectError.json(why, ConnectError.trailers(code, reason)));
+        return answer(question, status, BodyFormat.JSON, ConnectError.json(why, ConnectError.trailers(code, reason)));
     }
 
     /** The answer to a call that has ended with this status. */
     public HttpAnswer failure(HttpQuestion question, Status status, Metadata trailers) {
-        return answer(question, ConnectError.httpStatus(status.getCode()), ConnectError.json(status, trailers));
+        HttpAnswer answer = answer(
+                question,
+                ConnectError.httpStatus(status, trailers),
+                BodyFormat.JSON,
+                ConnectError.json(status, trailers));
+        return ConnectError.retryAfter(status, trailers)
+                .map(seconds -> answer.with("retry-after", seconds))
+                .orElse(answer);
     }
 
-    HttpAnswer answer(HttpQuestion question, int status, ByteString body) {
+    HttpAnswer answer(HttpQuestion question, int status, BodyFormat format, ByteString body) {
         Map<String, String> headers = guard.origins().headers(question);
         if (status == 401) {
             headers.put("www-authenticate", "Basic realm=\"grove\"");
         }
-        if (!body.isEmpty()) {
-            headers.put("content-type", JSON);
-        }
+        headers.put("content-type", format.type());
         return new HttpAnswer(status, headers, body);
     }
 }

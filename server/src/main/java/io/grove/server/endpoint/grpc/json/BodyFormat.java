@@ -1,0 +1,35 @@
+package io.grove.server.endpoint.grpc.json;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import java.util.Arrays;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The two forms of messages in the Connect protocol. An answer has the form of its request; errors are always JSON. */
+enum BodyFormat {
+    JSON("application/json"),
+    BINARY("application/proto");
+
+    private final String type;
+
+    BodyFormat(String type) {
+        this.type = type;
+    }
+
+    /** The form that a {@code Content-Type} header names. */
+    static Optional<BodyFormat> of(@Nullable String header) {
+        String named = header == null ? "" : header.split("[;,]", 2)[0].strip();
+        return Arrays.stream(values())
+                .filter(format -> format.type.equalsIgnoreCase(named))
+                .findFirst();
+    }
+
+    String type() {
+        return type;
+    }
+
+    ByteString print(Message message) {
+        return this == JSON ? ConnectError.print(message) : message.toByteString();
+    }
+}
