@@ -1,8 +1,11 @@
 <configuration>
+  <!-- %safe shows control and direction characters as escapes, so that a client's text cannot forge or hide a line. -->
+  <conversionRule conversionWord="safe" class="io.grove.server.text.SafeLogText"/>
+
   <!-- The one logging configuration: a line per event, time first, and nothing a log collector has to guess. -->
   <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
     <encoder>
-      <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX, UTC} %-5level [%thread] %logger{1} %replace(%msg){'\R', ' '}%n</pattern>
+      <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX, UTC} %-5level [%thread] %logger{1} %safe(%replace(%msg){'\R', ' '}){}%n%safe(%ex){}%nopex</pattern>
     </encoder>
   </appender>
 
@@ -13,7 +16,7 @@
       <level>ERROR</level>
     </filter>
     <encoder>
-      <pattern>grove: %replace(%msg){'\R', ' '}%n</pattern>
+      <pattern>grove: %safe(%replace(%msg){'\R', ' '}){}%n%safe(%ex){}%nopex</pattern>
     </encoder>
   </appender>
   <appender name="below-error" class="ch.qos.logback.core.ConsoleAppender">
@@ -22,7 +25,7 @@
       <onMatch>DENY</onMatch>
     </filter>
     <encoder>
-      <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX, UTC} %-5level [%thread] %logger{1} %replace(%msg){'\R', ' '}%n</pattern>
+      <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX, UTC} %-5level [%thread] %logger{1} %safe(%replace(%msg){'\R', ' '}){}%n%safe(%ex){}%nopex</pattern>
     </encoder>
   </appender>
 

@@ -240,7 +240,7 @@ class ArchitectureTest {
                 .consideringOnlyDependenciesInAnyPackage("io.grove.server..")
                 .withOptionalLayers(true)
                 .layer("ground")
-                .definedBy(server("collection", "config", "time", "metrics", "security", "shares"))
+                .definedBy(server("collection", "config", "time", "metrics", "security", "shares", "text", "past"))
                 .layer("tracing")
                 .definedBy(server("tracing"))
                 .layer("watch")
@@ -297,6 +297,8 @@ class ArchitectureTest {
                         "metrics",
                         "security",
                         "shares",
+                        "text",
+                        "past",
                         "tracing",
                         "watch",
                         "session",

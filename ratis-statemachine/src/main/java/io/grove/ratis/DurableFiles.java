@@ -1,5 +1,6 @@
 package io.grove.ratis;
 
+import io.grove.file.PrivateFiles;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -18,7 +19,8 @@ final class DurableFiles {
     /** Replaces {@code file} atomically: after a crash it has the old content or the new one. */
     static void replace(Path file, byte[] content) throws IOException {
         Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
-        try (FileOutputStream out = new FileOutputStream(temporary.toFile())) {
+        try (FileOutputStream out =
+                new FileOutputStream(PrivateFiles.ensureFile(temporary).toFile())) {
             out.write(content);
             out.getFD().sync();
         }

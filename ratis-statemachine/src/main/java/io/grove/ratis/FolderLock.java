@@ -1,12 +1,12 @@
 package io.grove.ratis;
 
+import io.grove.file.PrivateFiles;
 import io.grove.ratis.StartRefusedException.Reason;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
@@ -25,13 +25,11 @@ final class FolderLock implements AutoCloseable {
     /** Creates the folder and the file of the lock, if they are missing. */
     static FolderLock open(Path folder) throws StartRefusedException {
         try {
-            if (!Files.isDirectory(folder)) {
-                Files.createDirectories(folder);
-            }
+            PrivateFiles.ensureFolderAndParents(folder);
             return new FolderLock(
                     folder,
                     FileChannel.open(
-                            folder.resolve(FILE),
+                            PrivateFiles.ensureFile(folder.resolve(FILE)),
                             StandardOpenOption.CREATE,
                             StandardOpenOption.READ,
                             StandardOpenOption.WRITE));

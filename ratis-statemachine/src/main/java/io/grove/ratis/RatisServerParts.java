@@ -1,5 +1,6 @@
 package io.grove.ratis;
 
+import io.grove.file.PrivateFiles;
 import io.grove.ratis.inside.ApplySignal;
 import io.grove.ratis.inside.CaughtUpMarks;
 import io.grove.ratis.inside.DirectWrites;
@@ -138,6 +139,8 @@ final class RatisServerParts implements AutoCloseable {
 
     private RaftServer build(RatisSettings settings, StorageGuard guard, Collaborators collaborators)
             throws IOException {
+        // Ratis gives its files the usual permissions, so this folder has to protect them.
+        PrivateFiles.ensureFolder(guard.raftFolder());
         RatisMeters.bind(memberInGroup(), new RatisMeters.Member(meters, this::lastLogIndex));
         try {
             return RaftServer.newBuilder()

@@ -1,5 +1,6 @@
 package io.grove.server;
 
+import io.grove.file.PrivateFiles;
 import io.grove.machine.MachineState;
 import io.grove.snapshot.SnapshotOrigin;
 import io.grove.snapshot.SnapshotWriter;
@@ -135,7 +136,8 @@ final class BackupFolder {
     private long written(MachineState state, Optional<UUID> ensemble, Path part) throws IOException {
         CRC32C checksum = new CRC32C();
         try (OutputStream out = new BufferedOutputStream(
-                new Sparing(new CheckedOutputStream(Files.newOutputStream(part), checksum)), 1 << 16)) {
+                new Sparing(new CheckedOutputStream(Files.newOutputStream(PrivateFiles.ensureFile(part)), checksum)),
+                1 << 16)) {
             SnapshotWriter.write(state, ensemble, out);
         }
         try (FileChannel channel = FileChannel.open(part, StandardOpenOption.WRITE)) {

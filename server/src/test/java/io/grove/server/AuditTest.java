@@ -25,6 +25,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
@@ -122,6 +123,21 @@ class AuditTest {
                 .body();
         assertThat(answer).contains("NO_NODE").doesNotContain("\"OK\"");
         assertThat(files()).doesNotContain("geheim", "Z2VoZWlt");
+        assertOthersCannotRead(member.folder("m1"));
+        assertOthersCannotRead(member.folder("m1").resolve("audit"));
+    }
+
+    private static void assertOthersCannotRead(Path place) throws Exception {
+        try (Stream<Path> content = Files.list(place)) {
+            for (Path path : Stream.concat(Stream.of(place), content).toList()) {
+                // A temporary file may be renamed meanwhile.
+                if (!path.toString().endsWith(".tmp")) {
+                    assertThat(Files.getPosixFilePermissions(path))
+                            .as("%s", path)
+                            .doesNotContain(PosixFilePermission.OTHERS_READ, PosixFilePermission.OTHERS_EXECUTE);
+                }
+            }
+        }
     }
 
     private static String files() throws Exception {

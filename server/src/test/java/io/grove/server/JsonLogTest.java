@@ -18,7 +18,7 @@ import org.slf4j.helpers.NOPMDCAdapter;
 
 /** Text of users cannot break out of its field, nor out of its line. */
 class JsonLogTest {
-    private static final String NASTY = "a \"quoted\" \\ back\nslash\r\t \u0001 \u2028 {} \u00e9 \ud83d\ude00";
+    private static final String NASTY = "a \"quoted\" \\ back\nslash\r\t \u0001 \u2028 \u202e {} \u00e9 \ud83d\ude00";
 
     @Test
     void eachEventIsOneObjectInOneLine() throws Exception {
@@ -43,7 +43,7 @@ class JsonLogTest {
         context.stop();
 
         List<String> lines = List.of(out.toString(StandardCharsets.UTF_8).split("\n"));
-        assertThat(lines).hasSize(2);
+        assertThat(lines).hasSize(2).noneMatch(line -> line.contains("\u202e") || line.contains("\u2028"));
         Struct first = parsed(lines.get(0));
         assertThat(first.getFieldsMap().keySet())
                 .containsExactlyInAnyOrder(

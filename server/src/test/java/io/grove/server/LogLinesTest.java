@@ -17,6 +17,18 @@ import org.junit.jupiter.api.Test;
 final class LogLinesTest {
     @Test
     void anEventIsOneLineWhateverItsTextContains() throws Exception {
+        assertThat(logged("a\r\nb\nc", null)).endsWith(" a b c" + System.lineSeparator());
+        assertThat(logged("a\u001b[2Kb\u202ec", null)).endsWith(" a\\u001b[2Kb\\u202ec" + System.lineSeparator());
+    }
+
+    @Test
+    void theMessageOfAnExceptionCannotLookLikeAnEvent() throws Exception {
+        String text = logged("event=a", new IllegalStateException("x\u202e\nINFO event=forged"));
+
+        assertThat(text).containsOnlyOnce("IllegalStateException: x\\u202e\n\tINFO event=forged\n\tat ");
+    }
+
+    private static String logged(String message, Throwable failure) throws Exception {
         LoggerContext context = new LoggerContext();
         JoranConfigurator configurator = new JoranConfigurator();
         configurator.setContext(context);
@@ -24,9 +36,9 @@ final class LogLinesTest {
         Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
         ConsoleAppender<ILoggingEvent> appender = (ConsoleAppender<ILoggingEvent>) root.getAppender("stdout");
 
-        byte[] line = appender.getEncoder().encode(new LoggingEvent("test", root, Level.INFO, "a\r\nb\nc", null, null));
+        byte[] line = appender.getEncoder().encode(new LoggingEvent("test", root, Level.INFO, message, failure, null));
 
-        assertThat(new String(line, UTF_8)).endsWith(" a b c" + System.lineSeparator());
         context.stop();
+        return new String(line, UTF_8);
     }
 }

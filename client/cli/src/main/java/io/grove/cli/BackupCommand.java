@@ -1,6 +1,7 @@
 package io.grove.cli;
 
 import io.grove.cli.file.NewFile;
+import io.grove.cli.file.OwnerOnly;
 import io.grove.client.BackupSummary;
 import io.grove.client.GroveAdmin;
 import java.nio.file.Path;
@@ -71,7 +72,7 @@ final class BackupCommand extends SessionsCommand.AdminCommand {
 
     @Override
     int run(GroveAdmin admin) {
-        print(new NewFile(file).write(out -> await(admin.backup(isStale, out::write))));
+        print(new NewFile(file).write(out -> await(admin.backup(isStale, out::write)), OwnerOnly.file()));
         return 0;
     }
 

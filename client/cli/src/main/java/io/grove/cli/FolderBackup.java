@@ -3,6 +3,7 @@ package io.grove.cli;
 import io.grove.cli.DataFolders.Content;
 import io.grove.cli.DataFolders.RefusedException;
 import io.grove.cli.file.NewFile;
+import io.grove.cli.file.OwnerOnly;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,10 +32,12 @@ record FolderBackup(DataFolders folders, Path folder, boolean isIncomplete, Outp
             output.failure(e.reason(), String.valueOf(e.getMessage()), Optional.empty());
             return GroveCli.REFUSED;
         }
-        long bytes = target.write(out -> {
-            content.backup().write(out);
-            return out.getChannel().position();
-        });
+        long bytes = target.write(
+                out -> {
+                    content.backup().write(out);
+                    return out.getChannel().position();
+                },
+                OwnerOnly.file());
         print(target, content, bytes);
         return 0;
     }

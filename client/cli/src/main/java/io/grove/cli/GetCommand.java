@@ -1,12 +1,12 @@
 package io.grove.cli;
 
 import io.grove.cli.program.Terminals;
+import io.grove.cli.file.OwnerOnly;
 import io.grove.client.GroveReader;
 import io.grove.client.Znode;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -81,7 +81,7 @@ final class GetCommand extends ReaderCommand {
         byte[] bytes = data == null ? new byte[0] : data;
         try {
             if (to != null) {
-                Files.write(to, bytes);
+                OwnerOnly.write(to, bytes);
             } else {
                 OutputStream out = source().bytesOut();
                 out.write(forStandardOutput(bytes));

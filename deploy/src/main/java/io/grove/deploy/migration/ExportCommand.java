@@ -4,6 +4,7 @@ import io.grove.cli.JsonLine;
 import io.grove.cli.Output;
 import io.grove.cli.OutputFormat;
 import io.grove.deploy.snapshot.SnapshotFileCommand;
+import io.grove.file.PrivateFiles;
 import io.grove.machine.MachineState;
 import io.grove.tree.AclEntry;
 import io.grove.tree.Permission;
@@ -57,16 +58,17 @@ public final class ExportCommand extends SnapshotFileCommand {
     }
 
     private int write(MachineState state, Path folder) throws IOException {
-        Files.createDirectories(folder);
+        PrivateFiles.ensureFolderAndParents(folder);
         try (Stream<Path> files = Files.list(folder)) {
             if (files.anyMatch(file -> !file.endsWith("myid"))) {
                 throw wrongUsage(folder + " is not empty");
             }
         }
         ExportedTree tree = ExportedTree.of(state);
-        Path file =
-                Files.createDirectory(folder.resolve("version-2")).resolve("snapshot." + Long.toHexString(tree.zxid()));
-        try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file), 1 << 16)) {
+        Path file = PrivateFiles.ensureFolder(folder.resolve("version-2"))
+                .resolve("snapshot." + Long.toHexString(tree.zxid()));
+        try (OutputStream out =
+                new BufferedOutputStream(Files.newOutputStream(PrivateFiles.createFile(file)), 1 << 16)) {
             SnapshotFile.write(tree, out);
         }
         List<String> remarks = Remarks.about(state.tree()).lines();

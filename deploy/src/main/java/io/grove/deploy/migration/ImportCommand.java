@@ -5,6 +5,7 @@ import io.grove.cli.JsonLine;
 import io.grove.cli.Output;
 import io.grove.cli.OutputOptions;
 import io.grove.cli.file.UserPath;
+import io.grove.file.PrivateFiles;
 import io.grove.machine.MachineState;
 import io.grove.server.time.SystemTicker;
 import io.grove.snapshot.SnapshotSummary;
@@ -142,10 +143,7 @@ public final class ImportCommand implements Callable<Integer> {
             throw new IOException("there is no folder " + parent);
         }
         try (FileChannel channel = FileChannel.open(
-                        part,
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.TRUNCATE_EXISTING,
-                        StandardOpenOption.WRITE);
+                        PrivateFiles.ensureFile(part), StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
                 OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_BYTES)) {
             SnapshotWriter.write(state, out);
             out.flush();

@@ -14,6 +14,8 @@ import io.grove.deploy.ensemble.LocalEnsemble;
 import io.grove.deploy.ensemble.MemberEnvironment;
 import io.grove.deploy.ensemble.MemberPorts;
 import io.grove.deploy.time.Deadline;
+import io.grove.file.PrivateFiles;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -102,6 +104,14 @@ public final class UpCommand implements Callable<Integer> {
         }
     }
 
+    private static void createFolder(Path folder) throws EnsembleException {
+        try {
+            PrivateFiles.ensureFolderAndParents(folder);
+        } catch (IOException e) {
+            throw EnsembleException.ofFolder(folder, e);
+        }
+    }
+
     private LocalEnsemble start() throws EnsembleException, InterruptedException, TimeoutException {
         Path folder = data.toAbsolutePath().normalize();
         Safeguards guards = new Safeguards(folder);
@@ -130,6 +140,7 @@ public final class UpCommand implements Callable<Integer> {
                 (id, member) -> environment.around(id, withConsole(layout.member(id), member)));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(ensemble), "stop"));
         ensemble.requireFreePorts();
+        createFolder(folder);
         if (output.format() == OutputFormat.TEXT) {
             String noun = members == 1 ? "member" : "members";
             err.println("Starting " + members + " " + noun + ", data in " + folder + " ...");

@@ -16,6 +16,7 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -81,6 +82,8 @@ class BackupCommandsTest {
         String taken = ok("backup", file, servers, "--json", ROOT);
         String digest = ensemble.status("m1").getDigest();
         assertThat(taken).contains("\"digest\":\"" + digest + "\"", "\"member\":\"m1\"");
+        assertThat(Files.getPosixFilePermissions(Path.of(file)))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
         assertThat(ok("snapshot", "verify", file))
                 .contains("complete and intact", digest)
                 .containsPattern(", ensemble [0-9a-f-]{36}\\R");

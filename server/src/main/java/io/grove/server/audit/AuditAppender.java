@@ -1,5 +1,6 @@
 package io.grove.server.audit;
 
+import io.grove.file.PrivateFiles;
 import io.grove.server.audit.AuditFiles.AuditFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -68,9 +69,7 @@ final class AuditAppender implements AutoCloseable {
     }
 
     private OpenFile open(int bytes, long nowMs) throws IOException {
-        if (!Files.isDirectory(files.folder())) {
-            Files.createDirectory(files.folder());
-        }
+        PrivateFiles.ensureFolder(files.folder());
         long free = files.folder().toFile().getUsableSpace();
         if (free < limits.freeBytesMin() + bytes) {
             throw new IOException("only " + (free >> 20) + " MiB are free, and " + (limits.freeBytesMin() >> 20)
@@ -82,7 +81,7 @@ final class AuditAppender implements AutoCloseable {
         }
         close();
         long begin = Math.max(lastBegin + 1, TimeUnit.MILLISECONDS.toSeconds(nowMs));
-        OpenFile next = opened(files.path(begin), begin, StandardOpenOption.CREATE_NEW);
+        OpenFile next = opened(PrivateFiles.createFile(files.path(begin)), begin);
         prune(nowMs);
         return next;
     }
@@ -95,7 +94,7 @@ final class AuditAppender implements AutoCloseable {
         }
         AuditFile newest = all.get(0);
         lastBegin = Math.max(lastBegin, newest.begin());
-        return endsWithLine(newest) ? opened(newest.path(), newest.begin(), StandardOpenOption.APPEND) : null;
+        return endsWithLine(newest) ? opened(newest.path(), newest.begin()) : null;
     }
 
     private static boolean endsWithLine(AuditFile file) throws IOException {
@@ -105,8 +104,8 @@ final class AuditAppender implements AutoCloseable {
         }
     }
 
-    private OpenFile opened(Path path, long begin, StandardOpenOption how) throws IOException {
-        FileChannel channel = FileChannel.open(path, StandardOpenOption.APPEND, how);
+    private OpenFile opened(Path path, long begin) throws IOException {
+        FileChannel channel = FileChannel.open(path, StandardOpenOption.APPEND);
         OpenFile opened = new OpenFile(path, begin, channel, key(path));
         open = opened;
         lastBegin = begin;

@@ -3,6 +3,7 @@ package io.grove.server.audit;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
 import com.google.gson.stream.JsonWriter;
+import io.grove.server.text.Escapes;
 import io.grove.tree.Caller;
 import io.grove.tree.Identity;
 import io.grove.tree.SessionId;
@@ -58,7 +59,7 @@ final class AuditJson {
         } catch (IOException e) {
             throw new UncheckedIOException("a text can always be written to", e);
         }
-        return harmless(text.toString());
+        return Escapes.line(text.toString());
     }
 
     private static void text(JsonWriter json, String name, String value) throws IOException {
@@ -75,25 +76,6 @@ final class AuditJson {
             }
             json.endArray();
         }
-    }
-
-    /** Such characters occur only within strings. */
-    private static String harmless(String line) {
-        StringBuilder escaped = null;
-        for (int i = 0; i < line.length(); i++) {
-            char c = line.charAt(i);
-            boolean isHarmless = c < 0x7f
-                    || !(Character.isISOControl(c)
-                            || Character.isSurrogate(c)
-                            || Character.getType(c) == Character.FORMAT);
-            if (!isHarmless && escaped == null) {
-                escaped = new StringBuilder(line.length() + 32).append(line, 0, i);
-            }
-            if (escaped != null) {
-                escaped.append(isHarmless ? String.valueOf(c) : String.format("\\u%04x", (int) c));
-            }
-        }
-        return escaped == null ? line : escaped.toString();
     }
 
     /** The time in the form that lines have. */
@@ -131,7 +113,8 @@ final class AuditJson {
         private String name = "";
         private String detail = "";
 
-        @Nullable AuditRecord read(JsonReader json) throws IOException {
+        @Nullable
+        AuditRecord read(JsonReader json) throws IOException {
             json.beginObject();
             while (json.hasNext()) {
                 field(json.nextName(), json);

@@ -3,6 +3,7 @@ package io.grove.server.endpoint;
 import io.grove.server.metrics.Operation;
 import io.grove.server.pipeline.ClientAddress;
 import io.grove.server.session.Reply.Refusal;
+import io.grove.server.text.Escapes;
 import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
 import org.slf4j.Logger;
@@ -50,24 +51,8 @@ public final class RefusalLog {
                 request.client(),
                 request.session(),
                 request.operation(),
-                quoted(request.path()),
+                Escapes.quoted(request.path()),
                 reason,
-                quoted(message));
-    }
-
-    /** Text of a client in quotes and on one line, so that it cannot look like another line or another field. */
-    static String quoted(String text) {
-        StringBuilder quoted = new StringBuilder(text.length() + 2).append('"');
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c == '"' || c == '\\') {
-                quoted.append('\\').append(c);
-            } else if (Character.isISOControl(c) || c == '\u2028' || c == '\u2029') {
-                quoted.append(String.format("\\u%04x", (int) c));
-            } else {
-                quoted.append(c);
-            }
-        }
-        return quoted.append('"').toString();
+                Escapes.quoted(message));
     }
 }

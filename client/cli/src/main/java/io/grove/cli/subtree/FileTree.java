@@ -1,5 +1,6 @@
 package io.grove.cli.subtree;
 
+import io.grove.cli.file.OwnerOnly;
 import io.grove.client.CreateOptions;
 import io.grove.client.CreateParents;
 import io.grove.client.Operation;
@@ -98,10 +99,10 @@ public final class FileTree {
             Path file = end.isEmpty() ? to : to.resolve(end.substring(1));
             try {
                 if (entry.getValue().stat().numChildren() > 0) {
-                    Files.createDirectory(file);
+                    Files.createDirectory(file, OwnerOnly.folder());
                 } else {
                     byte[] data = entry.getValue().data();
-                    Files.write(file, data == null ? new byte[0] : data);
+                    OwnerOnly.write(file, data == null ? new byte[0] : data);
                 }
             } catch (FileAlreadyExistsException e) {
                 throw new IOException(

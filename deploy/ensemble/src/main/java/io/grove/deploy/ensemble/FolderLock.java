@@ -28,7 +28,7 @@ final class FolderLock implements AutoCloseable {
             }
             return new FolderLock(channel);
         } catch (IOException e) {
-            throw new EnsembleException("can't use the folder " + folder + ": " + reason(e));
+            throw EnsembleException.ofFolder(folder, e);
         }
     }
 
@@ -38,11 +38,6 @@ final class FolderLock implements AutoCloseable {
         } catch (OverlappingFileLockException e) {
             return null;
         }
-    }
-
-    /** The messages of Java's file exceptions are often only a path. */
-    private static String reason(IOException e) {
-        return e.getClass().getSimpleName().replace("Exception", "") + ": " + e.getMessage();
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.grove.server.session.OutboundFrame;
 import io.grove.server.session.RefusalReason;
 import io.grove.server.session.Reply;
 import io.grove.server.session.Reply.Refusal;
+import io.grove.server.text.Escapes;
 import io.grove.server.watch.WatchEvent;
 import io.grove.server.watch.WatchEventType;
 import io.grove.tree.SessionId;
@@ -126,7 +127,10 @@ final class AnswerWriter {
     private void answer(RequestInProgress request, Answer answer) {
         if (request.isOwn()) {
             if (answer.reply() instanceof Refusal refusal) {
-                LOG.warn("event=quota_not_set path={} reason={}", request.path(), refusal.message());
+                LOG.warn(
+                        "event=quota_not_set path={} reason={}",
+                        Escapes.quoted(request.path()),
+                        Escapes.quoted(refusal.message()));
             }
             return;
         }
@@ -224,7 +228,8 @@ final class AnswerWriter {
     }
 
     /** Its session, null until it has one. From any thread. */
-    @Nullable SessionId session() {
+    @Nullable
+    SessionId session() {
         OutboundFrame.Opened open = opened;
         return open == null ? null : open.sessionId();
     }

@@ -1,5 +1,6 @@
 package io.grove.server.endpoint.zookeeper;
 
+import io.grove.server.text.Escapes;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,7 @@ final class Json {
         } else if (value == null || value instanceof Number || value instanceof Boolean) {
             text.append(value);
         } else {
-            quote(value.toString());
+            text.append(Escapes.quoted(value.toString()));
         }
     }
 
@@ -34,7 +35,7 @@ final class Json {
         String separator = "{";
         for (Map.Entry<?, ?> entry : object.entrySet()) {
             text.append(separator).append(line).append("  ");
-            quote(entry.getKey().toString());
+            text.append(Escapes.quoted(entry.getKey().toString()));
             text.append(" : ");
             value(entry.getValue(), line + "  ");
             separator = ",";
@@ -49,19 +50,5 @@ final class Json {
             text.append(values.hasNext() ? ", " : " ");
         }
         text.append(']');
-    }
-
-    private void quote(String value) {
-        text.append('"');
-        value.chars().forEach(c -> {
-            if (c == '"' || c == '\\') {
-                text.append('\\').append((char) c);
-            } else if (c < ' ' || Character.isSurrogate((char) c)) {
-                text.append(String.format("\\u%04x", c));
-            } else {
-                text.append((char) c);
-            }
-        });
-        text.append('"');
     }
 }

@@ -151,6 +151,18 @@ final class LoneMemberTest {
         assertThat(word("mntr")).contains("zk_limited_quota_exceeded_error_per_namespace\t1\n");
     }
 
+    @Test
+    void aNameCannotTurnOrBreakTheLinesOfAnAnswer() throws IOException {
+        String name = "/a\u202e\u2028b";
+        for (String path : List.of(name, "/zookeeper/quota" + name)) {
+            assertThat(create(path, "", Ids.OPEN_ACL_UNSAFE)).isZero();
+        }
+        create("/zookeeper/quota" + name + "/zookeeper_limits", "countHardLimit=1", Ids.OPEN_ACL_UNSAFE);
+        assertThat(create(name + "/c", "", Ids.OPEN_ACL_UNSAFE)).isEqualTo(Code.QUOTAEXCEEDED.intValue());
+
+        assertThat(word("mntr")).contains("zk_a\\u202e\\u2028b_quota_exceeded");
+    }
+
     private String word(String word) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), ensemble.zookeeperPort("m1"))) {
             socket.getOutputStream().write(word.getBytes(US_ASCII));

@@ -1,0 +1,5 @@
+/** Text of clients in a member's outputs. */
+@NullMarked
+package io.grove.server.text;
+
+import org.jspecify.annotations.NullMarked;
