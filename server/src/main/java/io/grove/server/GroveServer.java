@@ -11,6 +11,7 @@ import io.grove.replication.Recognition;
 import io.grove.server.admin.AdminGuard;
 import io.grove.server.admin.AdminHttp;
 import io.grove.server.admin.AdminPages;
+import io.grove.server.admin.AdminPassword;
 import io.grove.server.admin.Probe;
 import io.grove.server.audit.AuditLog;
 import io.grove.server.audit.AuditedChanges;
@@ -374,8 +375,7 @@ public final class GroveServer implements AutoCloseable {
         AdminGuard guard = new AdminGuard(
                 config.get(Settings.ADMIN_TLS) ? tls : null,
                 PageGuard.of(config),
-                config.get(Settings.ADMIN_PASSWORD),
-                auditedRequests::refusedPage);
+                new AdminPassword(config.get(Settings.ADMIN_PASSWORD), core.passwords(), auditedRequests::refusedPage));
         bind(
                 "admin",
                 port,

@@ -1,7 +1,7 @@
 package io.grove.cli;
 
-import io.grove.cli.program.Terminals;
 import io.grove.cli.file.OwnerOnly;
+import io.grove.cli.program.Terminals;
 import io.grove.client.GroveReader;
 import io.grove.client.Znode;
 import java.io.IOException;

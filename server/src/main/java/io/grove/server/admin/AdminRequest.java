@@ -12,7 +12,9 @@ import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.EventLoop;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +69,16 @@ final class AdminRequest implements HttpService {
 
     private void answer(HttpQuestion question, Consumer<HttpAnswer> receiver) {
         String path = "/" + question.call();
-        Answer refusal = guard.refusal(channel.pipeline(), question, path);
+        AdminGuard.Decision decision = guard.check(channel.pipeline(), question, path);
+        Runnable answer = () -> answer(question, path, decision.refusal(), receiver);
+        if (decision.waitMs() == 0) {
+            answer.run();
+        } else {
+            Future<?> unused = channel.eventLoop().schedule(answer, decision.waitMs(), TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void answer(HttpQuestion question, String path, @Nullable Answer refusal, Consumer<HttpAnswer> receiver) {
         Page page = pages.apply(path);
         if (refusal != null) {
             receiver.accept(http(refusal));
@@ -107,6 +118,9 @@ final class AdminRequest implements HttpService {
         Map<String, String> headers = new HashMap<>(Map.of("content-type", answer.type(), "connection", "close"));
         if (answer.status() == Answer.METHOD_NOT_ALLOWED) {
             headers.put("allow", "GET, HEAD");
+        }
+        if (answer.status() == Answer.TOO_MANY_REQUESTS) {
+            headers.put("retry-after", "1");
         }
         if (answer.status() == Answer.UNAUTHORIZED) {
             headers.put("www-authenticate", "Basic realm=\"grove\"");

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.endpoint.EndpointTls;
 import io.grove.server.endpoint.grpc.json.PageGuard;
+import io.grove.server.security.Authenticator;
 import io.grove.server.security.CertificateWatch;
 import io.grove.server.security.ClientAuth;
+import io.grove.server.security.PasswordGuard;
 import io.grove.server.security.TlsFiles;
 import io.grove.server.testing.TestAuthority;
 import io.grove.server.time.SystemTicker;
@@ -59,7 +61,9 @@ class AdminGuardTest {
     @Test
     void everythingButProbesNeedsThePassword() throws Exception {
         HttpClient client = HttpClient.newHttpClient();
-        try (AdminHttp admin = start(new AdminGuard(null, PAGES, PASSWORD, (address, page) -> {}))) {
+        AdminPassword password = new AdminPassword(
+                PASSWORD, new PasswordGuard(Authenticator.plain(), new SystemTicker()), (address, page) -> {});
+        try (AdminHttp admin = start(new AdminGuard(null, PAGES, password))) {
             String url = "http://127.0.0.1:" + admin.port();
             for (String path : new String[] {"/metrics", "/commands/srvr", "/other"}) {
                 for (String wrong : new String[] {
@@ -86,7 +90,7 @@ class AdminGuardTest {
         try (CertificateWatch certificates = new CertificateWatch(new SystemTicker())) {
             EndpointTls tls = new EndpointTls(new GroveConfig.Tls(files, ClientAuth.REQUIRED, 10_000), certificates);
             certificates.start();
-            try (AdminHttp admin = start(new AdminGuard(tls, PAGES, "", (address, page) -> {}))) {
+            try (AdminHttp admin = start(new AdminGuard(tls, PAGES, null))) {
                 HttpClient client = HttpClient.newBuilder()
                         .sslContext(trusting(files.trust()))
                         .build();

@@ -1,0 +1,69 @@
+package io.grove.server.admin;
+
+import io.grove.server.security.PasswordGuard;
+import io.grove.server.security.Verdict;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.Base64;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** The password of the admin port. Attempts get their turn from the guard of all ports. Thread-safe. */
+public final class AdminPassword {
+    private static final String SCHEME = "Basic ";
+    private static final Answer REFUSAL = Answer.line(
+            Answer.UNAUTHORIZED, "this page needs the password in admin.password, with HTTP basic authentication");
+
+    private final byte[] password;
+    private final PasswordGuard guard;
+    private final BiConsumer<String, String> onRefusal;
+
+    /**
+     * Creates it.
+     *
+     * @param password empty for none
+     * @param onRefusal receives the address of a client without the password, and the page that it requested
+     */
+    public AdminPassword(String password, PasswordGuard guard, BiConsumer<String, String> onRefusal) {
+        this.password = password.getBytes(StandardCharsets.UTF_8);
+        this.guard = guard;
+        this.onRefusal = onRefusal;
+    }
+
+    /** Decides about a request for a page. */
+    AdminGuard.Decision check(String address, @Nullable String authorization, String path) {
+        if (password.length == 0) {
+            return AdminGuard.Decision.PASS;
+        }
+        if (authorization == null) {
+            // This is no guess: browsers send the password only after a refusal.
+            onRefusal.accept(address, path);
+            return new AdminGuard.Decision(REFUSAL, 0);
+        }
+        Verdict verdict = guard.admit(address, "admin.password", isRight(authorization));
+        if (verdict.outcome() == Verdict.Outcome.BUSY) {
+            return new AdminGuard.Decision(Answer.line(Answer.TOO_MANY_REQUESTS, PasswordGuard.BUSY), 0);
+        }
+        if (!verdict.passes()) {
+            onRefusal.accept(address, path);
+        }
+        return new AdminGuard.Decision(verdict.passes() ? null : REFUSAL, verdict.waitMs());
+    }
+
+    /** The user's name does not matter. */
+    private boolean isRight(String authorization) {
+        if (!authorization.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
+            return false;
+        }
+        try {
+            String given = new String(
+                    Base64.getDecoder()
+                            .decode(authorization.substring(SCHEME.length()).strip()),
+                    StandardCharsets.UTF_8);
+            return MessageDigest.isEqual(
+                    given.substring(given.indexOf(':') + 1).getBytes(StandardCharsets.UTF_8), password);
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+}
