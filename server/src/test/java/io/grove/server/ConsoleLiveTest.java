@@ -12,7 +12,9 @@ import io.grove.server.testing.StreamClient;
 import io.grove.server.testing.TestEnsemble;
 import io.grove.testing.FreePorts;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -86,6 +88,24 @@ class ConsoleLiveTest {
         try (Browser.Events events = browser.events("api/watch?path=/watched&recursive=true&after=" + seen)) {
             assertThat(events.next("\"type\":")).contains("\"version\":\"2\"");
             assertThat(events.next("\"type\":")).contains("NODE_CREATED", "/watched/child");
+        }
+    }
+
+    @Test
+    void theUserWithMostLivePagesLosesOneAndOthersAreServed() throws Exception {
+        create("/crowded", "");
+        List<Browser.Events> pages = new ArrayList<>();
+        try (Browser.Events own = ann.events("api/watch?path=/crowded")) {
+            for (int i = 0; i < 200; i++) {
+                pages.add(browser.events("api/watch?path=/crowded"));
+            }
+
+            assertThat(pages.get(0).next("event: refused")).contains("OVERLOADED");
+            assertThat(browser.get("api/locks").statusCode()).isEqualTo(200);
+            set("/crowded", "1");
+            assertThat(own.next("DATA_CHANGED")).contains("/crowded");
+        } finally {
+            pages.forEach(Browser.Events::close);
         }
     }
 
