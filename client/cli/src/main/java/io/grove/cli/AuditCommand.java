@@ -102,7 +102,7 @@ final class AuditCommand extends ConnectedCommand {
     }
 
     private int ofEnsemble(AuditOptions wanted) throws InterruptedException {
-        try (AuditSurvey survey = new AuditSurvey(connection().clientConfig(), wanted)) {
+        try (AuditSurvey survey = new AuditSurvey(connection().configWithoutSession(), wanted)) {
             print(survey.newest(limit));
             boolean isComplete = survey.isComplete();
             Set<String> remarks = survey.remarks();

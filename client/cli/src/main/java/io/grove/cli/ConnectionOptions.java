@@ -193,7 +193,8 @@ public final class ConnectionOptions {
     }
 
     /** The given limit of waiting, null without one. */
-    @Nullable Duration waitingLimit() {
+    @Nullable
+    Duration waitingLimit() {
         return waiting;
     }
 
@@ -211,6 +212,21 @@ public final class ConnectionOptions {
         }
         ClientTls tls = tls();
         return tls == null ? config : config.withTls(tls);
+    }
+
+    /** The same for a command that opens no session. */
+    ClientConfig configWithoutSession() {
+        ClientConfig config = clientConfig();
+        if (needsSession(config)) {
+            throw wrongUsage("this command opens no session, so it takes only one credential, of the scheme digest");
+        }
+        return config;
+    }
+
+    /** Whether only a session can prove these credentials. */
+    static boolean needsSession(ClientConfig config) {
+        List<Credential> all = config.identity().credentials();
+        return all.size() > 1 || all.stream().anyMatch(one -> !one.scheme().equals("digest"));
     }
 
     private @Nullable List<Credential> identity() {

@@ -54,7 +54,7 @@ final class DiffCommand extends ReaderCommand {
         }
         ConnectionOptions there = ownConnection().ofContext(context);
         Reachability.require(there.servers(), there.waiting());
-        try (GroveReader elsewhere = Grove.reader(there.clientConfig())) {
+        try (GroveReader elsewhere = Grove.reader(there.configWithoutSession())) {
             return compare(first, elsewhere, gaps, NOT_COMPARED + " in the context " + context);
         }
     }

@@ -5,7 +5,6 @@ import io.grove.cli.Reachability.ConnectionRefused;
 import io.grove.cli.file.UserPath;
 import io.grove.cli.http.QuickReader;
 import io.grove.client.ClientConfig;
-import io.grove.client.Credential;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
 import io.grove.client.GroveReader;
@@ -235,9 +234,7 @@ public final class GroveCli implements ClientSource {
     @Override
     public GroveReader takeReader(ConnectionOptions own) {
         ClientConfig config = own.clientConfig();
-        List<Credential> credentials = config.identity().credentials();
-        boolean isBasic = credentials.stream().allMatch(c -> c.scheme().equals("digest")) && credentials.size() <= 1;
-        if (!isBasic) {
+        if (ConnectionOptions.needsSession(config)) {
             Reachability.require(own.servers(), own.waiting());
             return Grove.connect(config);
         }

@@ -51,7 +51,7 @@ final class TopCommand extends ConnectedCommand {
         }
         Map<MemberAddress, GroveAdmin> members = new LinkedHashMap<>();
         try {
-            ClientConfig config = connection().clientConfig();
+            ClientConfig config = connection().configWithoutSession();
             // The others are shown although one does not answer.
             Duration given = config.requestTimeout();
             Duration patience = given.compareTo(ANSWER_MAX) < 0 ? given : ANSWER_MAX;

@@ -137,6 +137,15 @@ class AdministrationTest {
     }
 
     @Test
+    void aCredentialThatNeedsASessionIsAUsageError() {
+        for (String command : List.of("audit", "top")) {
+            Outcome outcome = grove(command, "--auth=x-token:abc");
+            assertThat(outcome.exitCode()).as("%s", outcome).isEqualTo(2);
+            assertThat(outcome.err()).contains("scheme digest");
+        }
+    }
+
+    @Test
     void theDoctorFindsNothing() {
         assertThat(grove("doctor"))
                 .isEqualTo(new Outcome(0, "", "grove: nothing is wrong with 1 member" + System.lineSeparator()));
