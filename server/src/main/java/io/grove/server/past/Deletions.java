@@ -17,6 +17,9 @@ public final class Deletions {
     private final Deque<Deletion> oldestFirst = new ArrayDeque<>();
     private PersistentSortedMap<Deletion, Acl> lastLists = PersistentSortedMap.empty();
 
+    /** Every deletion after this zxid is known. */
+    private long completeAfterZxid;
+
     /** A deletion; those of one path sort by time. */
     record Deletion(ZnodePath path, long zxid) implements Comparable<Deletion> {
         @Override
@@ -43,8 +46,21 @@ public final class Deletions {
     /** Removes the deletions up to a zxid, because no older state is kept. */
     public void forgetUpTo(long zxid) {
         while (!oldestFirst.isEmpty() && oldestFirst.getFirst().zxid() <= zxid) {
-            lastLists = lastLists.minus(oldestFirst.removeFirst());
+            Deletion oldest = oldestFirst.removeFirst();
+            lastLists = lastLists.minus(oldest);
+            completeAfterZxid = oldest.zxid();
         }
+    }
+
+    /** The state was replaced by that of a zxid; earlier deletions are unknown. */
+    public void reset(long zxid) {
+        forgetUpTo(Long.MAX_VALUE);
+        completeAfterZxid = zxid;
+    }
+
+    /** Whether all deletions since a state are known. A slow read may pin its state after they were removed. */
+    public boolean covers(MachineState state) {
+        return state.zxid() >= completeAfterZxid;
     }
 
     /** Whether no deletion is stored. */
@@ -55,6 +71,7 @@ public final class Deletions {
     /**
      * A state as seen from the present. Later calls of this object do not change the result.
      *
+     * @param state a state that this object {@linkplain #covers covers}
      * @param present the state after the last command that was recorded here
      */
     public KeptState view(MachineState state, MachineState present) {

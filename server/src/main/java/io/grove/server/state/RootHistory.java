@@ -117,7 +117,7 @@ public final class RootHistory {
     synchronized void reset(MachineState state) {
         states.clear();
         pins.clear();
-        deletions.forgetUpTo(Long.MAX_VALUE);
+        deletions.reset(state.zxid());
         states.add(state.zxid(), new Kept(state, replacedBytes));
     }
 
@@ -130,7 +130,7 @@ public final class RootHistory {
     /** The same state for a client, whose access to it also depends on the present. */
     public synchronized @Nullable KeptState view(long zxid) {
         MachineState state = at(zxid);
-        return state == null ? null : view(state);
+        return state == null || !deletions.covers(state) ? null : view(state);
     }
 
     private KeptState view(MachineState state) {

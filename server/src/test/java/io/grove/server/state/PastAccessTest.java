@@ -116,6 +116,22 @@ class PastAccessTest {
     }
 
     @Test
+    void aStateThatIsPinnedAfterItsDeletionsWereForgottenIsNotRead() {
+        apply(create(PARENT, Acl.OPEN));
+        apply(step("create-open"));
+        MachineState late = state;
+        apply(step("close"));
+        apply(step("delete"));
+        for (int i = 0; i <= STATES_MAX; i++) {
+            apply(new Command.Barrier());
+        }
+
+        roots.pin(Owner.of(Caller.ANONYMOUS, Owner.ANY_CONNECTION), late);
+
+        assertThat(roots.view(late.zxid())).isNull();
+    }
+
+    @Test
     void aFormerAdministratorSeesNeitherSessionsNorHashesOfThePast() {
         Acl shared = new Acl(
                 List.of(new AclEntry(ALICE, Permission.ALL), Acl.OPEN.entries().get(0)));
