@@ -10,7 +10,10 @@ import java.util.function.BiConsumer;
 public final class VisibleEphemerals {
     private VisibleEphemerals() {}
 
-    /** Visits those of the present state, at and below {@code top}, that the viewer may read, like all znodes on the way to them. */
+    /**
+     * Visits those of the present state, at and below {@code top}, that the viewer may read, like all znodes on the
+     * way to them.
+     */
     public static void forEach(MachineState state, ZnodePath top, Viewer viewer, BiConsumer<ZnodePath, Znode> action) {
         for (SessionId owner : state.sessions().ephemeralOwners()) {
             for (ZnodePath path : state.sessions().ephemerals(owner)) {
