@@ -36,6 +36,8 @@
   <!-- Level DEBUG logs each refused request, with its client, operation and path. -->
   <logger name="io.grove.server.endpoint.RefusalLog" level="INFO"/>
   <logger name="org.apache.ratis" level="WARN"/>
+  <!-- It logs a failed start with stack traces, and passes the failure on to Grove, which explains it in one line. -->
+  <logger name="org.apache.ratis.util.LifeCycle" level="OFF"/>
   <root level="INFO">
     <appender-ref ref="stdout"/>
   </root>

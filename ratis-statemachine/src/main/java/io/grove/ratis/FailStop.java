@@ -13,9 +13,11 @@ import org.slf4j.LoggerFactory;
  */
 final class FailStop {
     private static final Logger LOG = LoggerFactory.getLogger(FailStop.class);
+    private static final long HOOK_MS = 10_000;
 
     private final Consumer<String> hook;
     private final AtomicBoolean isSpent = new AtomicBoolean();
+    private volatile @Nullable Thread hookThread;
 
     FailStop(Consumer<String> hook) {
         this.hook = hook;
@@ -30,11 +32,25 @@ final class FailStop {
         LOG.debug("event=fail_stop_cause", cause);
         Thread thread = new Thread(() -> hook.accept(message), "grove-fail-stop");
         thread.setDaemon(true);
+        hookThread = thread;
         try {
             thread.start();
         } catch (OutOfMemoryError e) {
             // No thread can be created: better to hang here than to continue.
             hook.accept(message);
+        }
+    }
+
+    /** The same for a reason that is no defect: gives the hook time to exit before Ratis logs a stack trace. */
+    void stopQuietly(String reason) {
+        stop(reason, null);
+        Thread thread = hookThread;
+        try {
+            if (thread != null) {
+                thread.join(HOOK_MS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 

@@ -139,7 +139,7 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
                     loaded.at().getIndex(),
                     loaded.state().zxid());
         } catch (HeapTooSmallException e) {
-            failStop.stop(String.valueOf(e.getMessage()), null);
+            failStop.stopQuietly(String.valueOf(e.getMessage()));
             throw e;
         } catch (IOException | RuntimeException | Error e) {
             failStop.stop("the snapshot of the leader could not be installed", e);
@@ -224,7 +224,7 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
                     .getCurrentDir()
                     .toPath();
             String advice = HeapNeed.advice(bytes, index, log);
-            failStop.stop(advice, null);
+            failStop.stopQuietly(advice);
             throw new IOException(advice);
         }
     }

@@ -121,10 +121,10 @@ class FullHeapIT {
     }
 
     private static void assertFullAndEqual(LocalEnsemble ensemble) throws Exception {
-        ensemble.awaitAgreement(Distribution.patience());
         for (String id : ensemble.layout().ids()) {
             assertThat(ensemble.process(id).isAlive()).as(id).isTrue();
         }
+        ensemble.awaitAgreement(Distribution.patience());
         for (MemberStatus member : ensemble.statuses().values()) {
             long limit = member.state().bytesMax();
             assertThat(member.state().bytes()).isBetween(limit * 9 / 10, limit * 5 / 4);
