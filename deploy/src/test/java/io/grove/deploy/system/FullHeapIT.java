@@ -44,12 +44,13 @@ class FullHeapIT {
     private static final int CLIENTS = 12;
     private static final int LARGE = 1 << 20;
     private static final int REWRITES_MIN = 4;
-    private static final CreateOptions NEXT = CreateOptions.persistentSequential();
+    private static final CreateOptions NEXT =
+            CreateOptions.persistentSequential().withParents(CreateParents.PERSISTENT);
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;
 
-    private String heap = "192m";
+    private String heap = "256m";
 
     private LocalEnsemble ensemble(int members, String... flags) throws Exception {
         Launcher launcher = new Launcher(Distribution.launcher().script(), "-XX:TieredStopAtLevel=1");
@@ -82,13 +83,19 @@ class FullHeapIT {
             try (GroveClient client = connect(ensemble)) {
                 client.blocking().create("/locks/a/lock-", null, lock());
                 for (int i = 0; i < CLIENTS; i++) {
-                    client.blocking()
-                            .deleteTree("/fill" + i, DeleteTreeOptions.any().withLimit(100_000));
+                    deleteAll(client.blocking(), "/fill" + i);
                 }
             }
             fill(ensemble);
             assertFullAndEqual(ensemble);
         }
+    }
+
+    private static void deleteAll(BlockingGrove client, String top) throws InterruptedException {
+        for (String round : client.children(top)) {
+            client.deleteTree(top + "/" + round, DeleteTreeOptions.any().withLimit(10_000));
+        }
+        client.delete(top);
     }
 
     private static CreateOptions lock() {
@@ -157,18 +164,12 @@ class FullHeapIT {
 
     /** Creates large, tiny or long-named znodes until that is refused, and rewrites one meanwhile and afterwards. */
     private static String fillAs(LocalEnsemble ensemble, int number) throws InterruptedException {
-        String prefix = "/fill" + number + "/";
-        List<Operation> creates = switch (number % 3) {
-            case 0 -> List.of(Operation.create(prefix, new byte[LARGE / 2], NEXT));
-            case 1 -> Collections.nCopies(2_000, Operation.create(prefix, null, NEXT));
-            default -> Collections.nCopies(50, Operation.create(prefix + "한".repeat(4_000), null, NEXT));
-        };
         try (GroveClient connected = connect(ensemble)) {
             BlockingGrove client = connected.blocking();
             String refusal = "";
             for (int round = 0; refusal.isEmpty() || round < REWRITES_MIN; round++) {
                 try {
-                    client.commit(creates);
+                    client.commit(creates(number, round));
                 } catch (GroveException e) {
                     assertThat(e.reason()).as(e.getMessage()).isEqualTo(GroveException.Reason.QUOTA_EXCEEDED);
                     refusal = e.getMessage();
@@ -177,6 +178,15 @@ class FullHeapIT {
             }
             return refusal;
         }
+    }
+
+    private static List<Operation> creates(int client, int round) {
+        String prefix = "/fill" + client + "/" + round + "/";
+        return switch (client % 3) {
+            case 0 -> List.of(Operation.create(prefix, new byte[LARGE / 2], NEXT));
+            case 1 -> Collections.nCopies(2_000, Operation.create(prefix, null, NEXT));
+            default -> Collections.nCopies(50, Operation.create(prefix + "한".repeat(4_000), null, NEXT));
+        };
     }
 
     /** The data is in a snapshot, or only in the log. */

@@ -70,12 +70,31 @@ public final class FairQueue<K, T> {
         if (line == null || !line.waiting.remove(item)) {
             return false;
         }
+        removedFrom(line);
+        return true;
+    }
+
+    /** The last item of a line, null when the line is empty. */
+    public @Nullable T last(K key) {
+        Line<K, T> line = lines.get(key);
+        return line == null ? null : line.waiting.peekLast();
+    }
+
+    /** Removes the last item of a line, if there is one. */
+    public void removeLast(K key) {
+        Line<K, T> line = lines.get(key);
+        if (line != null) {
+            line.waiting.removeLast();
+            removedFrom(line);
+        }
+    }
+
+    private void removedFrom(Line<K, T> line) {
         size--;
         if (line.waiting.isEmpty()) {
-            lines.remove(key);
+            lines.remove(line.key);
             turns.remove(line);
         }
-        return true;
     }
 
     /** Removes all items, in the order of their turns. */

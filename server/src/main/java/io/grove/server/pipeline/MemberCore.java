@@ -160,8 +160,10 @@ public final class MemberCore {
                 new StateGate(state::current, stateLimit),
                 ports.batcher(),
                 ports.scheduler(),
-                config.get(Settings.BATCH_COMMANDS_MAX),
-                QUEUE_FACTOR * (config.get(Settings.REQUESTS_IN_FLIGHT_MAX) + writesInFlightMax));
+                new ProposalBatcher.Limits(
+                        config.get(Settings.BATCH_COMMANDS_MAX),
+                        QUEUE_FACTOR * (config.get(Settings.REQUESTS_IN_FLIGHT_MAX) + writesInFlightMax),
+                        config.get(Settings.BYTES_IN_FLIGHT_MAX)));
     }
 
     private Confirmations newConfirmations(ConfirmationTimes times, long probeMs) {
@@ -331,9 +333,7 @@ public final class MemberCore {
             @Override
             public void commandsReceived(List<CommandEnvelope> commands, Runnable onLost) {
                 heartbeats.received(commands);
-                if (!batcher.submit(commands, onLost)) {
-                    onLost.run();
-                }
+                batcher.submitEach(commands, onLost);
             }
 
             @Override

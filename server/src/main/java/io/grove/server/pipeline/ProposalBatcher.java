@@ -3,19 +3,21 @@ package io.grove.server.pipeline;
 import io.grove.command.Batch;
 import io.grove.command.CommandEnvelope;
 import io.grove.replication.ReplicatedLog;
-import io.grove.server.collection.FairQueue;
+import io.grove.server.pipeline.ProposalQueue.Queued;
 import io.grove.server.time.FollowUp;
 import io.grove.server.time.LogClock;
 import io.grove.server.time.ScheduledTask;
 import io.grove.server.time.Scheduler;
 import io.grove.tree.SessionId;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * Combines commands into log entries, on the leader only. While earlier entries are in flight, new commands are
  * collected for the next one, which is proposed when as many commands wait as are in flight. So entries grow with the
  * load, and all busy clients share the cost of an entry, which hardly depends on its size, while a client that is
- * alone does not wait. Sessions take turns ({@link FairQueue}), so that one with continuous writes does not delay the
+ * alone does not wait. Sessions take turns ({@link ProposalQueue}), so that one with continuous writes does not delay the
  * others. These include the sessions of the members, which open and attach client sessions and propose barriers for
  * reads. While commands come in pairs, the first waits a moment for the second ({@link Pairing}).
  *
@@ -47,19 +49,26 @@ public final class ProposalBatcher {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProposalBatcher.class);
 
-    /** A command, and a callback for when it is dropped. */
-    private record Queued(CommandEnvelope envelope, Runnable onLost, long bytes) {}
+    /**
+     * The limits.
+     *
+     * @param commandsMax commands of one batch
+     * @param queueMax commands that may wait
+     * @param bytesMax size of the large commands that may wait. The log holds several copies of an entry, so a quarter
+     *     of it may be in flight, and an eighth in one entry
+     */
+    record Limits(int commandsMax, int queueMax, long bytesMax) {}
 
     private final LogClock clock;
     private final StateGate gate;
     private final Executor executor;
     private final @Nullable Scheduler scheduler;
     private final int commandsMax;
-    private final int queueMax;
+    private final long bytesInFlightMax;
 
-    private final FairQueue<SessionId, Queued> queue = new FairQueue<>();
+    private final ProposalQueue queue;
     private @Nullable ReplicatedLog log;
-    private long queuedBytes;
+    private long bytesInFlight;
     private int inFlight;
     private int commandsInFlight;
     private boolean isScheduled;
@@ -102,23 +111,18 @@ public final class ProposalBatcher {
      * @param queueMax commands that may wait
      */
     public ProposalBatcher(LogClock clock, Executor executor, int commandsMax, int queueMax) {
-        this(clock, StateGate.open(), executor, null, commandsMax, queueMax);
+        this(clock, StateGate.open(), executor, null, new Limits(commandsMax, queueMax, Long.MAX_VALUE));
     }
 
     /** The same with a gate, and with a timer, so that commands may wait for a second one. */
-    ProposalBatcher(
-            LogClock clock,
-            StateGate gate,
-            Executor executor,
-            @Nullable Scheduler scheduler,
-            int commandsMax,
-            int queueMax) {
+    ProposalBatcher(LogClock clock, StateGate gate, Executor executor, @Nullable Scheduler scheduler, Limits limits) {
         this.clock = clock;
         this.gate = gate;
         this.scheduler = scheduler;
         this.executor = executor;
-        this.commandsMax = commandsMax;
-        this.queueMax = queueMax;
+        this.commandsMax = limits.commandsMax();
+        this.bytesInFlightMax = limits.bytesMax() / 4;
+        this.queue = new ProposalQueue(limits.queueMax(), limits.bytesMax());
     }
 
     /** This member may propose from now on. */
@@ -134,7 +138,7 @@ public final class ProposalBatcher {
             reigns++;
             inFlight = 0;
             commandsInFlight = 0;
-            queuedBytes = 0;
+            bytesInFlight = 0;
             isAlone = false;
             endWait();
             queue.drain().forEach(queued -> losers.add(queued.onLost()));
@@ -147,20 +151,18 @@ public final class ProposalBatcher {
      * Adds commands, all or none.
      *
      * @param onLost called, possibly more than once, when some of the added commands may be lost
-     * @return false if this member does not lead or too many commands are waiting: none was added
+     * @return false if this member does not lead or too much is waiting: none was added
      */
     public boolean submit(List<CommandEnvelope> commands, Runnable onLost) {
         boolean schedule;
         boolean isSmall;
         synchronized (this) {
-            if (log == null || queue.size() + commands.size() > queueMax) {
+            if (log == null || !queue.hasRoomFor(commands)) {
                 return false;
             }
             pair(commands.size());
             for (CommandEnvelope command : commands) {
-                Queued queued = new Queued(command, onLost, command.encodedBytesMax());
-                queue.add(command.sessionId(), queued);
-                queuedBytes += queued.bytes();
+                queue.add(command, onLost);
             }
             schedule = needsSchedule();
             isSmall = isSmall();
@@ -171,8 +173,19 @@ public final class ProposalBatcher {
         return true;
     }
 
+    /** Adds the commands of each session that has room, and reports the others as lost. */
+    void submitEach(List<CommandEnvelope> commands, Runnable onLost) {
+        if (submit(commands, onLost)) {
+            return;
+        }
+        Map<SessionId, List<CommandEnvelope>> bySession = commands.stream()
+                .collect(Collectors.groupingBy(CommandEnvelope::sessionId, LinkedHashMap::new, Collectors.toList()));
+        bySession.values().forEach(ofSession -> submit(ofSession, onLost));
+        onLost.run();
+    }
+
     private boolean isSmall() {
-        return inFlight == 0 && queue.size() <= 2 && queuedBytes <= SMALL_ENTRY_BYTES;
+        return inFlight == 0 && queue.size() <= 2 && queue.bytes() <= SMALL_ENTRY_BYTES;
     }
 
     /** This number of commands is about to be added. */
@@ -207,6 +220,7 @@ public final class ProposalBatcher {
                 && wait == null
                 && queue.size() >= Math.min(commandsInFlight, commandsMax)
                 && inFlight < BATCHES_IN_FLIGHT_MAX
+                && bytesInFlight < bytesInFlightMax
                 && commandsInFlight < FULL_BATCHES_IN_FLIGHT_MAX * commandsMax;
     }
 
@@ -247,7 +261,8 @@ public final class ProposalBatcher {
             if (target == null || !isDue() || (onlyIfSmall && !isSmall())) {
                 return;
             }
-            group = nextGroup(target.batchBytesMax());
+            group = queue.take(commandsMax, Math.min(target.batchBytesMax(), bytesInFlightMax / 2));
+            bytesInFlight += bytes(group);
             inFlight++;
             commandsInFlight += group.size();
             reign = reigns;
@@ -255,20 +270,12 @@ public final class ProposalBatcher {
         propose(target, group, reign);
     }
 
-    private List<Queued> nextGroup(long bytesMax) {
-        List<Queued> group = new ArrayList<>();
+    private static long bytes(List<Queued> group) {
         long bytes = 0;
-        for (Queued next = queue.peek(); next != null; next = queue.peek()) {
-            bytes += next.bytes();
-            boolean isFull = group.size() >= commandsMax || bytes > bytesMax;
-            if (isFull && !group.isEmpty()) {
-                break;
-            }
-            queue.poll();
-            queuedBytes -= next.bytes();
-            group.add(next);
+        for (Queued queued : group) {
+            bytes += queued.bytes();
         }
-        return group;
+        return bytes;
     }
 
     private void propose(ReplicatedLog target, List<Queued> group, int reign) {
@@ -298,6 +305,7 @@ public final class ProposalBatcher {
             if (reign == reigns) {
                 inFlight--;
                 commandsInFlight -= group.size();
+                bytesInFlight -= bytes(group);
                 if (isAlone) {
                     isAlone = false;
                     pairing.missed();

@@ -25,11 +25,16 @@ import org.junit.jupiter.api.Test;
 class ProposalBatcherTest {
     private static final int COMMANDS_MAX = 5;
     private static final int QUEUE_MAX = 100;
+    private static final int BYTES_MAX = 1_000_000;
 
     private final SimTime time = new SimTime();
     private final HeldLog log = new HeldLog();
-    private final ProposalBatcher batcher =
-            new ProposalBatcher(new LogClock(time), StateGate.open(), time, time, COMMANDS_MAX, QUEUE_MAX);
+    private final ProposalBatcher batcher = new ProposalBatcher(
+            new LogClock(time),
+            StateGate.open(),
+            time,
+            time,
+            new ProposalBatcher.Limits(COMMANDS_MAX, QUEUE_MAX, BYTES_MAX));
     private int losses;
 
     @Test
@@ -288,6 +293,37 @@ class ProposalBatcherTest {
                 LongStream.rangeClosed(1, QUEUE_MAX).mapToObj(n -> write(n, 0)).toList();
         assertThat(batcher.submit(many, () -> losses++)).isTrue();
         assertThat(batcher.submit(many, () -> losses++)).isFalse();
+    }
+
+    @Test
+    void largeCommandsAreLimitedByTheirSizeAndSmallOnesPass() {
+        batcher.lead(log);
+        for (int number = 1; number <= 5; number++) {
+            assertThat(batcher.submit(List.of(write(number, 300_000)), () -> {}))
+                    .isTrue();
+            time.advance(10);
+        }
+        assertThat(batcher.inFlight()).isEqualTo(1);
+
+        batcher.submitEach(
+                List.of(write(6, 300_000), CommandEnvelope.ofEnsemble(new Command.Barrier())), () -> losses++);
+
+        assertThat(batcher.queueSize()).isEqualTo(5);
+        assertThat(losses).isEqualTo(1);
+    }
+
+    @Test
+    void largeWritesThatAreSentAgainReplaceTheirWaitingCopies() {
+        batcher.lead(log);
+        batcher.submit(List.of(write(1, 300_000), write(2, 300_000), write(3, 300_000)), () -> {});
+        time.advance(10);
+
+        batcher.submit(List.of(write(2, 300_000), write(3, 300_000)), () -> {});
+
+        assertThat(batcher.queueSize()).isEqualTo(2);
+        log.complete(0);
+        log.complete(1);
+        assertThat(log.numbers()).containsExactly(List.of(1L), List.of(2L), List.of(3L));
     }
 
     private void submit(long number) {
