@@ -5,11 +5,12 @@ import java.util.function.Function;
 
 /**
  * The shares of the heap that the limits on bytes have by default. Twice the state with its reserve, as during the
- * installation of a snapshot, and all other shares are 83 percent. The rest is for the log's caches and the collector.
+ * installation of a snapshot, and all other shares are 82 percent. The rest is for the log and the collector. A leader
+ * installs no snapshot, and holds the requests of the other members instead.
  */
 enum HeapShare {
     STATE(20, Long.MAX_VALUE),
-    REQUESTS(6, 256L << 20),
+    REQUESTS(5, 256L << 20),
     OUTBOXES(10, 128L << 20),
     WATCHES(10, 128L << 20),
     CHANGES(3, 64L << 20),

@@ -47,6 +47,9 @@ public final class ProposalBatcher {
     /** A thread that serves connections proposes no more than a pair of commands of this size together. */
     private static final long SMALL_ENTRY_BYTES = 16 << 10;
 
+    /** The queue has room for the large requests of this number of members. A refusal makes a member send all again. */
+    private static final int MEMBERS_WAITING = 3;
+
     private static final Logger LOG = LoggerFactory.getLogger(ProposalBatcher.class);
 
     /**
@@ -54,8 +57,8 @@ public final class ProposalBatcher {
      *
      * @param commandsMax commands of one batch
      * @param queueMax commands that may wait
-     * @param bytesMax size of the large commands that may wait. The log holds several copies of an entry, so a quarter
-     *     of it may be in flight, and an eighth in one entry
+     * @param bytesMax size of the requests that one member may have in flight. The log holds several copies of an
+     *     entry, so only a quarter of it may be in the log at a time, and an eighth in one entry
      */
     record Limits(int commandsMax, int queueMax, long bytesMax) {}
 
@@ -111,7 +114,7 @@ public final class ProposalBatcher {
      * @param queueMax commands that may wait
      */
     public ProposalBatcher(LogClock clock, Executor executor, int commandsMax, int queueMax) {
-        this(clock, StateGate.open(), executor, null, new Limits(commandsMax, queueMax, Long.MAX_VALUE));
+        this(clock, StateGate.open(), executor, null, new Limits(commandsMax, queueMax, Integer.MAX_VALUE));
     }
 
     /** The same with a gate, and with a timer, so that commands may wait for a second one. */
@@ -122,7 +125,7 @@ public final class ProposalBatcher {
         this.executor = executor;
         this.commandsMax = limits.commandsMax();
         this.bytesInFlightMax = limits.bytesMax() / 4;
-        this.queue = new ProposalQueue(limits.queueMax(), limits.bytesMax());
+        this.queue = new ProposalQueue(limits.queueMax(), MEMBERS_WAITING * limits.bytesMax());
     }
 
     /** This member may propose from now on. */

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class ProposalBatcherTest {
     private static final int COMMANDS_MAX = 5;
     private static final int QUEUE_MAX = 100;
-    private static final int BYTES_MAX = 1_000_000;
+    private static final int BYTES_MAX = 350_000;
 
     private final SimTime time = new SimTime();
     private final HeldLog log = new HeldLog();
