@@ -96,18 +96,7 @@ class ClientTlsTest {
     @EnumSource(HttpClient.Version.class)
     void callsWithJsonAreEncryptedInEachVersionOfHttp(HttpClient.Version version) throws Exception {
         start("required");
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(
-                new KeyManager[] {keys(client)},
-                new TrustManager[] {
-                    AdvancedTlsX509TrustManager.newBuilder()
-                            .setVerification(Verification.INSECURELY_SKIP_ALL_VERIFICATION)
-                            .build()
-                },
-                null);
-
-        HttpClient http =
-                HttpClient.newBuilder().version(version).sslContext(context).build();
+        HttpClient http = http(version);
         HttpRequest.Builder who = HttpRequest.newBuilder(
                         URI.create("https://127.0.0.1:" + member.clientPort("m1") + "/grove.v1.SessionService/WhoAmI"))
                 .header("Content-Type", "application/json")
@@ -124,6 +113,44 @@ class ClientTlsTest {
                 .header("Origin", "https://page.test")
                 .build();
         assertThat(http.send(ofPage, BodyHandlers.ofString()).statusCode()).isEqualTo(403);
+    }
+
+    private HttpClient http(HttpClient.Version version) throws Exception {
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(
+                new KeyManager[] {keys(client)},
+                new TrustManager[] {
+                    AdvancedTlsX509TrustManager.newBuilder()
+                            .setVerification(Verification.INSECURELY_SKIP_ALL_VERIFICATION)
+                            .build()
+                },
+                null);
+        return HttpClient.newBuilder().version(version).sslContext(context).build();
+    }
+
+    @Test
+    void reflectionIsAlsoAStreamOfConnect() throws Exception {
+        start("required");
+        HttpClient http = http(HttpClient.Version.HTTP_2);
+        String symbol = "\0\0\0\0\26\"\24grove.v1.TreeService";
+        String list = "\0\0\0\0\2:\0";
+
+        assertThat(reflect(http, symbol + list))
+                .containsSubsequence("grove/v1/tree.proto", "grove.v1.ClusterService")
+                .endsWith("\2\0\0\0\2{}");
+        assertThat(reflect(http, list + "\0\0\0")).containsSubsequence("TreeService", "{\"error\":", "BAD_ARGUMENTS");
+        assertThat(reflect(http, "\0\0\0\0\1\"")).contains("BAD_ARGUMENTS");
+        assertThat(reflect(http, list.repeat(1_000))).contains("TOO_LARGE");
+    }
+
+    private String reflect(HttpClient http, String messages) throws Exception {
+        URI method = URI.create("https://127.0.0.1:" + member.clientPort("m1")
+                + "/grpc.reflection.v1.ServerReflection/ServerReflectionInfo");
+        HttpRequest request = HttpRequest.newBuilder(method)
+                .header("Content-Type", "application/connect+proto")
+                .POST(BodyPublishers.ofString(messages))
+                .build();
+        return http.send(request, BodyHandlers.ofString()).body();
     }
 
     private static KeyManager keys(TlsFiles own) throws Exception {

@@ -23,7 +23,6 @@ import io.grove.server.time.Workers;
 import io.grove.server.tracing.Spans;
 import io.grove.tree.Caller;
 import io.grpc.Attributes;
-import io.grpc.BindableService;
 import io.grpc.Server;
 import io.grpc.ServerCredentials;
 import io.grpc.ServerInterceptor;
@@ -33,8 +32,6 @@ import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.netty.shaded.io.grpc.netty.InternalNettyServerCredentials;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.services.HealthStatusManager;
-import io.grpc.protobuf.services.ProtoReflectionService;
-import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -111,16 +108,18 @@ public final class GrpcEndpoint implements AutoCloseable {
         consoleCalls = json(own, interceptors, limits, bodies, new PageGuard(List.of(), ""));
         // The console's calls are exempt: their password has passed the guard at the login.
         interceptors.add(interceptors.indexOf(messages), new PasswordCalls(services, loops::current));
-        JsonCalls json = json(own, interceptors, limits, bodies, PageGuard.of(config));
+        Reflection reflection = new Reflection();
+        List<ServerServiceDefinition> all = new ArrayList<>(own);
+        all.addAll(reflection.services());
+        JsonCalls json = json(all, interceptors, limits, bodies, PageGuard.of(config));
         NettyServerBuilder builder = builder(config, credentials(tls, json, transit, config));
         interceptors.forEach(builder::intercept);
-        own.forEach(builder::addService);
+        all.forEach(builder::addService);
         this.server = loops.serve(builder)
                 .addTransportFilter(limits)
                 .addService(LateParsing.of(health.getHealthService()))
-                .addService(LateParsing.of(ProtoReflectionServiceV1.newInstance()))
-                .addService(LateParsing.of(olderReflection()))
                 .build();
+        reflection.describe(server);
     }
 
     /** The same services for clients that call them with the Connect protocol. */
@@ -154,12 +153,6 @@ public final class GrpcEndpoint implements AutoCloseable {
      */
     private static int messageBytesMax(GroveConfig config) {
         return 2 * config.get(Settings.REQUEST_BYTES_MAX) + (64 << 10);
-    }
-
-    /** The tools for Python and C++ know only this version. */
-    @SuppressWarnings("deprecation")
-    private static BindableService olderReflection() {
-        return ProtoReflectionService.newInstance();
     }
 
     private ScanCalls scans(Headers headers) {

@@ -1,11 +1,12 @@
 package io.grove.server.endpoint.grpc.json;
 
+import com.google.protobuf.ByteString;
 import io.grove.server.endpoint.HttpDate;
 import io.grpc.Attributes;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
-import io.grpc.netty.shaded.io.netty.channel.ChannelPromise;
+import io.grpc.netty.shaded.io.netty.channel.EventLoop;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionAdapter;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Error;
@@ -17,6 +18,7 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Stream;
 import io.grpc.netty.shaded.io.netty.util.AsciiString;
 import io.grpc.netty.shaded.io.netty.util.collection.IntObjectHashMap;
 import io.grpc.netty.shaded.io.netty.util.collection.IntObjectMap;
+import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -127,12 +129,23 @@ final class Http2Calls extends Http2FrameListenerDecorator {
             connection = Connections.opened(calls, context.channel());
         }
         HttpQuestion question = question(headers);
-        return calls.begin(
+        EventLoop loop = context.channel().eventLoop();
+        // Answers are written later, when the stream has taken note of this frame.
+        if (!calls.isReflection(question)) {
+            return calls.begin(
+                    question,
+                    connection,
+                    loop,
+                    answer -> loop.execute(() -> answer(context, id, answer, question.isHead())));
+        }
+        HttpAnswer head = new HttpAnswer(200, Map.of("content-type", ConnectReflection.TYPE), ByteString.EMPTY);
+        loop.execute(() -> write(context, id, headers(head), ByteString.EMPTY, false));
+        return new ConnectReflection(
+                calls,
                 question,
                 connection,
-                context.channel().eventLoop(),
-                // Later, when the stream has taken note of this frame.
-                answer -> context.executor().execute(() -> answer(context, id, answer, question.isHead())));
+                loop,
+                (part, isLast) -> loop.execute(() -> write(context, id, null, part, isLast)));
     }
 
     private static HttpQuestion question(Http2Headers headers) {
@@ -173,30 +186,39 @@ final class Http2Calls extends Http2FrameListenerDecorator {
         }
     }
 
-    /** The rest of a request is read and dropped: curl and Node lose an early answer if a reset follows at once. */
     private void answer(ChannelHandlerContext context, int id, HttpAnswer answer, boolean isHead) {
-        if (grpc.connection().stream(id) == null) {
-            return;
-        }
-        Http2Headers headers = new DefaultHttp2Headers().status(String.valueOf(answer.status()));
-        answer.headers().forEach(headers::set);
-        headers.set("date", HttpDate.now());
+        Http2Headers headers = headers(answer);
         if (answer.hasLength()) {
             headers.setInt("content-length", answer.body().size());
         }
-        ChannelPromise sent = context.newPromise();
-        if (isHead || answer.body().isEmpty()) {
-            grpc.encoder().writeHeaders(context, id, headers, 0, true, sent);
-        } else {
+        write(context, id, headers, isHead ? ByteString.EMPTY : answer.body(), true);
+    }
+
+    private static Http2Headers headers(HttpAnswer answer) {
+        Http2Headers headers = new DefaultHttp2Headers().status(String.valueOf(answer.status()));
+        answer.headers().forEach(headers::set);
+        return headers.set("date", HttpDate.now());
+    }
+
+    /** The rest of a request is read and dropped: curl loses an early answer if a reset follows at once. */
+    private void write(
+            ChannelHandlerContext context, int id, @Nullable Http2Headers headers, ByteString body, boolean isLast) {
+        if (grpc.connection().stream(id) == null) {
+            return;
+        }
+        if (headers != null) {
+            grpc.encoder().writeHeaders(context, id, headers, 0, isLast && body.isEmpty(), context.newPromise());
+        }
+        if (!body.isEmpty()) {
             // Answers that wait are counted as memory outside the heap.
-            ByteBuf body = context.alloc().directBuffer(answer.body().size());
-            body.writeBytes(answer.body().asReadOnlyByteBuffer());
-            grpc.encoder().writeHeaders(context, id, headers, 0, false, context.newPromise());
-            grpc.encoder().writeData(context, id, body, 0, true, sent);
+            ByteBuf data = context.alloc().directBuffer(body.size()).writeBytes(body.asReadOnlyByteBuffer());
+            grpc.encoder().writeData(context, id, data, 0, isLast, context.newPromise());
         }
         grpc.flush(context);
-        if (grpc.connection().stream(id) != null) {
-            Runnable late = () -> reset(context, id, sent.isSuccess() ? Http2Error.NO_ERROR : Http2Error.CANCEL);
+        Http2Stream stream = grpc.connection().stream(id);
+        if (stream != null && !answered.containsKey(id)) {
+            Runnable late =
+                    () -> reset(context, id, stream.state().localSideOpen() ? Http2Error.CANCEL : Http2Error.NO_ERROR);
             answered.put(id, context.executor().schedule(late, ANSWERED_MS, TimeUnit.MILLISECONDS));
         }
     }

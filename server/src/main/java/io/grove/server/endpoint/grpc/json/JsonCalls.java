@@ -139,6 +139,15 @@ public final class JsonCalls implements HttpService {
         return MemberStream.begin(known, request.toByteString(), headers, connection, loop, receiver);
     }
 
+    /** Whether a request is one for {@link ConnectReflection}, and may be served. */
+    boolean isReflection(HttpQuestion question) {
+        return question.call().startsWith("grpc.reflection.")
+                && methods.containsKey(question.call())
+                && question.method().equals("POST")
+                && ConnectReflection.TYPE.equals(question.header("content-type"))
+                && guard.refusal(question) == null;
+    }
+
     /** A message as calls return it. */
     public static ByteString json(Message message) {
         return ConnectError.print(message);

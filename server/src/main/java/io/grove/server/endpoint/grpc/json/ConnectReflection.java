@@ -1,0 +1,166 @@
+package io.grove.server.endpoint.grpc.json;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import io.grove.server.endpoint.TransitBytes;
+import io.grpc.Attributes;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
+import io.grpc.netty.shaded.io.netty.channel.EventLoop;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reflection as a stream of the Connect protocol, with which {@code buf curl} asks for the schema. The service keeps no
+ * state, so each request is a call of its own, one after the other. Used by the loop of its connection, on which the
+ * service also answers requests of this size.
+ */
+final class ConnectReflection implements HttpExchange, MemberStream.Receiver {
+    static final String TYPE = "application/connect+proto";
+
+    /** Of all requests together: each is a name, and a schema has a few files. */
+    private static final int REQUESTS_BYTES_MAX = 2_000;
+
+    /** Before each message: one byte of flags, and four with its length. */
+    private static final int PREFIX_BYTES = 5;
+
+    private static final byte END_OF_STREAM = 2;
+
+    private final JsonCalls calls;
+    private final HttpQuestion question;
+    private final Attributes connection;
+    private final EventLoop loop;
+    private final Output output;
+    private final TransitBytes.Holder answers;
+
+    private ByteString unread = ByteString.EMPTY;
+    private int requestsBytes;
+    private long answersBytes;
+    private @Nullable MemberStream<?, ?> call;
+    private boolean isComplete;
+    private boolean isOver;
+
+    /** Sends the body of the answer. */
+    interface Output {
+        void send(ByteString part, boolean isLast);
+    }
+
+    ConnectReflection(JsonCalls calls, HttpQuestion question, Attributes connection, EventLoop loop, Output output) {
+        this.calls = calls;
+        this.question = question;
+        this.connection = connection;
+        this.loop = loop;
+        this.output = output;
+        answers = JsonCalls.room(connection).answers();
+    }
+
+    @Override
+    public void read(ByteBuf part) {
+        if (isOver || !part.isReadable()) {
+            return;
+        }
+        requestsBytes += part.readableBytes();
+        if (requestsBytes > REQUESTS_BYTES_MAX) {
+            String why = "the requests of a stream have more than " + REQUESTS_BYTES_MAX + " bytes";
+            refuse(Status.RESOURCE_EXHAUSTED.withDescription(why), "TOO_LARGE");
+        } else {
+            unread = unread.concat(ByteString.copyFrom(part.nioBuffer()));
+            proceed();
+        }
+    }
+
+    @Override
+    public void complete() {
+        isComplete = true;
+        proceed();
+    }
+
+    private void proceed() {
+        if (isOver || call != null) {
+            return;
+        }
+        long end = unread.size() < PREFIX_BYTES
+                ? Long.MAX_VALUE
+                : PREFIX_BYTES
+                        + Integer.toUnsignedLong(
+                                unread.asReadOnlyByteBuffer().slice().getInt(1));
+        if (end <= unread.size() && unread.byteAt(0) == 0) {
+            ByteString request = unread.substring(PREFIX_BYTES, (int) end);
+            unread = unread.substring((int) end);
+            call = MemberStream.begin(calls.method(question), request, new Metadata(), connection, loop, this);
+        } else if (isComplete && unread.isEmpty()) {
+            finish(ByteString.copyFromUtf8("{}"));
+        } else if (isComplete || end <= unread.size()) {
+            refuse(Status.INVALID_ARGUMENT.withDescription("a message is incomplete or compressed"), "BAD_ARGUMENTS");
+        }
+    }
+
+    @Override
+    public boolean isReady() {
+        return true;
+    }
+
+    /** The answers count until the stream is closed, whether the client reads them or not. */
+    @Override
+    public void received(Message message) {
+        ByteString answer = message.toByteString();
+        if (answers.take(answer.size())) {
+            answersBytes += answer.size();
+            output.send(enveloped((byte) 0, answer), false);
+        } else {
+            String why = calls.limits().transit().answers().refusal().message();
+            refuse(Status.RESOURCE_EXHAUSTED.withDescription(why), "OVERLOADED");
+        }
+    }
+
+    @Override
+    public void ended(Status status, Metadata trailers) {
+        call = null;
+        if (status.isOk()) {
+            proceed();
+        } else {
+            fail(status, trailers);
+        }
+    }
+
+    private void refuse(Status status, String reason) {
+        fail(status, ConnectError.trailers(status.getCode(), reason));
+    }
+
+    private void fail(Status status, Metadata trailers) {
+        finish(ByteString.copyFromUtf8(
+                "{\"error\":" + ConnectError.json(status, trailers).toStringUtf8() + "}"));
+    }
+
+    private void finish(ByteString json) {
+        if (!isOver) {
+            stop();
+            output.send(enveloped(END_OF_STREAM, json), true);
+        }
+    }
+
+    private static ByteString enveloped(byte flags, ByteString message) {
+        ByteBuffer prefix = ByteBuffer.allocate(PREFIX_BYTES).put(flags).putInt(message.size());
+        return ByteString.copyFrom(prefix.flip()).concat(message);
+    }
+
+    private void stop() {
+        isOver = true;
+        if (call != null) {
+            call.cancel();
+        }
+    }
+
+    @Override
+    public void end() {
+        stop();
+        answers.release(answersBytes);
+        answersBytes = 0;
+    }
+
+    @Override
+    public boolean isAwaited() {
+        return false;
+    }
+}
