@@ -18,7 +18,7 @@ final class SourceText {
     /** A comment, a text block, a string or a character, whichever starts first. */
     private static final Pattern NOT_CODE = Pattern.compile("//[^\\n]*"
             + "|/\\*(?s:.*?)\\*/"
-            + "|\"\"\"(?s:(?:\\\\.|.)*?)\"\"\""
+            + "|\"\"\"(?s:\\\\.|\"(?!\"\")|[^\"\\\\])*+\"\"\""
             + "|\"(?:\\\\.|[^\"\\\\\\n])*+\""
             + "|'(?:\\\\.|[^'\\\\\\n])+'");
 
