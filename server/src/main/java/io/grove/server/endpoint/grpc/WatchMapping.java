@@ -1,6 +1,6 @@
 package io.grove.server.endpoint.grpc;
 
-import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.Duration;
 import io.grove.api.v1.AddWatchRequest;
 import io.grove.api.v1.EventType;
@@ -156,7 +156,7 @@ final class WatchMapping {
                 io.grove.api.v1.EventNode.newBuilder().setStat(StatMapping.toProto(node.stat()));
         byte[] data = node.data();
         if (data != null) {
-            proto.setData(ByteString.copyFrom(data));
+            proto.setData(UnsafeByteOperations.unsafeWrap(data));
         }
         return proto.build();
     }

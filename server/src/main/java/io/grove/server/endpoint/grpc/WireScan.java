@@ -19,6 +19,9 @@ final class WireScan {
     private static final FieldDescriptor FRAME =
             Requests.getDescriptor().findFieldByNumber(Requests.REQUESTS_FIELD_NUMBER);
 
+    /** The parser makes an entry of a tree and several lists for each. */
+    private static final int UNKNOWN_FIELD_ELEMENTS = 8;
+
     private final ElementLimit limit = new ElementLimit();
     private final CodedInputStream in;
     private final int fieldsMax;
@@ -78,6 +81,7 @@ final class WireScan {
     private int value(@Nullable FieldDescriptor field, int tag) throws IOException {
         int wireType = WireFormat.getTagWireType(tag);
         if (wireType == WireFormat.WIRETYPE_START_GROUP) {
+            limit.count(UNKNOWN_FIELD_ELEMENTS);
             message(null, tag - WireFormat.WIRETYPE_START_GROUP + WireFormat.WIRETYPE_END_GROUP);
             return 1;
         }
@@ -93,7 +97,9 @@ final class WireScan {
             }
         }
         boolean isKnown = field != null && wireType == field.getLiteType().getWireType();
-        if (!isKnown || (field != null && field.isRepeated() && !field.isPackable())) {
+        if (field == null || !isKnown) {
+            limit.count(UNKNOWN_FIELD_ELEMENTS);
+        } else if (field.isRepeated() && !field.isPackable()) {
             limit.count(1);
         }
         in.skipField(tag);
