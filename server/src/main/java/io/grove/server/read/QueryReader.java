@@ -16,7 +16,7 @@ public final class QueryReader {
     private static final long BATCH_BYTES_MAX = (4L << 20) - (64 << 10);
 
     /** The same where the protocol sets no limit: a short request can ask for the same large answer many times. */
-    private static final long ANY_BATCH_BYTES_MAX = 32L << 20;
+    private static final long ANY_BATCH_BYTES_MAX = 16L << 20;
 
     /** Size of the shortest answer to a query of a batch. */
     private static final long ANSWER_BYTES_MIN = 64;

@@ -14,6 +14,7 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionAdapter;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Exception;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2FrameListenerDecorator;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Headers;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Settings;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Stream;
 import io.grpc.netty.shaded.io.netty.util.AsciiString;
 import io.grpc.netty.shaded.io.netty.util.collection.IntObjectHashMap;
@@ -34,7 +35,9 @@ final class ArrivingFrames extends Http2FrameListenerDecorator {
     private final Transit transit;
     private final int messageBytesMax;
     private final IntObjectMap<CallRoom> calls = new IntObjectHashMap<>();
+    private final ReadTurns turns = new ReadTurns();
     private @Nullable Holders holders;
+    private boolean hasTurns;
     private boolean isCutOff;
 
     private record Holders(TransitBytes.Holder requests, TransitBytes.Holder answers) {}
@@ -57,7 +60,7 @@ final class ArrivingFrames extends Http2FrameListenerDecorator {
             public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
                 ArrivingFrames frames = new ArrivingFrames(grpc, transit, messageBytesMax);
                 grpc.decoder().frameListener(frames);
-                grpc.connection().addListener(frames.new Ends());
+                grpc.connection().addListener(frames.new Streams());
                 return port.newHandler(grpc);
             }
 
@@ -71,6 +74,16 @@ final class ArrivingFrames extends Http2FrameListenerDecorator {
     /** The room of the call that begins on this thread; null if it does not come through gRPC's transport. */
     static @Nullable CallRoom beginning() {
         return BEGINNING.get();
+    }
+
+    /** The first frame of a connection. Before it, the handlers of the connection are still being replaced. */
+    @Override
+    public void onSettingsRead(ChannelHandlerContext context, Http2Settings settings) throws Http2Exception {
+        if (!hasTurns) {
+            hasTurns = true;
+            context.pipeline().addBefore(context.name(), null, turns);
+        }
+        super.onSettingsRead(context, settings);
     }
 
     @Override
@@ -120,7 +133,13 @@ final class ArrivingFrames extends Http2FrameListenerDecorator {
         };
     }
 
-    private final class Ends extends Http2ConnectionAdapter {
+    /** Sees calls with JSON, too. */
+    private final class Streams extends Http2ConnectionAdapter {
+        @Override
+        public void onStreamAdded(Http2Stream stream) {
+            turns.callBegan();
+        }
+
         @Override
         public void onStreamHalfClosed(Http2Stream stream) {
             CallRoom call = calls.get(stream.id());

@@ -18,6 +18,9 @@ final class CallRoom {
     /** The objects of a call. Open streams are not counted, because {@link ClientLimits} limits them. */
     private static final int CALL_BYTES = 2 << 10;
 
+    /** The same with its status, until that is sent. */
+    private static final int REFUSED_CALL_BYTES = 4 << 10;
+
     /** The objects of a frame that waits, which may have a single byte. */
     private static final int FRAME_BYTES = 160;
 
@@ -59,7 +62,8 @@ final class CallRoom {
         this.loop = loop;
         if (!requests.take(CALL_BYTES)) {
             isRefused = true;
-            requests.force(CALL_BYTES);
+            callBytes = REFUSED_CALL_BYTES;
+            requests.force(callBytes);
         }
     }
 

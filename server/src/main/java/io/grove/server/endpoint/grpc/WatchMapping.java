@@ -1,7 +1,7 @@
 package io.grove.server.endpoint.grpc;
 
-import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.Duration;
+import com.google.protobuf.UnsafeByteOperations;
 import io.grove.api.v1.AddWatchRequest;
 import io.grove.api.v1.EventType;
 import io.grove.api.v1.RemoveWatchRequest;
