@@ -3,7 +3,7 @@ package io.grove.server.pipeline;
 import io.grove.tree.Caller;
 import io.grove.tree.Identity;
 
-/** The address of a caller. All clients of one address together may use as much as one client. */
+/** The address of a caller. */
 public final class ClientAddress {
     private ClientAddress() {}
 

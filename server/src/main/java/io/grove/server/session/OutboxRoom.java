@@ -6,8 +6,8 @@ import io.grove.tree.Caller;
 
 /**
  * The total size of all outboxes of a member. It is limited, so that a thousand slow clients do not fill the heap when
- * one of them would not. It is shared by the rule of {@link Usage}, so that the fullest outboxes end first. Thread-safe,
- * without a lock.
+ * one of them would not. It is shared by the rule of {@link Usage}, so that the fullest outboxes end first.
+ * Thread-safe, without a lock.
  */
 public final class OutboxRoom {
     private final long bytesMax;

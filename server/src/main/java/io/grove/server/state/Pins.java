@@ -139,7 +139,8 @@ final class Pins {
         pins.entrySet().removeIf(entry -> isOver.test(entry.getValue()) && places.remove(entry.getKey()));
     }
 
+    /** Number of pinned states. */
     int size() {
-        return pins.size();
+        return (int) pins.keySet().stream().mapToLong(Key::zxid).distinct().count();
     }
 }

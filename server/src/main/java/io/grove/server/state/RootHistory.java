@@ -188,7 +188,7 @@ public final class RootHistory {
         return replacedBytes - states.value(0).replacedBytes();
     }
 
-    /** Number of pins. */
+    /** Number of pinned states. */
     public synchronized int pinCount() {
         return pins.size();
     }
