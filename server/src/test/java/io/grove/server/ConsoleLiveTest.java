@@ -76,7 +76,7 @@ class ConsoleLiveTest {
         create("/watched", "0");
         String seen;
         try (Browser.Events events = browser.events("api/watch?path=/watched&recursive=true")) {
-            assertThat(events.next()).contains("\"zxid\":").doesNotContain("\"type\":");
+            assertThat(events.next()).contains("\"zxid\":", "EVENT_TYPE_UNSPECIFIED");
             set("/watched", "1");
             String event = events.next("DATA_CHANGED");
             assertThat(event).contains("\"path\":\"/watched\"", "\"version\":\"1\"");
@@ -86,8 +86,8 @@ class ConsoleLiveTest {
         create("/watched/child", "");
 
         try (Browser.Events events = browser.events("api/watch?path=/watched&recursive=true&after=" + seen)) {
-            assertThat(events.next("\"type\":")).contains("\"version\":\"2\"");
-            assertThat(events.next("\"type\":")).contains("NODE_CREATED", "/watched/child");
+            assertThat(events.next("DATA_CHANGED")).contains("\"version\":\"2\"");
+            assertThat(events.next("NODE_CREATED")).contains("/watched/child");
         }
     }
 
