@@ -2,6 +2,7 @@ package io.grove.server.endpoint.grpc.json;
 
 import com.google.protobuf.ByteString;
 import io.grove.server.endpoint.HttpDate;
+import io.grove.server.endpoint.TransitBytes;
 import io.grpc.Attributes;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
@@ -35,17 +36,22 @@ final class Http2Calls extends Http2FrameListenerDecorator {
     /** How long a client may take to read an answer, and to end its request. */
     private static final long ANSWERED_MS = 60_000;
 
-    /** Beyond this number of such streams, a connection gets no new one. */
-    private static final int ANSWERED_MAX = 1_000;
+    /** The objects of a stream and its call, and those of a header. */
+    private static final int STREAM_BYTES = 2 << 10;
+
+    private static final int HEADER_BYTES = 100;
 
     private final JsonCalls calls;
     private final GrpcHttp2ConnectionHandler grpc;
-    private final IntObjectMap<HttpExchange> exchanges = new IntObjectHashMap<>();
+    private final IntObjectMap<Taken> streams = new IntObjectHashMap<>();
 
     /** The time limits of the streams that have their answer, but are still open. */
     private final IntObjectMap<Future<?>> answered = new IntObjectHashMap<>();
 
     private @Nullable Attributes connection;
+
+    /** A stream with the memory that it holds until it is closed. */
+    private record Taken(HttpExchange exchange, TransitBytes.Holder holder, long bytes) {}
 
     private Http2Calls(JsonCalls calls, GrpcHttp2ConnectionHandler grpc, Http2FrameListener next) {
         super(next);
@@ -60,9 +66,10 @@ final class Http2Calls extends Http2FrameListenerDecorator {
         grpc.connection().addListener(new Http2ConnectionAdapter() {
             @Override
             public void onStreamClosed(Http2Stream stream) {
-                HttpExchange exchange = listener.exchanges.remove(stream.id());
-                if (exchange != null) {
-                    exchange.end();
+                Taken taken = listener.streams.remove(stream.id());
+                if (taken != null) {
+                    taken.exchange().end();
+                    taken.holder().release(taken.bytes());
                 }
                 Future<?> limit = listener.answered.remove(stream.id());
                 if (limit != null) {
@@ -97,16 +104,16 @@ final class Http2Calls extends Http2FrameListenerDecorator {
     }
 
     private boolean isTaken(ChannelHandlerContext context, int id, Http2Headers headers, boolean isEnd) {
-        HttpExchange known = exchanges.get(id);
+        Taken known = streams.get(id);
         if (known == null) {
             if (headers.get(METHOD) == null || isForGrpc(headers)) {
                 return false;
             }
-            known = answered.size() < ANSWERED_MAX ? begin(context, id, headers) : refuse(context, id);
-            exchanges.put(id, known);
+            known = take(context, id, headers);
+            streams.put(id, known);
         }
         if (isEnd) {
-            known.complete();
+            known.exchange().complete();
         }
         return true;
     }
@@ -119,16 +126,28 @@ final class Http2Calls extends Http2FrameListenerDecorator {
                 && (headers.get(ORIGIN) == null || calls.guard().refusal(question(headers)) == null);
     }
 
-    private HttpExchange refuse(ChannelHandlerContext context, int id) {
-        context.executor().execute(() -> reset(context, id, Http2Error.REFUSED_STREAM));
-        return Refused.EXCHANGE;
-    }
-
-    private HttpExchange begin(ChannelHandlerContext context, int id, Http2Headers headers) {
+    private Taken take(ChannelHandlerContext context, int id, Http2Headers headers) {
         if (connection == null) {
             connection = Connections.opened(calls, context.channel());
         }
         HttpQuestion question = question(headers);
+        // A refusal may quote the text of the head.
+        long bytes = STREAM_BYTES + 2L * question.target().length();
+        for (Map.Entry<CharSequence, CharSequence> header : headers) {
+            bytes += HEADER_BYTES
+                    + 2L * (header.getKey().length() + header.getValue().length());
+        }
+        TransitBytes.Holder holder = JsonCalls.room(connection).requests();
+        if (holder.take(bytes)) {
+            return new Taken(begin(context, id, question, connection), holder, bytes);
+        }
+        holder.force(bytes);
+        HttpAnswer refusal = calls.overloaded(question, calls.limits().transit().requests());
+        context.executor().execute(() -> answer(context, id, refusal, question.isHead()));
+        return new Taken(Refused.EXCHANGE, holder, bytes);
+    }
+
+    private HttpExchange begin(ChannelHandlerContext context, int id, HttpQuestion question, Attributes connection) {
         EventLoop loop = context.channel().eventLoop();
         // Answers are written later, when the stream has taken note of this frame.
         if (!calls.isReflection(question)) {
@@ -167,21 +186,21 @@ final class Http2Calls extends Http2FrameListenerDecorator {
     @Override
     public int onDataRead(ChannelHandlerContext context, int id, ByteBuf data, int padding, boolean isEnd)
             throws Http2Exception {
-        HttpExchange exchange = exchanges.get(id);
-        if (exchange == null) {
+        Taken taken = streams.get(id);
+        if (taken == null) {
             return super.onDataRead(context, id, data, padding, isEnd);
         }
-        exchange.read(data);
+        taken.exchange().read(data);
         int read = data.readableBytes() + padding;
         if (isEnd) {
-            exchange.complete();
+            taken.exchange().complete();
         }
         return read;
     }
 
     @Override
     public void onRstStreamRead(ChannelHandlerContext context, int id, long code) throws Http2Exception {
-        if (!exchanges.containsKey(id)) {
+        if (!streams.containsKey(id)) {
             super.onRstStreamRead(context, id, code);
         }
     }
