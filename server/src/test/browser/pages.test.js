@@ -18,7 +18,7 @@ visit("every page is accessible in light, in dark and in a narrow window", async
     ["tree/shop?tab=changes&after=1", "data set"],
     ["locks/shop/locks/invoices", "billing-2", "locks"],
     [`sessions?session=${session}`, "/invoices/lock-", "sessions"],
-    ["members", "Requests in a second", "members"],
+    ["members", /^[\d.]+ \w+ of [\d.]+ [MG]iB \(0\s%\)$/, "members"],
     ["audit/shop", "set quota", "audit"],
   ]) {
     await tab.go(route, text, "Same in a shell");
