@@ -1,5 +1,4 @@
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
 import { listFor } from "./kit/ensemble.js";
 import { grove, visit } from "./kit/setup.js";
 
@@ -50,6 +49,11 @@ visit("20,000 children go in parts, and each stop says how many are gone", async
   assert.equal(await reported(tab), before + 1 - (await descendants("/many")));
 
   await grove.call("TreeService/Delete", { path: "/many/9999/closed" });
+  // The rest is small enough to go at once.
+  await tab.page.route("**/DeleteTree", (route) => route.abort(), { times: 1 });
+  await tab.press("Delete");
+  await tab.see("It has deleted at least", "may or may not have been made");
+
   await tab.confirm("Delete");
   await assertGone("/many");
 });
@@ -64,7 +68,6 @@ visit("a tree with one large branch is deleted by the page, and by the command t
   await assertGone("/branch");
 
   await grove.createAll(paths);
-  const server = `127.0.0.1:${grove.members[0].client}`;
-  execFileSync(process.env.GROVE, command.split(" ").slice(1), { env: { ...process.env, GROVE_SERVERS: server } });
+  grove.shell(command);
   await assertGone("/branch");
 });

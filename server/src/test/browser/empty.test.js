@@ -8,6 +8,7 @@ async function otherPages(tab) {
 
 visit("every page without a znode", async (tab) => {
   await tab.go("", "zookeeper", "grove get / --stat");
+  await tab.lacks("1970");
   await tab.go("tree?tab=children", "grove ls /", /^persistent$/);
   await tab.go("tree?tab=access", "everyone", "No quota");
   await tab.go("tree?tab=history", "Members keep past values");

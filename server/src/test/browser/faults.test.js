@@ -27,6 +27,8 @@ visit("when its member is killed, the page says so and continues at another with
   await tab.isAccessible();
   await tab.role("link", "Audit").click();
   await tab.see("what was recorded there is missing");
+  await tab.role("link", "Sessions").click();
+  await tab.see(`No answer from ${victim.id}: addresses and identities`);
 });
 
 visit("without a majority it says why, and still shows the tree", async (tab) => {

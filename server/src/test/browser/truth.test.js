@@ -3,6 +3,8 @@ import { listFor } from "./kit/ensemble.js";
 import { grove, recorded, visit } from "./kit/setup.js";
 import { connectAs } from "./kit/zookeeper.js";
 
+const listOf = async (path) => (await grove.call("TreeService/GetAcl", { path })).acl;
+
 visit("clients are counted without Prometheus, and have address and identities at any member", async (tab, context) => {
   const [here, there] = grove.members;
   await connectAs("broker-1", here, context);
@@ -101,7 +103,6 @@ visit("on a phone, who and where are not cut", async (tab) => {
 });
 
 visit("a new znode has the list of its parent, or the one that the user chooses, from its start", async (tab) => {
-  const listOf = async (path) => (await grove.call("TreeService/GetAcl", { path })).acl;
   await grove.create("/team", "", { acl: listFor("ann") });
   await tab.go("tree");
   await tab.logIn("ann");
@@ -120,4 +121,24 @@ visit("a new znode has the list of its parent, or the one that the user chooses,
     await tab.confirm("Create");
     assert.deepEqual(await listOf(`${parent}/${name}`), list);
   }
+});
+
+visit("the command of the dialog creates the same znode, and a deleted one returns with a list", async (tab) => {
+  await grove.create("/again", "", { acl: { entries: [...listFor("ann").entries, ...listFor().entries] } });
+  await tab.go("tree/again");
+  await tab.logIn("ann");
+  await tab.press("Edit", "New child …");
+  await tab.role("textbox", "Name").fill("x");
+  await tab.role("textbox", "Data").fill("-1\n'");
+  grove.shell(await tab.page.locator("dialog code").textContent());
+  assert.equal(await grove.get("/again/x"), "-1\n'");
+  assert.deepEqual(await listOf("/again/x"), await listOf("/again"));
+  await tab.press("Cancel");
+
+  await grove.call("TreeService/Delete", { path: "/again/x" });
+  await tab.go("tree/again/x?tab=history");
+  await tab.role("link", /version 0/).click();
+  await tab.press("Put this value back …", "only you");
+  await tab.confirm("Save");
+  assert.deepEqual(await listOf("/again/x"), listFor("ann"));
 });

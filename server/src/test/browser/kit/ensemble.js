@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { spawn } from "node:child_process";
+import { execFileSync, spawn } from "node:child_process";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
@@ -70,6 +70,12 @@ export class Ensemble {
     const body = await answer.json();
     assert.ok(answer.ok, `${method}: ${body.message}`);
     return body;
+  }
+
+  /** Runs a line that a page offers, without a login. */
+  shell(line) {
+    const env = { ...process.env, GROVE_SERVERS: `127.0.0.1:${this.members[0].client}` };
+    execFileSync("bash", ["-c", line.replace(/^grove/, '"$GROVE"')], { env });
   }
 
   create(path, data = "", more = {}) {

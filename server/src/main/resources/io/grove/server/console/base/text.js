@@ -21,11 +21,11 @@ export function isoTime(moment, zone) {
 }
 
 /**
- * @param {string | number | undefined} moment
+ * @param {string | number | undefined} moment "0" is none: the root was never created
  * @returns {Date | undefined}
  */
 export function dateOf(moment) {
-  if (moment === undefined || moment === "") return undefined;
+  if (moment === undefined || moment === "" || moment === "0") return undefined;
   const date = new Date(/^\d+$/.test(String(moment)) ? Number(moment) : moment);
   return Number.isNaN(date.getTime()) ? undefined : date;
 }
