@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sees the frames of one connection before gRPC does. gRPC collects any number of incomplete messages and tells no
- * interceptor of them, so their memory is counted here, by a {@link CallRoom} for each call. For the connection's thread.
+ * interceptor of them, so their memory is counted here, by a {@link CallRoom} for each call. Not thread-safe.
  */
 final class ArrivingFrames extends Http2FrameListenerDecorator {
     /** Refusals are not subject to flow control: they pile up when a client makes calls and reads nothing. */

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks each message before it is parsed ({@link RequestBytes}), and decides which thread parses and submits it: the
- * event loop if it is light, otherwise {@link LargeRequests}. A call waits meanwhile, so that its service still sees one
- * event at a time, in order. All services need {@link LateParsing}.
+ * event loop if it is light, otherwise {@link LargeRequests}. A call waits meanwhile, so that its service still sees
+ * one event at a time, in order. All services need {@link LateParsing}.
  */
 final class MessageLimits implements ServerInterceptor {
     private final Transit transit;

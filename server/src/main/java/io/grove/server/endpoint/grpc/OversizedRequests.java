@@ -18,9 +18,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request of a session stream that is beyond the {@link ElementLimit} must not end the stream: its client would attach
- * again and repeat it forever. So it is replaced, before its frame is parsed, by a request that has its numbers and,
- * instead of an operation, its refusal.
+ * A request of a session stream that is beyond the {@link ElementLimit} must not end the stream: its client would
+ * attach again and repeat it forever. So it is replaced, before its frame is parsed, by a request that has its numbers
+ * and, instead of an operation, its refusal.
  */
 final class OversizedRequests {
     /** The highest number that a field can have; the protocol will never use it. */

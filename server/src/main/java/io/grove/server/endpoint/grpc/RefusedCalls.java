@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * unchanged. Requests on a session stream are no calls; their refusals are logged by the stream.
  */
 final class RefusedCalls implements ServerInterceptor {
-    /** Requests are parsed here before {@link MessageLimits} has checked them; larger ones are logged without a path. */
+    /** Requests are parsed here before {@link MessageLimits} has checked them; larger ones name no path. */
     private static final int PARSED_BYTES_MAX = 16 << 10;
 
     @Override
