@@ -16,7 +16,6 @@ final class MemberCheck {
     private static final long CERTIFICATE_MIN_SECONDS = 14 * 86_400;
     private static final double SESSIONS_SHARE_MAX = 0.9;
     private static final double STATE_SHARE_MAX = 0.8;
-    private static final int STATE_PERCENT_MAX = 80;
     private static final double BACKUP_LATE_FACTOR = 1.1;
 
     private final GetStatusResponse status;
@@ -104,12 +103,6 @@ final class MemberCheck {
                 "GroveSessionsNearLimit",
                 "has " + status.getSessions() + " sessions, and opens none beyond " + health.getSessionsMax(),
                 "grove sessions list");
-        long percent = status.getStateBytesMax() == 0 ? 0 : 100 * status.getStateBytes() / status.getStateBytesMax();
-        add(
-                percent >= STATE_PERCENT_MAX,
-                "GroveStateNearLimit",
-                "has a state of " + percent + " % of state.bytes.max; writes that grow it beyond that are refused",
-                "grove top");
         long bytesMax = status.getStateBytesMax();
         add(
                 bytesMax > 0 && status.getStateBytes() > STATE_SHARE_MAX * bytesMax,

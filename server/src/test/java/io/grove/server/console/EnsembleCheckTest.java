@@ -98,10 +98,10 @@ class EnsembleCheckTest {
 
     @Test
     void theStateIsNearItsLimit() {
-        change(0, status -> status.setStateBytes(799).setStateBytesMax(1_000));
+        change(0, status -> status.setStateBytes(800).setStateBytesMax(1_000));
         assertThat(found()).isEmpty();
 
-        change(0, status -> status.setStateBytes(800));
+        change(0, status -> status.setStateBytes(801));
         assertThat(found()).containsExactly("warning GroveStateNearLimit");
     }
 
