@@ -41,7 +41,7 @@ public final class HeapBytes {
     /** The header of an array, and its average padding. */
     private static final int ARRAY = 20;
 
-    /** G1 gives whole regions to an array of half a region or more. This is the smallest size of a region. */
+    /** The collector gives whole regions to an array of half a region or more. No region is smaller than this. */
     private static final int REGION = 1 << 20;
 
     /** The digits that a sequential znode adds to its name, at most. */

@@ -6,15 +6,20 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import io.grove.api.v1.CreateRequest;
+import io.grove.api.v1.SetRequest;
 import io.grove.api.v1.TreeServiceGrpc;
 import io.grove.server.testing.TestEnsemble;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
@@ -64,6 +69,32 @@ class FullStateTest {
                     .hasMessageContainingAll("RESOURCE_EXHAUSTED", "state.bytes.max", Integer.toString(LIMIT));
             assertThat(ensemble.status(id).getStateBytes()).isBetween(1L, (long) LIMIT);
         }
+    }
+
+    @Test
+    void theAuditRecordNamesTheRefusedWrite() {
+        TreeServiceGrpc.TreeServiceBlockingStub tree = TreeServiceGrpc.newBlockingStub(ensemble.channel("m3"));
+        tree.create(CreateRequest.newBuilder().setPath("/audited").build());
+
+        assertThatThrownBy(() -> tree.set(SetRequest.newBuilder()
+                        .setPath("/audited")
+                        .setData(ByteString.copyFrom(TOO_MUCH))
+                        .build()))
+                .hasMessageContaining("state.bytes.max");
+
+        await().atMost(TestEnsemble.LONG)
+                .untilAsserted(() -> assertThat(auditLines("m3"))
+                        .anySatisfy(line -> assertThat(line).contains("\"set\"", "/audited", "QUOTA_EXCEEDED")));
+    }
+
+    private static List<String> auditLines(String member) throws IOException {
+        List<String> lines = new ArrayList<>();
+        try (Stream<Path> files = Files.list(ensemble.folder(member).resolve("audit"))) {
+            for (Path file : files.toList()) {
+                lines.addAll(Files.readAllLines(file));
+            }
+        }
+        return lines;
     }
 
     @Test

@@ -6,13 +6,13 @@ import io.grove.command.Change;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
 import io.grove.command.ErrorCode;
+import io.grove.command.Explanation;
 import io.grove.command.Result;
+import io.grove.command.StateFull;
 import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
 import io.grove.server.audit.AuditRecord.Client;
 import io.grove.server.metrics.Operation;
-import io.grove.server.session.Reply;
-import io.grove.server.session.StateFull;
 import io.grove.session.Session;
 import io.grove.tree.SessionId;
 import io.grove.tree.Znode;
@@ -172,22 +172,16 @@ record ChangeRecords(String member) {
     private AuditRecord refused(Applied applied, Client client, Result.Failure failure) {
         Command command = applied.envelope().command();
         StateFull.Refused write = StateFull.refusedBy(command);
-        Reply.Refusal full = write == null ? null : StateFull.refusal(failure, "");
+        Explanation full = StateFull.explanationOf(failure);
         if (write != null && full != null) {
-            return refused(
-                    applied,
-                    client,
-                    operation(write),
-                    write.target(),
-                    full.reason().name(),
-                    full.message());
+            return refused(applied, client, operation(write), write.target(), ErrorCode.QUOTA_EXCEEDED, full.text());
         }
         String path = failure.path().isEmpty() ? command.target() : failure.path();
         // The explanation of a refused list names its entries, and with them hashes of passwords.
         String why = failure.code() == ErrorCode.INVALID_ACL
                 ? ""
                 : applied.explanation().text();
-        return refused(applied, client, operation(command), path, failure.code().name(), why);
+        return refused(applied, client, operation(command), path, failure.code(), why);
     }
 
     private static String operation(StateFull.Refused write) {
@@ -200,7 +194,7 @@ record ChangeRecords(String member) {
     }
 
     private AuditRecord refused(
-            Applied applied, Client client, String operation, String path, String result, String why) {
+            Applied applied, Client client, String operation, String path, ErrorCode code, String why) {
         return new AuditRecord(
                 applied.next().timeMs(),
                 applied.next().zxid(),
@@ -208,7 +202,7 @@ record ChangeRecords(String member) {
                 client,
                 operation,
                 path.isEmpty() ? List.of() : List.of(path),
-                result,
+                code.name(),
                 why);
     }
 

@@ -5,13 +5,14 @@ import java.util.function.Function;
 
 /**
  * The shares of the heap that the limits on bytes have by default. Twice the state with its reserve, as during the
- * installation of a snapshot, and all other shares are 82 percent. The rest is for the log and the collector. A leader
+ * installation of a snapshot, and all other shares are 90 percent. The rest is for the log and the collector. A leader
  * installs no snapshot, and holds the requests of the other members instead.
  */
-enum HeapShare {
+public enum HeapShare {
     STATE(20, Long.MAX_VALUE),
+    TRANSIT(10, 256L << 20),
     REQUESTS(5, 256L << 20),
-    OUTBOXES(10, 128L << 20),
+    OUTBOXES(8, 128L << 20),
     WATCHES(10, 128L << 20),
     CHANGES(3, 64L << 20),
     PAST_STATES(4, 64L << 20);
@@ -26,6 +27,11 @@ enum HeapShare {
     HeapShare(int percent, long bytesMax) {
         this.percent = percent;
         this.bytesMax = bytesMax;
+    }
+
+    /** The share of this process's heap. */
+    public long bytes() {
+        return of(Runtime.getRuntime().maxMemory());
     }
 
     /** The share of a heap of this size, in whole MiB. */
@@ -44,7 +50,7 @@ enum HeapShare {
     }
 
     private <T> Setting<T> withAuto(Setting<T> fixed, Function<Long, T> convert) {
-        T share = convert.apply(of(Runtime.getRuntime().maxMemory()));
+        T share = convert.apply(bytes());
         String most = bytesMax == Long.MAX_VALUE ? "" : ", at most " + ValueForms.bytesText(bytesMax);
         return new Setting<>(
                 fixed.key(),

@@ -1,6 +1,7 @@
 package io.grove.server.endpoint;
 
 import io.grove.server.config.GroveConfig;
+import io.grove.server.config.HeapShare;
 import io.grove.server.config.Settings;
 import io.grove.server.metrics.Overload;
 import io.grove.server.metrics.ServerMeters;
@@ -22,12 +23,11 @@ public record Transit(TransitBytes requests, TransitBytes answers, ServerMeters 
     private static final Logger LOG = LoggerFactory.getLogger(Transit.class);
 
     private static final long BYTES_MIN = 32 << 20;
-    private static final long BYTES_MAX = 256 << 20;
 
     /** A message may be twice as large as a request, and a connection may hold half of the room. */
     private static final int LARGEST_REQUESTS = 5;
 
-    /** Requests wait on the heap and get a tenth of it. Answers wait outside, where Java allows as much again. */
+    /** Requests wait on the heap and get a share of it. Answers wait outside, where Java allows as much again. */
     public static Transit of(GroveConfig config, Ticker ticker, ServerMeters meters) {
         long heap = Runtime.getRuntime().maxMemory();
         long largest =
@@ -35,7 +35,7 @@ public record Transit(TransitBytes requests, TransitBytes answers, ServerMeters 
         long least = Math.max(BYTES_MIN, LARGEST_REQUESTS * largest);
         long patienceMs = config.get(Settings.REQUEST_TIMEOUT);
         return new Transit(
-                new TransitBytes(Overload.BYTES, Math.max(least, Math.min(BYTES_MAX, heap / 10)), patienceMs, ticker),
+                new TransitBytes(Overload.BYTES, Math.max(least, HeapShare.TRANSIT.bytes()), patienceMs, ticker),
                 new TransitBytes(Overload.OUTBOX, Math.max(least, heap / 4), patienceMs, ticker),
                 meters);
     }

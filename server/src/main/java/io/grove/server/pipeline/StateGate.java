@@ -2,16 +2,18 @@ package io.grove.server.pipeline;
 
 import io.grove.command.Batch;
 import io.grove.command.CommandEnvelope;
+import io.grove.command.StateFull;
 import io.grove.machine.CoordinationMachine;
 import io.grove.machine.HeapBytes;
 import io.grove.machine.MachineState;
-import io.grove.server.session.StateFull;
 import io.grove.session.Session;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the state within its {@link StateLimit}. The leader decides before the log, so the apply does not depend on any
@@ -24,11 +26,16 @@ import java.util.function.Supplier;
  * <p>Thread-safe; one thread at a time passes entries, in the order of the log.
  */
 final class StateGate {
+    private static final Logger LOG = LoggerFactory.getLogger(StateGate.class);
+    private static final long WARNING_EVERY_MS = 60_000;
+
     private final Supplier<MachineState> current;
     private final StateLimit limit;
 
     // Guarded by this object.
     private final List<Entry> inFlight = new ArrayList<>();
+
+    private long nextWarningMs;
 
     /** An entry on its way through the log. */
     private static final class Entry {
@@ -109,6 +116,7 @@ final class StateGate {
             CommandEnvelope envelope = requested;
             MachineState next = next(state, batch, envelope);
             if (mayBeRefused(envelope) && !limit.allows(state.footprint(), next.footprint())) {
+                warn(state, batch.timeMs());
                 envelope = StateFull.insteadOf(requested, limit.bytesMax());
                 next = next(state, batch, envelope);
             }
@@ -116,6 +124,17 @@ final class StateGate {
             state = next;
         }
         return new Batch(batch.timeMs(), admitted);
+    }
+
+    /** Clients of ZooKeeper get no text with their error. */
+    private synchronized void warn(MachineState state, long nowMs) {
+        if (nowMs >= nextWarningMs) {
+            nextWarningMs = nowMs + WARNING_EVERY_MS;
+            LOG.warn(
+                    "event=state_full bytes={} limit={}: writes beyond state.bytes.max are refused",
+                    state.footprint().bytes(),
+                    limit.bytesMax());
+        }
     }
 
     private static MachineState next(MachineState state, Batch batch, CommandEnvelope envelope) {

@@ -4,6 +4,7 @@ import io.grove.command.Command;
 import io.grove.command.ErrorCode;
 import io.grove.command.Explanation;
 import io.grove.command.Result;
+import io.grove.command.StateFull;
 import io.grove.machine.Applied;
 import io.grove.server.metrics.Overload;
 import io.grove.session.Session;
@@ -303,9 +304,9 @@ public sealed interface Reply {
         }
 
         private static Refusal of(Result.Failure failure, Explanation explanation, int operations, String target) {
-            Refusal full = StateFull.refusal(failure, target);
+            Explanation full = StateFull.explanationOf(failure);
             if (full != null) {
-                return full;
+                return of(Result.Failure.of(ErrorCode.QUOTA_EXCEEDED, target), full, 0, target);
             }
             String path = failure.path();
             Map<String, String> metadata = new HashMap<>();

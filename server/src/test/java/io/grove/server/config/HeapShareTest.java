@@ -19,7 +19,7 @@ class HeapShareTest {
         long state = HeapShare.STATE.of(heap);
 
         assertThat(state).isEqualTo(102 * MIB);
-        assertThat(all - state + 2 * (state + state / 4)).isLessThanOrEqualTo(heap * 82 / 100);
+        assertThat(all - state + 2 * (state + state / 4)).isLessThanOrEqualTo(heap * 90 / 100);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.grove.server.endpoint.zookeeper;
 
 import io.grove.command.Command;
+import io.grove.command.StateFull;
 import io.grove.server.config.Settings;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.StreamTimes;
@@ -12,7 +13,6 @@ import io.grove.server.session.OutboundFrame;
 import io.grove.server.session.RefusalReason;
 import io.grove.server.session.Reply;
 import io.grove.server.session.Reply.Refusal;
-import io.grove.server.session.StateFull;
 import io.grove.server.time.Ticker;
 import io.grove.tree.Identity;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
@@ -264,7 +264,7 @@ final class RequestIntake {
         if (!(reply instanceof Refusal refusal) || refusal.reason() != RefusalReason.QUOTA_EXCEEDED) {
             return reply;
         }
-        if (!StateFull.isReasonOf(refusal)) {
+        if (!StateFull.isNamedBy(refusal.metadata())) {
             String path = inProgress.paths().get(Math.max(0, refusal.failedOperation()));
             endpoint.connections().quotaRefused(topName(path));
         }

@@ -1,17 +1,10 @@
-package io.grove.server.session;
+package io.grove.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.grove.command.Command;
-import io.grove.command.CommandEnvelope;
-import io.grove.command.ErrorCode;
-import io.grove.command.Result;
 import io.grove.tree.CreateMode;
 import io.grove.tree.SessionId;
-import java.util.HashMap;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 public final class StateFull {
     private static final String SETTING = "state.bytes.max";
     private static final String SETTING_FACT = "setting";
-    private static final Pattern MARK = Pattern.compile(Pattern.quote(SETTING) + "=(\\d{1,18})");
+    private static final String PREFIX = SETTING + "=";
+    private static final int DIGITS_MAX = 18;
     private static final int TARGET_CHARS_MAX = 4096;
 
     private StateFull() {}
@@ -40,8 +34,8 @@ public final class StateFull {
         String target = write.command().target();
         String refused = write.command().getClass().getSimpleName() + " "
                 + target.substring(0, Math.min(target.length(), TARGET_CHARS_MAX));
-        Command substitute = new Command.Create(
-                SETTING + "=" + bytesMax, refused.getBytes(UTF_8), CreateMode.PERSISTENT, SessionId.NONE);
+        Command substitute =
+                new Command.Create(PREFIX + bytesMax, refused.getBytes(UTF_8), CreateMode.PERSISTENT, SessionId.NONE);
         return new CommandEnvelope(
                 write.sessionId(),
                 write.attachEpoch(),
@@ -53,8 +47,7 @@ public final class StateFull {
 
     /** The write that a command replaces; null if the command is no substitute. */
     public static @Nullable Refused refusedBy(Command command) {
-        if (!(command instanceof Command.Create create)
-                || !MARK.matcher(create.path()).matches()) {
+        if (!(command instanceof Command.Create create) || !namesLimit(create.path())) {
             return null;
         }
         byte[] data = create.data();
@@ -62,33 +55,28 @@ public final class StateFull {
         return parts.length == 2 && parts[1].length() <= TARGET_CHARS_MAX ? new Refused(parts[0], parts[1]) : null;
     }
 
-    /** Whether a refusal is about the whole state, and not about the quota of a path. */
-    public static boolean isReasonOf(Reply.Refusal refusal) {
-        return SETTING.equals(refusal.metadata().get(SETTING_FACT));
+    /** What the failure of a substitute means; null for every other failure. */
+    public static @Nullable Explanation explanationOf(Result.Failure failure) {
+        if (failure.code() != ErrorCode.BAD_ARGUMENTS || !namesLimit(failure.path())) {
+            return null;
+        }
+        String limit = failure.path().substring(PREFIX.length());
+        return Explanation.of("the ensemble is full: this request would grow its state beyond " + SETTING
+                        + ", which is " + limit + " bytes. Delete znodes, or give every member more memory")
+                .with(SETTING_FACT, SETTING)
+                .with("limit", limit);
     }
 
-    /**
-     * The refusal for the client; null if the failure is not that of a substitute.
-     *
-     * @param target the path of the refused write, empty if it has none
-     */
-    public static Reply.@Nullable Refusal refusal(Result.Failure failure, String target) {
-        if (failure.code() != ErrorCode.BAD_ARGUMENTS) {
-            return null;
-        }
-        Matcher mark = MARK.matcher(failure.path());
-        if (!mark.matches()) {
-            return null;
-        }
-        Map<String, String> facts = new HashMap<>(Map.of(SETTING_FACT, SETTING, "limit", mark.group(1)));
-        if (!target.isEmpty()) {
-            facts.put("path", target);
-        }
-        return new Reply.Refusal(
-                RefusalReason.QUOTA_EXCEEDED,
-                "the ensemble is full: this request would grow its state beyond " + SETTING + ", which is "
-                        + mark.group(1) + " bytes. Delete znodes, or give every member more memory",
-                facts,
-                -1);
+    private static boolean namesLimit(String path) {
+        int digits = path.length() - PREFIX.length();
+        return path.startsWith(PREFIX)
+                && digits > 0
+                && digits <= DIGITS_MAX
+                && path.chars().skip(PREFIX.length()).allMatch(next -> next >= '0' && next <= '9');
+    }
+
+    /** Whether the facts of a refusal are those of a full state, and not those of the quota of a path. */
+    public static boolean isNamedBy(Map<String, String> facts) {
+        return SETTING.equals(facts.get(SETTING_FACT));
     }
 }
