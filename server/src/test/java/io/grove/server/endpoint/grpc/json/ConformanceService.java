@@ -30,6 +30,9 @@ final class ConformanceService extends ServerCall.Listener<Message> {
     private final ServerCall<Message, Message> call;
     private final Metadata headers;
 
+    /** The time that was left when the call began; -1 if it has no limit. */
+    private final long timeoutMs;
+
     private record Schema(Descriptors.MethodDescriptor getMethodDescriptor) implements ProtoMethodDescriptorSupplier {
         @Override
         public Descriptors.ServiceDescriptor getServiceDescriptor() {
@@ -46,6 +49,8 @@ final class ConformanceService extends ServerCall.Listener<Message> {
         this.file = file;
         this.call = call;
         this.headers = headers;
+        Deadline deadline = Context.current().getDeadline();
+        timeoutMs = deadline == null ? -1 : deadline.timeRemaining(TimeUnit.MILLISECONDS);
     }
 
     static ServerServiceDefinition of(FileDescriptor file) {
@@ -93,9 +98,8 @@ final class ConformanceService extends ServerCall.Listener<Message> {
             set(set(header, "name", name), "value", List.of(Objects.requireNonNull(headers.get(key(name)))));
             seen.addRepeatedField(type.findFieldByName("request_headers"), header.build());
         }
-        Deadline deadline = Context.current().getDeadline();
-        if (deadline != null) {
-            set(seen, "timeout_ms", deadline.timeRemaining(TimeUnit.MILLISECONDS));
+        if (timeoutMs >= 0) {
+            set(seen, "timeout_ms", timeoutMs);
         }
         Message.Builder any = seen.newBuilderForField(type.findFieldByName("requests"));
         set(set(any, "type_url", Any.pack(request).getTypeUrl()), "value", request.toByteString());
