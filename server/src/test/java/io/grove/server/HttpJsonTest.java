@@ -91,6 +91,16 @@ class HttpJsonTest {
                 .doesNotContain("\"data\"");
     }
 
+    @Test
+    void theLastPageHasNoToken() throws Exception {
+        answer("TreeService/Create", "{\"path\":\"/childless\"}");
+
+        assertThat(answer("TreeService/ListChildren", "{\"path\":\"/childless\"}")
+                        .body())
+                .contains("\"names\":[]")
+                .doesNotContain("nextPageToken");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -1,6 +1,6 @@
 /**
  * The JSON of the messages in `grove/v1`, as far as the pages use them. Numbers of 64 bits are strings, so that "0"
- * counts as true. Only messages and optional fields can be absent.
+ * counts as true. Only empty strings, messages and optional fields can be absent.
  *
  * @typedef {{ zxid?: string, member?: string, cluster?: string }} Header
  *

@@ -30,6 +30,6 @@ enum BodyFormat {
     }
 
     ByteString print(Message message) {
-        return this == JSON ? ConnectError.print(message) : message.toByteString();
+        return this == JSON ? JsonText.print(message) : message.toByteString();
     }
 }

@@ -17,18 +17,9 @@ import java.util.Base64;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The status of a call as the error of the Connect protocol: a status of HTTP, and JSON with the same details. */
 final class ConnectError {
-    /** A version of 0 has to be in the answer: a client that passes on a missing one writes without a condition. */
-    private static final JsonFormat.Printer PRINTER =
-            JsonFormat.printer().alwaysPrintFieldsWithNoPresence().omittingInsignificantWhitespace();
-
-    /** Each escape in JSON; the group has the digits of those that only pages in HTML need. */
-    private static final Pattern ESCAPE = Pattern.compile("\\\\(?:u00(26|27|3[cde])|.)");
-
     private ConnectError() {}
 
     /** As Connect defines it, except for a request that is too large: clients repeat a 429, but not a 413. */
@@ -87,7 +78,7 @@ final class ConnectError {
             details.getDetailsList().forEach(detail -> list.addValues(detail(detail)));
             error.putFields("details", Value.newBuilder().setListValue(list).build());
         }
-        return print(error.build());
+        return JsonText.print(error.build());
     }
 
     /** The trailers with the same details as refusals of the services have. */
@@ -131,31 +122,11 @@ final class ConnectError {
 
     private static Value readable(Message detail) throws InvalidProtocolBufferException {
         Struct.Builder fields = Struct.newBuilder();
-        JsonFormat.parser().merge(PRINTER.print(detail), fields);
+        JsonFormat.parser().merge(JsonFormat.printer().print(detail), fields);
         return Value.newBuilder().setStructValue(fields).build();
     }
 
     private static Value text(String text) {
         return Value.newBuilder().setStringValue(text).build();
-    }
-
-    static ByteString print(Message message) {
-        try {
-            return ByteString.copyFromUtf8(plain(PRINTER.print(message)));
-        } catch (InvalidProtocolBufferException e) {
-            throw new IllegalStateException("an answer that has no JSON", e);
-        }
-    }
-
-    /** The same JSON with readable quotes and equals signs, which the printer escapes as for pages in HTML. */
-    private static String plain(String json) {
-        if (json.indexOf('\\') < 0) {
-            return json;
-        }
-        return ESCAPE.matcher(json).replaceAll(escape -> {
-            String digits = escape.group(1);
-            return Matcher.quoteReplacement(
-                    digits == null ? escape.group() : Character.toString(Integer.parseInt(digits, 16)));
-        });
     }
 }

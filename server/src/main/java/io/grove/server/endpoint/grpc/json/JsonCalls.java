@@ -150,7 +150,7 @@ public final class JsonCalls implements HttpService {
 
     /** A message as calls return it. */
     public static ByteString json(Message message) {
-        return ConnectError.print(message);
+        return JsonText.print(message);
     }
 
     /** The answer to a request whose head shows that it is no call, or empty. */

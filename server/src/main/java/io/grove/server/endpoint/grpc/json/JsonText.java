@@ -1,0 +1,72 @@
+package io.grove.server.endpoint.grpc.json;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import com.google.protobuf.util.JsonFormat;
+import io.grove.api.v1.ClusterProto;
+import io.grove.api.v1.CommonProto;
+import io.grove.api.v1.SessionProto;
+import io.grove.api.v1.TreeProto;
+import io.grove.api.v1.WatchProto;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Prints messages as JSON. A version of 0 is printed, because a client that passes on a missing one writes without a
+ * condition. An empty string is left out, because scripts read pages for as long as the answer has a page token.
+ */
+final class JsonText {
+    @SuppressWarnings("deprecation") // No other method selects the fields.
+    private static final JsonFormat.Printer PRINTER =
+            JsonFormat.printer().includingDefaultValueFields(alwaysPrinted()).omittingInsignificantWhitespace();
+
+    /** Each escape in JSON; the group has the digits of those that only pages in HTML need. */
+    private static final Pattern ESCAPE = Pattern.compile("\\\\(?:u00(26|27|3[cde])|.)");
+
+    private JsonText() {}
+
+    private static Set<FieldDescriptor> alwaysPrinted() {
+        return Stream.of(
+                        CommonProto.getDescriptor(),
+                        TreeProto.getDescriptor(),
+                        SessionProto.getDescriptor(),
+                        WatchProto.getDescriptor(),
+                        ClusterProto.getDescriptor())
+                .flatMap(file -> file.getMessageTypes().stream())
+                .flatMap(JsonText::fields)
+                .filter(field -> !field.hasPresence())
+                .filter(field -> field.isRepeated() || field.getType() != FieldDescriptor.Type.STRING)
+                .collect(Collectors.toSet());
+    }
+
+    private static Stream<FieldDescriptor> fields(Descriptor type) {
+        return Stream.concat(
+                type.getFields().stream(), type.getNestedTypes().stream().flatMap(JsonText::fields));
+    }
+
+    static ByteString print(Message message) {
+        try {
+            return ByteString.copyFromUtf8(plain(PRINTER.print(message)));
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalStateException("an answer that has no JSON", e);
+        }
+    }
+
+    /** The same JSON with readable quotes and equals signs, which the printer escapes as for pages in HTML. */
+    private static String plain(String json) {
+        if (json.indexOf('\\') < 0) {
+            return json;
+        }
+        return ESCAPE.matcher(json).replaceAll(escape -> {
+            String digits = escape.group(1);
+            return Matcher.quoteReplacement(
+                    digits == null ? escape.group() : Character.toString(Integer.parseInt(digits, 16)));
+        });
+    }
+}
