@@ -248,6 +248,7 @@ public final class SessionStream {
         if (requests == null
                 && numbering == Numbering.BY_MEMBER
                 && parts.state().computeLocked(() -> isPasswordWaiting)) {
+            alive(); // Its pings wait behind this request.
             return PasswordRefusals.BUSY;
         }
         if (request instanceof Request.Authenticate proof && writeNumber == 0) {
@@ -281,17 +282,20 @@ public final class SessionStream {
         attached.flush();
         parts.state().locked(() -> {
             isPasswordWaiting = true;
+            from.holdBack(true);
             requests = null;
         });
-        parts.scheduler().schedule(() -> parts.state().locked(() -> resume(attached, xid, verdict)), verdict.waitMs());
+        Runnable resume = () -> resume(from, attached, xid, verdict);
+        parts.scheduler().schedule(() -> parts.state().locked(resume), verdict.waitMs());
     }
 
-    private void resume(StreamRequests attached, long xid, Verdict verdict) {
+    private void resume(SessionConnection from, StreamRequests attached, long xid, Verdict verdict) {
         isPasswordWaiting = false;
         if (!isEnded) {
             attached.authenticate(xid, verdict);
         }
         runEarly(attached);
+        from.holdBack(isPasswordWaiting);
     }
 
     /** Several requests arrive together: their writes wait for {@link #flush}, and are sent to the leader together. */
@@ -332,7 +336,14 @@ public final class SessionStream {
 
     /** A heartbeat, which is answered with a progress frame when a leader has confirmed it. */
     public void heartbeat() {
-        whenAttached(StreamRequests::heartbeat, 0);
+        SessionConnection from = connection;
+        StreamRequests attached = attachedRequests;
+        if (from != null && attached != null && from.isHeldBack()) {
+            // Behind the password, it would wait until the client takes the member for dead, and begins again.
+            attached.heartbeat();
+        } else {
+            whenAttached(StreamRequests::heartbeat, 0);
+        }
     }
 
     /**

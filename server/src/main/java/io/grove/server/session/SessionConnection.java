@@ -28,6 +28,7 @@ public final class SessionConnection implements WatchSink, Renewal {
     private volatile Caller caller;
     private volatile Owner owner;
     private volatile boolean hasSentData;
+    private volatile boolean isHeldBack;
     private volatile boolean hasEventsInSilence;
     private @Nullable Long silentSinceNanos;
     private final AtomicInteger heartbeats = new AtomicInteger();
@@ -116,6 +117,19 @@ public final class SessionConnection implements WatchSink, Renewal {
         hasSentData = true;
     }
 
+    /**
+     * Sets whether the client's requests wait behind its password. Watches that resume may be among them, so answers to
+     * heartbeats must not say meanwhile that the client has all events.
+     */
+    public void holdBack(boolean isWaiting) {
+        isHeldBack = isWaiting;
+    }
+
+    /** Whether the client's requests wait behind its password. Needs no lock. */
+    public boolean isHeldBack() {
+        return isHeldBack;
+    }
+
     /** The client has sent a heartbeat, which is answered when a leader has confirmed it. Thread-safe, too. */
     public void heartbeat() {
         heartbeats.incrementAndGet();
@@ -159,7 +173,11 @@ public final class SessionConnection implements WatchSink, Renewal {
     @Override
     public void confirmed(int count) {
         for (int i = 0; i < count && !outbox.isEnded(); i++) {
-            outbox.offerMark(zxid.getAsLong());
+            if (isHeldBack) {
+                outbox.offerBareMark();
+            } else {
+                outbox.offerMark(zxid.getAsLong());
+            }
         }
     }
 

@@ -102,6 +102,15 @@ public final class SessionOutbox {
         return true;
     }
 
+    /** Answers a heartbeat with the zxid 0, which says nothing about events. */
+    void offerBareMark() {
+        boolean wake;
+        synchronized (this) {
+            wake = !isEnded && add(new OutboundFrame.Progress(0));
+        }
+        wake(wake);
+    }
+
     /** Answers a heartbeat, with the zxid up to which the client then has all events. Never refused as too old. */
     public void offerMark(long zxid) {
         boolean wake;

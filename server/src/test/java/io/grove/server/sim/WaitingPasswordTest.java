@@ -73,19 +73,58 @@ class WaitingPasswordTest {
         assertThat(stream.submit(2, 0, new Request.WhoAmI())).isNull();
     }
 
+    @Test
+    void heartbeatsAreAnsweredMeanwhileButSayNothingOfEvents() {
+        SessionStream stream =
+                opened(member.core().pipeline().connect(CLIENT, member.time(), () -> {}, AnswerEncoder.NONE));
+        slowDown(65);
+        stream.submit(1, 0, password("super:admin"));
+
+        for (int second = 0; second < 7; second++) {
+            stream.heartbeat();
+            member.time().advance(1_000);
+            assertThat(stream.outbox().poll()).isEqualTo(new OutboundFrame.Progress(0));
+        }
+
+        assertThat(after(1_000, stream)).hasExactlyElementsOfTypes(Reply.Authenticated.class);
+        stream.heartbeat();
+        member.time().advance(1_000);
+        assertThat(stream.outbox().poll())
+                .isEqualTo(new OutboundFrame.Progress(member.core().state().zxid()));
+    }
+
+    @Test
+    void theSessionOfAThrottledClientOutlivesTheWait() {
+        SessionStream stream =
+                opened(member.core().pipeline().connectUnnumbered(CLIENT, member.time(), () -> {}, AnswerEncoder.NONE));
+        slowDown(65);
+        stream.submit(1, 0, password("super:admin"));
+
+        for (int second = 0; second < 7; second++) {
+            assertThat(stream.submit(2, 0, new Request.WhoAmI())).isNotNull();
+            assertThat(after(1_000, stream)).isEmpty();
+        }
+
+        assertThat(after(1_000, stream)).hasExactlyElementsOfTypes(Reply.Authenticated.class);
+    }
+
     private static Request password(String credential) {
         return new Request.Authenticate(Identity.DIGEST, credential.getBytes(UTF_8));
     }
 
     /** Opens a session; then its address tries 30 wrong passwords at another port. */
     private SessionStream opened(SessionStream stream) {
-        stream.open(new OpenSessionParams(30_000, "test"));
+        stream.open(new OpenSessionParams(4_000, "test"));
         member.time().advance(50);
         assertThat(stream.outbox().poll()).isInstanceOf(OutboundFrame.Opened.class);
-        for (int i = 0; i < 30; i++) {
+        slowDown(30);
+        return stream;
+    }
+
+    private void slowDown(int wrongPasswords) {
+        for (int i = 0; i < wrongPasswords; i++) {
             member.core().passwords().admit("10.0.0.1", "admin.password", false);
         }
-        return stream;
     }
 
     private List<Object> after(long ms, SessionStream stream) {
