@@ -93,6 +93,8 @@ class LauncherFlagsTest {
         assertThat(heap(Map.of(), "export")).containsExactly("-Xmx" + heap + "m");
         assertThat(heap(Map.of(), "get")).containsExactly("-Xmx256m");
         assertThat(flags(Map.of(), "up")).contains("GROVE_HEAP=512m");
+        assertThat(flags(Map.of("JAVA_TOOL_OPTIONS", "-Xms64m"), "up")).contains("GROVE_HEAP=512m");
+        assertThat(flags(Map.of("JAVA_TOOL_OPTIONS", "-Xms1g"), "up")).contains("GROVE_HEAP=1024m");
     }
 
     @Test
