@@ -133,6 +133,7 @@ public final class UpCommand implements Callable<Integer> {
                 .map(setting -> "--" + setting.getKey() + "=" + setting.getValue())
                 .toList();
         MemberEnvironment environment = isSecure ? guards::around : MemberEnvironment.NONE;
+        createFolder(folder);
         LocalEnsemble ensemble = LocalEnsemble.at(
                 layout,
                 Launcher.ofEnvironment(),
@@ -140,7 +141,6 @@ public final class UpCommand implements Callable<Integer> {
                 (id, member) -> environment.around(id, withConsole(layout.member(id), member)));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(ensemble), "stop"));
         ensemble.requireFreePorts();
-        createFolder(folder);
         if (output.format() == OutputFormat.TEXT) {
             String noun = members == 1 ? "member" : "members";
             err.println("Starting " + members + " " + noun + ", data in " + folder + " ...");

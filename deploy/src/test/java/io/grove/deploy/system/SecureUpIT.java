@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -73,6 +74,7 @@ class SecureUpIT {
     void onlyThoseWithCertificateAndPasswordGetIn() throws Exception {
         String servers = up("first", "--secure");
 
+        assertThat(Files.getPosixFilePermissions(data())).isEqualTo(PosixFilePermissions.fromString("rwx------"));
         assertThat(connected(":", "create /app v1").exitCode()).isZero();
         assertThat(connected(":", "sessions list").exitCode()).isZero();
         assertRefused(Distribution.run("get", "/app", "--servers=" + servers), 3, "TLS_FAILED");
