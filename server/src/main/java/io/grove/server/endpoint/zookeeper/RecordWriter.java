@@ -60,18 +60,14 @@ final class RecordWriter {
     /** A header and what stands behind it. */
     void write(ReplyHeader header, List<Record> body) {
         ByteBuf frame = begin(header);
-        for (Record record : body) {
-            add(frame, record);
-        }
+        add(frame, body);
         end(frame);
     }
 
     /** A frame to {@linkplain #write(ByteBuf) write} later. From any thread; it need not be released. */
     static ByteBuf encode(ReplyHeader header, List<Record> body) {
         ByteBuf frame = begin(Unpooled.buffer(), header);
-        for (Record record : body) {
-            add(frame, record);
-        }
+        add(frame, body);
         setLength(frame);
         return frame;
     }
@@ -107,14 +103,17 @@ final class RecordWriter {
 
     private static ByteBuf begin(ByteBuf frame, Record first) {
         frame.writeInt(0);
-        add(frame, first);
+        add(frame, List.of(first));
         return frame;
     }
 
-    private static void add(ByteBuf frame, Record record) {
+    /** With one archive for all, because each has a buffer of its own. */
+    private static void add(ByteBuf frame, List<Record> records) {
         OutputArchive out = BinaryOutputArchive.getArchive(new ByteBufOutputStream(frame));
         try {
-            record.serialize(out, "");
+            for (Record record : records) {
+                record.serialize(out, "");
+            }
         } catch (IOException e) {
             throw new UncheckedIOException("a buffer in memory can't be written", e);
         }
