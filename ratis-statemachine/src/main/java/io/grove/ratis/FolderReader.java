@@ -59,7 +59,8 @@ final class FolderReader {
     static StoppedMember read(Path folder) throws FolderRefusedException {
         Path lock = folder.resolve(FolderLock.FILE);
         try {
-            if (!Files.exists(lock)) {
+            // Files.exists would also deny the lock file of a folder that this user may not enter.
+            if (Files.notExists(lock) || Files.isRegularFile(folder)) {
                 // A copy of the folder may lack the lock file.
                 return new FolderReader(folder).read();
             }

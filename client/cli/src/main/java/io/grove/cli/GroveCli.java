@@ -10,6 +10,7 @@ import io.grove.client.GroveException;
 import io.grove.client.GroveReader;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -188,6 +189,10 @@ public final class GroveCli implements ClientSource {
         }
         if (failure instanceof UncheckedIOException notWritten) {
             Output.say(command.getErr(), "grove: " + notWritten.getMessage());
+            return REFUSED;
+        }
+        if (failure instanceof AccessDeniedException closed) {
+            Output.say(command.getErr(), "grove: this user has no permission for " + closed.getFile());
             return REFUSED;
         }
         Output.say(command.getErr(), "grove: internal error: " + failure);

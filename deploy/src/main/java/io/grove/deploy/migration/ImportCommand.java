@@ -16,6 +16,7 @@ import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -80,7 +81,7 @@ public final class ImportCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Override
-    public Integer call() {
+    public Integer call() throws AccessDeniedException {
         if (Files.exists(file)) {
             throw wrongUsage(file + " exists");
         }
@@ -93,6 +94,8 @@ public final class ImportCommand implements Callable<Integer> {
             remarks.lines().forEach(this::progress);
             say(SnapshotSummary.of(state));
             return 0;
+        } catch (AccessDeniedException e) {
+            throw e; // Its message is only the path. All commands share the sentence for it.
         } catch (IOException | IllegalArgumentException e) {
             progress("grove: " + e.getMessage());
             return GroveCli.REFUSED;
