@@ -18,6 +18,11 @@ import io.grove.tree.SessionId;
 public record CommandEnvelope(
         SessionId sessionId, long attachEpoch, long writeNumber, long acknowledged, Caller caller, Command command) {
 
+    /** The same with another command. */
+    public CommandEnvelope with(Command other) {
+        return new CommandEnvelope(sessionId, attachEpoch, writeNumber, acknowledged, caller, other);
+    }
+
     /** A command of the ensemble itself. */
     public static CommandEnvelope ofEnsemble(Command command) {
         return ofEnsemble(Caller.ENSEMBLE, command);

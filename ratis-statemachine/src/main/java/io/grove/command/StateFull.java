@@ -34,15 +34,8 @@ public final class StateFull {
         String target = write.command().target();
         String refused = write.command().getClass().getSimpleName() + " "
                 + target.substring(0, Math.min(target.length(), TARGET_CHARS_MAX));
-        Command substitute =
-                new Command.Create(PREFIX + bytesMax, refused.getBytes(UTF_8), CreateMode.PERSISTENT, SessionId.NONE);
-        return new CommandEnvelope(
-                write.sessionId(),
-                write.attachEpoch(),
-                write.writeNumber(),
-                write.acknowledged(),
-                write.caller(),
-                substitute);
+        return write.with(
+                new Command.Create(PREFIX + bytesMax, refused.getBytes(UTF_8), CreateMode.PERSISTENT, SessionId.NONE));
     }
 
     /** The write that a command replaces; null if the command is no substitute. */

@@ -67,12 +67,12 @@ final class ProposalQueue {
         largeBytes += sign * queued.largeBytes();
     }
 
-    /** Removes the commands of the next entry: at least one, and as many as fit. */
+    /** Removes the commands of the next entry: at least one, and as many as fit with the paths that they imply. */
     List<Queued> take(int countMax, long bytesMax) {
         List<Queued> group = new ArrayList<>();
         long taken = 0;
         for (Queued next = queue.peek(); next != null; next = queue.peek()) {
-            taken += next.bytes();
+            taken += next.bytes() + ImpliedPaths.bytesMax(next.envelope().command());
             boolean isFull = group.size() >= countMax || taken > bytesMax;
             if (isFull && !group.isEmpty()) {
                 break;

@@ -69,10 +69,11 @@ final class StateGate {
         return proposed.whenComplete((done, failure) -> release(entry));
     }
 
-    private Entry admit(Batch batch) {
+    private Entry admit(Batch requested) {
         // The entries first: one that is released in between is then in the state.
         List<Entry> earlier = inFlight();
         MachineState state = current.get();
+        Batch batch = ImpliedPaths.limited(requested, state.tree(), limit.bytesMax());
         Entry entry = new Entry(batch);
         long bytesMax = state.footprint().bytes() + entry.growthMax;
         for (Entry other : earlier) {

@@ -50,6 +50,42 @@ class StateGateTest {
     }
 
     @Test
+    void treesWithTooManyBytesOfPathsAreNotDeletedAtOnce() {
+        String first = tree("a".repeat(4_000), 700);
+        String second = tree("b".repeat(4_000), 700);
+
+        assertThat(write(new Command.Multi(List.of(deleteTree(first), deleteTree(second)))))
+                .containsExactly("NOT_EMPTY");
+        assertThat(write(deleteTree(first), deleteTree(second))).containsExactly(DONE, DONE);
+        assertThat(write(deleteTree(tree("c".repeat(4_000), 1_400)))).containsExactly("NOT_EMPTY");
+        assertThat(write(deleteTree(tree("d", 1_400)))).containsExactly(DONE);
+    }
+
+    @Test
+    void writesThatImplyManyPathsShareNoEntry() {
+        ProposalQueue queue = new ProposalQueue(100, LIMIT);
+        String deep = "/" + "n".repeat(3_000) + "/n".repeat(300);
+        Stream.of(deleteTree("/a"), deleteTree("/b"), lock(deep, 0), lock(deep, 0), lock("/c/d", 0), lock("/c/e", 0))
+                .forEach(command -> queue.add(envelope(command), () -> {}));
+
+        assertThat(Stream.generate(() -> queue.take(100, 3 * LIMIT).size()).limit(4))
+                .containsExactly(1, 1, 1, 3);
+    }
+
+    private String tree(String name, int children) {
+        write(create("/" + name, 0));
+        assertThat(write(IntStream.range(0, children)
+                        .mapToObj(child -> create("/" + name + "/" + child, 0))
+                        .toArray(Command[]::new)))
+                .containsOnly(DONE);
+        return "/" + name;
+    }
+
+    private static Command.Operation deleteTree(String path) {
+        return new Command.DeleteTree(new ZnodePath(path), Expected.ANY, 10_000);
+    }
+
+    @Test
     void writesInFlightCount() {
         propose(create("/a", 400_000), create("/b", 400_000));
         propose(create("/c", 400_000), create("/d", 100_000));
