@@ -42,7 +42,7 @@ class AuditSurveyTest {
     void aLineStaysALineAndBeginsWithWhatWasAskedFor() {
         AuditRecord record = record("m1", 7, 700, "delete", false);
 
-        assertThat(new AuditText("/c").line(record))
+        assertThat(SafeText.line(new AuditText("/c").line(record)))
                 .isEqualTo("1970-01-01T00:00:00.700Z  7  digest:ann 10.0.0.7  delete  /c /a\\nb  OK");
         assertThat(AuditText.who(record("m1", 7, 700, "delete", true))).isEqualTo("the ensemble 10.0.0.7");
     }
