@@ -120,10 +120,10 @@ class FullStateTest {
         ZooKeeper client = new ZooKeeper("127.0.0.1:" + ensemble.zookeeperPort("m2"), 30_000, event -> {});
         try {
             assertThatThrownBy(() -> client.create("/zk", TOO_MUCH, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT))
-                    .isInstanceOf(KeeperException.QuotaExceededException.class);
+                    .isInstanceOf(KeeperException.BadArgumentsException.class);
             client.create("/zk", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             assertThatThrownBy(() -> client.multi(List.of(Op.check("/zk", 0), Op.setData("/zk", TOO_MUCH, -1))))
-                    .isInstanceOf(KeeperException.QuotaExceededException.class);
+                    .isInstanceOf(KeeperException.BadArgumentsException.class);
             client.delete("/zk", 0);
         } finally {
             client.close();

@@ -257,18 +257,19 @@ final class RequestIntake {
     }
 
     /**
-     * The reply in a form that this client knows. Where quotas only warn, there are clients that do not know the error
-     * of other quotas, and do not survive it.
+     * The reply in a form that this client knows. Old clients do not survive the error of quotas. So it is not sent
+     * where quotas only warn, nor for a full state, which needs no quota and can meet every client.
      */
     Reply understandable(RequestInProgress inProgress, Reply reply) {
         if (!(reply instanceof Refusal refusal) || refusal.reason() != RefusalReason.QUOTA_EXCEEDED) {
             return reply;
         }
-        if (!StateFull.isNamedBy(refusal.metadata())) {
+        boolean isOfQuota = !StateFull.isNamedBy(refusal.metadata());
+        if (isOfQuota) {
             String path = inProgress.paths().get(Math.max(0, refusal.failedOperation()));
             endpoint.connections().quotaRefused(topName(path));
         }
-        return isQuotaEnforced
+        return isQuotaEnforced && isOfQuota
                 ? refusal
                 : new Refusal(
                         RefusalReason.BAD_ARGUMENTS,
