@@ -96,6 +96,11 @@ public final class WireConnection implements AutoCloseable {
         }
     }
 
+    /** Sends the requests that wait in the buffer. */
+    public void flush() throws IOException {
+        out.flush();
+    }
+
     /** Waits for the next reply, or null if the server has closed the connection; events before it are kept. */
     public @Nullable Reply receive() {
         try {

@@ -253,8 +253,7 @@ public final class SessionOutbox {
 
     /** The next frame to send, or null when there is none; {@code drain} then runs again when one is added. */
     public synchronized @Nullable OutboundFrame poll() {
-        room.give(takenBytes);
-        takenBytes = 0;
+        releaseTaken();
         Place first = frames.peekFirst();
         OutboundFrame frame = first == null ? null : first.frame;
         if (first != null && frame != null) {
@@ -274,6 +273,12 @@ public final class SessionOutbox {
         }
         isWoken = false;
         return null;
+    }
+
+    /** Stops counting the last polled frame, because the transport has sent it or counts it itself. */
+    public synchronized void releaseTaken() {
+        room.give(takenBytes);
+        takenBytes = 0;
     }
 
     /** Drops all frames and accepts no more, because the stream is gone. */

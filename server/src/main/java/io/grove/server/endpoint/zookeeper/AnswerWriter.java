@@ -90,6 +90,9 @@ final class AnswerWriter {
             }
             send(frame);
         }
+        if (!writer.isReady() && !events.hasNext()) {
+            stream.outbox().releaseTaken(); // The writer counts large frames until they are sent.
+        }
         writer.flush();
     }
 

@@ -128,6 +128,10 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
         FollowUp.expect();
         try {
             readOn();
+            // The loop reads all its connections before its tasks, and their answers would fill the outboxes together.
+            if (stream.outbox().bytes() > Frames.LARGE_BYTES) {
+                drain();
+            }
         } finally {
             FollowUp.run();
         }

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.differential.WireConnection;
 import io.grove.server.testing.TestEnsemble;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.jute.Record;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Watcher.Event.EventType;
@@ -44,7 +46,12 @@ final class LargeAnswersTest {
 
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
-        ensemble = TestEnsemble.start(folder, 1, "--watch.history.changes.max=" + HISTORY, "--outbox.bytes.max=4MiB");
+        ensemble = TestEnsemble.start(
+                folder,
+                1,
+                "--watch.history.changes.max=" + HISTORY,
+                "--outbox.bytes.max=4MiB",
+                "--outboxes.bytes.max=24MiB");
     }
 
     @AfterAll
@@ -91,22 +98,44 @@ final class LargeAnswersTest {
         return new SetWatches2(seenZxid, List.of(), List.of(), List.of(), List.of(), List.of(path));
     }
 
+    /** The list of its children has 4.5 MB. */
+    private static GetChildrenRequest longList(WireConnection client, String parent) {
+        create(client, List.of(parent), CreateMode.PERSISTENT);
+        int count = 3_000;
+        List<String> paths =
+                children(parent, count).stream().map(path -> path + LONG_NAME).toList();
+        for (int i = 0; i < count; i += 600) {
+            create(client, paths.subList(i, i + 600), CreateMode.PERSISTENT);
+        }
+        return new GetChildrenRequest(parent, false);
+    }
+
     @Test
     void aLongListOfChildrenIsNoSlowReader() {
         try (WireConnection client = connect()) {
-            create(client, List.of("/list"), CreateMode.PERSISTENT);
-            int count = 3_000;
-            List<String> paths = children("/list", count).stream()
-                    .map(path -> path + LONG_NAME)
-                    .toList();
-            for (int i = 0; i < count; i += 600) {
-                create(client, paths.subList(i, i + 600), CreateMode.PERSISTENT);
-            }
-            client.send(OpCode.getChildren, new GetChildrenRequest("/list", false));
-            client.send(OpCode.getChildren, new GetChildrenRequest("/list", false));
+            GetChildrenRequest list = longList(client, "/list");
+            client.send(OpCode.getChildren, list);
+            client.send(OpCode.getChildren, list);
 
             assertThat(client.receive()).isNotNull();
             assertThat(client.receive()).isNotNull();
+        }
+    }
+
+    @Test
+    void answersThatAreBeingSentTakeNoRoomInTheOutboxes() throws IOException {
+        List<WireConnection> waiting = Stream.generate(this::connect).limit(6).toList();
+        try (WireConnection reading = connect()) {
+            GetChildrenRequest list = longList(reading, "/popular");
+            for (WireConnection client : waiting) {
+                client.send(OpCode.getChildren, list);
+                client.flush();
+                ask(reading, OpCode.getChildren, list);
+            }
+
+            assertThat(waiting).allMatch(client -> client.receive() != null);
+        } finally {
+            waiting.forEach(WireConnection::close);
         }
     }
 
