@@ -255,7 +255,7 @@ public final class Settings {
             "watches.bytes.max",
             64 << 10,
             "Estimated memory for the watches of all clients, about 300 bytes and the path for each; more are"
-                    + " refused with OVERLOADED. One client may use no more than is free."));
+                    + " refused with OVERLOADED. One client may use four fifths."));
     public static final Setting<Integer> READ_COST_MAX = ROWS.add(count(
             "read.cost.max",
             "100000000",

@@ -302,8 +302,8 @@ final class StreamWatches {
     }
 
     /**
-     * Checks whether the member has memory for another watch of a client, which may use no more than is free; returns
-     * null, or the refusal.
+     * Checks whether the member has memory for another watch of a client, which may use four times as much as is free;
+     * returns null, or the refusal.
      */
     static Reply.@Nullable Refusal checkMember(WatchTable watches, WatchSink sink, Watch watch, int watchesBytesMax) {
         long free = watchesBytesMax - watches.bytes();
@@ -313,7 +313,7 @@ final class StreamWatches {
                 : Reply.Refusal.overloaded(
                         Overload.WATCHES_BYTES,
                         "this member has room for " + free + " of " + watchesBytesMax
-                                + " bytes of watches, and no client may have more than is free: this client wants "
+                                + " bytes of watches, and keeps a reserve for small clients: this client wants "
                                 + wanted + Usage.NEIGHBOURS,
                         RETRY_AFTER_MS);
     }

@@ -22,6 +22,7 @@ public final class Usage {
     private static final int COUNTER_BITS = 10;
     private static final int GOLDEN_RATIO = 0x9E3779B9;
     private static final int NEIGHBOUR_PART = 8;
+    private static final int OWN_PART_FOR_MOST = 4;
 
     private static final int NEIGHBOUR_PART_IF_SMALL = 64;
 
@@ -48,9 +49,17 @@ public final class Usage {
      * @param free what is free in the pool
      */
     public boolean allows(Owner owner, long own, long more, long free) {
-        long wanted = own + more;
-        boolean isSmall = wanted <= Math.max(1, free / SMALL_PART);
-        return wanted + neighbours(owner, own) / (isSmall ? NEIGHBOUR_PART_IF_SMALL : NEIGHBOUR_PART) <= free;
+        return own + more + countedNeighbours(owner, own, more, free) <= free;
+    }
+
+    /** The same for a pool in which one connection gets four fifths, as one user does. */
+    public boolean allowsMost(Owner owner, long own, long more, long free) {
+        return own / OWN_PART_FOR_MOST + more + countedNeighbours(owner, own, more, free) <= free;
+    }
+
+    private long countedNeighbours(Owner owner, long own, long more, long free) {
+        boolean isSmall = own + more <= Math.max(1, free / SMALL_PART);
+        return neighbours(owner, own) / (isSmall ? NEIGHBOUR_PART_IF_SMALL : NEIGHBOUR_PART);
     }
 
     /** The same for a pool in which each item counts as a small connection: one user at one address gets 97 %. */

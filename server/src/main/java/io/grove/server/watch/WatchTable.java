@@ -131,7 +131,7 @@ public final class WatchTable {
     /** Whether a sink may add a watch at a path, if all watches together may have this size. */
     public boolean hasRoom(WatchSink sink, ZnodePath path, long bytesMax) {
         Holding held = holding(sink);
-        return usage.allows(held.owner(), held.bytes(), bytes(path), bytesMax - bytes());
+        return usage.allowsMost(held.owner(), held.bytes(), bytes(path), bytesMax - bytes());
     }
 
     private Holding holding(WatchSink sink) {

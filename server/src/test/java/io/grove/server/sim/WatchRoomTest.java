@@ -2,6 +2,8 @@ package io.grove.server.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grove.server.config.Settings;
+import io.grove.server.config.TestConfig;
 import io.grove.server.pipeline.OpenSessionParams;
 import io.grove.server.pipeline.Request;
 import io.grove.server.pipeline.SessionStream;
@@ -29,7 +31,7 @@ class WatchRoomTest {
         List<SessionStream> streams = new ArrayList<>();
         List<Reply> replies = new ArrayList<>();
         for (int client = 0; client < CLIENTS; client++) {
-            SessionStream stream = opened();
+            SessionStream stream = opened(member);
             streams.add(stream);
             for (int i = 1; i <= SimEnsemble.WATCHES_MAX; i++) {
                 replies.add(watch(stream, i, "/" + "x".repeat(4_000)));
@@ -43,11 +45,24 @@ class WatchRoomTest {
                         Reply.Refusal.class,
                         refusal -> assertThat(refusal.metadata())
                                 .containsEntry(Reply.Refusal.LIMITED_BY, "watches_bytes"));
-        assertThat(watch(opened(), 1, "/a")).isInstanceOf(Reply.WatchAdded.class);
+        assertThat(watch(opened(member), 1, "/a")).isInstanceOf(Reply.WatchAdded.class);
 
         streams.forEach(SessionStream::disconnected);
 
         assertThat(member.core().counts().watchesBytes()).isLessThan(1_000);
+    }
+
+    @Test
+    void oneClientGetsMoreThanHalfAndLeavesRoomForItsNeighbour() {
+        SimMember small = new SimMember(
+                new TestConfig().with(Settings.WATCHES_BYTES_MAX, 100_000).build());
+        SessionStream stream = opened(small);
+        for (int i = 1; i <= SimEnsemble.WATCHES_MAX; i++) {
+            watch(stream, i, "/" + "x".repeat(4_000));
+        }
+
+        assertThat(small.core().counts().watchesBytes()).isBetween(75_000L, 80_000L);
+        assertThat(watch(opened(small), 1, "/a")).isInstanceOf(Reply.WatchAdded.class);
     }
 
     private Reply watch(SessionStream stream, int id, String path) {
@@ -58,7 +73,7 @@ class WatchRoomTest {
         return ((OutboundFrame.Answered) stream.outbox().poll()).answer().reply();
     }
 
-    private SessionStream opened() {
+    private static SessionStream opened(SimMember member) {
         SessionStream stream =
                 member.core().pipeline().connect(Caller.ANONYMOUS, member.time(), () -> {}, AnswerEncoder.NONE);
         stream.open(new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "test"));
