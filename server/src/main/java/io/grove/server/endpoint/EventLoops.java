@@ -2,10 +2,15 @@ package io.grove.server.endpoint;
 
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.bootstrap.ServerBootstrap;
+import io.grpc.netty.shaded.io.netty.channel.AdaptiveRecvByteBufAllocator;
+import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.IoEventLoop;
 import io.grpc.netty.shaded.io.netty.channel.IoHandlerFactory;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.RecvByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.channel.ServerChannel;
+import io.grpc.netty.shaded.io.netty.channel.SingleThreadIoEventLoop;
 import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollIoHandler;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollServerSocketChannel;
@@ -13,6 +18,7 @@ import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
+import io.grpc.netty.shaded.io.netty.util.concurrent.RejectedExecutionHandlers;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -25,25 +31,49 @@ import java.util.concurrent.TimeUnit;
 public final class EventLoops implements AutoCloseable {
     private static final long CLOSE_MS = 500;
 
+    /** A thread reads its connections again after this time of other tasks. Netty would wait for a second. */
+    private static final long TASKS_MS = 5;
+
     private final EventLoopGroup accepting = group("grove-accept", 1);
     private final EventLoopGroup serving =
             group("grove-io", Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
 
     private static EventLoopGroup group(String name, int threads) {
         IoHandlerFactory handlers = Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
-        return new MultiThreadIoEventLoopGroup(threads, new DefaultThreadFactory(name, true), handlers);
+        return new MultiThreadIoEventLoopGroup(threads, new DefaultThreadFactory(name, true), handlers) {
+            @Override
+            protected IoEventLoop newChild(Executor executor, IoHandlerFactory factory, Object... unused) {
+                return new SingleThreadIoEventLoop(
+                        this, executor, factory, Integer.MAX_VALUE, RejectedExecutionHandlers.reject(), TASKS_MS);
+            }
+        };
+    }
+
+    /** Connections take turns after each buffer. They would reset this number if they got Netty's own class. */
+    private static final class OneBuffer implements RecvByteBufAllocator {
+        private final RecvByteBufAllocator buffers = new AdaptiveRecvByteBufAllocator().maxMessagesPerRead(1);
+
+        @Override
+        @SuppressWarnings("deprecation") // Netty's interface returns this type.
+        public Handle newHandle() {
+            return buffers.newHandle();
+        }
     }
 
     /** Makes a gRPC server use these threads. */
     public NettyServerBuilder serve(NettyServerBuilder builder) {
         return builder.bossEventLoopGroup(accepting)
                 .workerEventLoopGroup(serving)
-                .channelType(channelType());
+                .channelType(channelType())
+                .withChildOption(ChannelOption.RECVBUF_ALLOCATOR, new OneBuffer());
     }
 
     /** A server of any other protocol that uses these threads. */
     public ServerBootstrap server() {
-        return new ServerBootstrap().group(accepting, serving).channel(channelType());
+        return new ServerBootstrap()
+                .group(accepting, serving)
+                .channel(channelType())
+                .childOption(ChannelOption.RECVBUF_ALLOCATOR, new OneBuffer());
     }
 
     private static Class<? extends ServerChannel> channelType() {

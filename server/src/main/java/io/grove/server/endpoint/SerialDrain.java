@@ -26,15 +26,16 @@ public final class SerialDrain {
         }
     }
 
+    /** A further run is a new task, so that a busy stream does not keep the executor from others. */
     private void run() {
         int seen = requests.get();
-        while (seen != 0) {
-            try {
-                drain.run();
-            } catch (RuntimeException | Error e) {
-                LOG.error("event=defect what=drain", e);
-            }
-            seen = requests.addAndGet(-seen);
+        try {
+            drain.run();
+        } catch (RuntimeException | Error e) {
+            LOG.error("event=defect what=drain", e);
+        }
+        if (requests.addAndGet(-seen) != 0) {
+            executor.execute(this::run);
         }
     }
 }
