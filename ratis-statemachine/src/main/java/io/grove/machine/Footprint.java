@@ -57,9 +57,14 @@ public record Footprint(long lasting, long passing, long parents, long sessions,
 
     /** This footprint with a znode of this kind and size, or without it if the size is negative. */
     public Footprint plus(NodeKind kind, long bytes) {
-        return kind == NodeKind.EPHEMERAL || kind == NodeKind.CONTAINER
-                ? new Footprint(lasting, passing + bytes, parents, sessions, results)
-                : plusLasting(bytes);
+        return isLasting(kind)
+                ? plusLasting(bytes)
+                : new Footprint(lasting, passing + bytes, parents, sessions, results);
+    }
+
+    /** Whether znodes of this kind count as lasting. */
+    public static boolean isLasting(NodeKind kind) {
+        return kind != NodeKind.EPHEMERAL && kind != NodeKind.CONTAINER;
     }
 
     /** This footprint with this number of further znodes that have children. */

@@ -3,6 +3,7 @@ package io.grove.server.pipeline;
 import io.grove.command.Batch;
 import io.grove.command.CommandEnvelope;
 import io.grove.command.StateFull;
+import io.grove.machine.Applied;
 import io.grove.machine.CoordinationMachine;
 import io.grove.machine.HeapBytes;
 import io.grove.machine.MachineState;
@@ -115,8 +116,9 @@ final class StateGate {
         MachineState state = before;
         for (CommandEnvelope requested : batch.envelopes()) {
             CommandEnvelope envelope = requested;
-            MachineState next = next(state, batch, envelope);
-            if (mayBeRefused(envelope) && !limit.allows(state.footprint(), next.footprint())) {
+            Applied trial = CoordinationMachine.apply(state, batch.timeMs(), envelope);
+            MachineState next = trial.next();
+            if (mayBeRefused(envelope) && !limit.allows(state.footprint(), trial)) {
                 warn(state, batch.timeMs());
                 envelope = StateFull.insteadOf(requested, limit.bytesMax());
                 next = next(state, batch, envelope);

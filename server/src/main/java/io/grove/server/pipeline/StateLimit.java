@@ -1,6 +1,9 @@
 package io.grove.server.pipeline;
 
+import io.grove.command.Change;
+import io.grove.machine.Applied;
 import io.grove.machine.Footprint;
+import io.grove.machine.HeapBytes;
 import java.util.function.LongSupplier;
 
 /**
@@ -8,7 +11,8 @@ import java.util.function.LongSupplier;
  * grow at all. Remembered results, small ephemerals and containers, and sessions may use a reserve each, so that
  * clients can still connect, lock and delete. A part has room while the part alone is within its reserve, which holds
  * also for a state that is far above the limit, or while the whole state is within the limit and the reserves up to its
- * own. So writes take the state no further than five reserves beyond the limit. Thread-safe.
+ * own. So writes take the state no further than five reserves beyond the limit, apart from a few small results for each
+ * session. Thread-safe.
  */
 public final class StateLimit {
     /** A command that adds no more than this to the remembered results is never refused for it. */
@@ -37,18 +41,28 @@ public final class StateLimit {
         return Math.min(ownBytesMax, othersBytesMax.getAsLong());
     }
 
-    /** Whether a command may change the footprint in this way. */
-    boolean allows(Footprint before, Footprint after) {
+    /** Whether a command may have the outcome of its trial. */
+    boolean allows(Footprint before, Applied trial) {
+        Footprint after = trial.next().footprint();
         if (after.bytes() <= bytesMax()) {
             return true;
         }
         long znodeGrowth = after.znodes() - before.znodes();
-        long growth = after.bytes() - before.bytes();
-        long resultGrowth = Math.min(growth, after.results() - before.results());
+        // The results that the command acknowledges do not pay for its own, which could then grow with each write.
+        long resultGrowth = HeapBytes.ofRecorded(trial.result()) + Math.min(0, znodeGrowth);
         return after.lasting() <= before.lasting()
+                && !createsLasting(trial)
                 && (resultGrowth <= SMALL_RESULT_BYTES || hasRoomForResults(after))
                 && (znodeGrowth <= 0 || (znodeGrowth <= LOCK_BYTES_MAX && hasRoom(after, after.passing(), 2)))
                 && (after.sessions() <= before.sessions() || hasRoom(after, after.sessions(), 3));
+    }
+
+    /** Even in exchange for data: each such znode can keep a table of children alive, which is not lasting itself. */
+    private static boolean createsLasting(Applied trial) {
+        return trial.changes().stream()
+                .filter(Change.NodeCreated.class::isInstance)
+                .map(created -> trial.next().tree().find(created.path()))
+                .anyMatch(znode -> znode != null && Footprint.isLasting(znode.kind()));
     }
 
     /** Whether sessions may remember more results than they have to. */

@@ -155,6 +155,35 @@ class StateGateTest {
     }
 
     @Test
+    void aResultThatGrowsInSmallStepsIsLimited() {
+        pass(List.of(CommandEnvelope.ofEnsemble(create("/old", 2_000_000))));
+        applyAll();
+
+        for (int length = 900; length < 2 * RESERVE; length += 900) {
+            write(new Command.Delete(new ZnodePath("/" + "x".repeat(length)), Expected.ANY));
+            assertThat(state.footprint().results()).isLessThanOrEqualTo(RESERVE + 1_024);
+        }
+    }
+
+    @Test
+    void dataThatIsTradedForParentsIsLimited() {
+        pass(List.of(CommandEnvelope.ofEnsemble(create("/old", 2_000_000))));
+        IntStream.range(0, 90).forEach(i -> pass(List.of(CommandEnvelope.ofEnsemble(create("/old" + i, 10_000)))));
+        applyAll();
+        long before = state.footprint().znodes();
+
+        for (int i = 0; i < 90; i++) {
+            List<Command.Operation> trade = new ArrayList<>(List.of(set("/old" + i, 0)));
+            for (int depth = 1; depth <= 55; depth++) {
+                trade.add(create("/old" + i + "/a".repeat(depth), 0));
+            }
+            write(new Command.Multi(trade));
+        }
+
+        assertThat(state.footprint().znodes()).isLessThanOrEqualTo(before);
+    }
+
+    @Test
     void theSmallestLimitOfAnyMemberCounts() {
         limit.follow(() -> 100_000);
 
