@@ -7,6 +7,7 @@ import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
 import io.grove.server.config.Settings;
 import io.grove.server.metrics.Overload;
+import io.grove.server.read.Query;
 import io.grove.server.read.Viewer;
 import io.grove.server.security.Verdict;
 import io.grove.server.session.Answer;
@@ -16,6 +17,7 @@ import io.grove.server.session.Reply;
 import io.grove.server.session.SessionConnection;
 import io.grove.server.state.LocalState;
 import io.grove.tree.Caller;
+import io.grove.tree.Znode;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -42,6 +44,9 @@ final class StreamRequests {
     private static final long RETRY_AFTER_MS = 100;
     /** Most identities of a stream: they travel with each of its writes. */
     static final int IDENTITIES_MAX = 32;
+
+    /** Reads of no more data than this never wait for room in the outbox. */
+    private static final int SMALL_DATA_BYTES = 16 << 10;
 
     private static final String OVERTAKEN =
             "this member was brought up to date by a snapshot, which may show writes that came after the read";
@@ -124,9 +129,24 @@ final class StreamRequests {
         if (refusal != null) {
             return locked(() -> refuse(xid, refusal));
         }
+        if (numbering == Numbering.BY_MEMBER && request instanceof Request.Read read && lacksRoomForData(read)) {
+            return Reply.Refusal.overloaded(Overload.OUTBOX, "too much data waits for all clients", RETRY_AFTER_MS);
+        }
         return request instanceof Request.Read read && answeredLockFree(xid, read)
                 ? null
                 : locked(() -> readInOrder(xid, request));
+    }
+
+    /** A client of ZooKeeper would lose its connection with a full outbox, so its read of a large value waits. */
+    private boolean lacksRoomForData(Request.Read read) {
+        if (!connection.outbox().isCrowded() || !(read.query() instanceof Query.Get get)) {
+            return false;
+        }
+        Znode znode = state.current().tree().find(get.path());
+        byte[] data = znode == null ? null : znode.data();
+        return data != null
+                && data.length > SMALL_DATA_BYTES
+                && connection.outbox().shouldWait(data.length);
     }
 
     private Reply.@Nullable Refusal locked(Supplier<Optional<Reply.Refusal>> step) {

@@ -10,6 +10,8 @@ import io.grove.tree.Caller;
  * Thread-safe, without a lock.
  */
 public final class OutboxRoom {
+    private static final int SPARE_PART = 8;
+
     private final long bytesMax;
     private final Usage usage;
     private final Owner owner;
@@ -44,6 +46,16 @@ public final class OutboxRoom {
             return false;
         }
         return true;
+    }
+
+    /** Whether so much is taken that a frame may find no room. */
+    boolean isCrowded() {
+        return usage.total() > bytesMax / SPARE_PART;
+    }
+
+    /** Whether a frame would fit, and leave some room for those that other threads add meanwhile. */
+    boolean hasAmpleRoom(long own, long more) {
+        return usage.allows(owner, own, more, bytesMax - bytesMax / SPARE_PART - usage.total());
     }
 
     /** Reserves space for a stream's last frame, which is small and must always be sent. */

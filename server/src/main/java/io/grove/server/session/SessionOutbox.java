@@ -220,6 +220,19 @@ public final class SessionOutbox {
         bytes += size;
     }
 
+    /** Whether the outboxes of all clients hold so much that {@link #shouldWait} is worth asking. Needs no lock. */
+    public boolean isCrowded() {
+        return room.isCrowded();
+    }
+
+    /**
+     * Whether other clients leave too little room for a frame of this size. A client with a backlog of its own does not
+     * wait: it may have stopped reading, and a waiting request would keep its session alive.
+     */
+    public synchronized boolean shouldWait(long size) {
+        return bytes + takenBytes < size && !room.hasAmpleRoom(bytes, size);
+    }
+
     /** Reserves this space, if it is free. */
     private boolean hasRoom(long size) {
         return bytes + size <= limits.bytesMax() && room.take(bytes, size);

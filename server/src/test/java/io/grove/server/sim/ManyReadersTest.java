@@ -1,0 +1,61 @@
+package io.grove.server.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grove.server.config.Settings;
+import io.grove.server.config.TestConfig;
+import io.grove.server.pipeline.Consistency;
+import io.grove.server.pipeline.OpenSessionParams;
+import io.grove.server.pipeline.ReadOptions;
+import io.grove.server.pipeline.Request;
+import io.grove.server.pipeline.SessionStream;
+import io.grove.server.read.Query;
+import io.grove.server.session.AnswerEncoder;
+import io.grove.server.session.OutboundFrame;
+import io.grove.testing.States;
+import io.grove.tree.Caller;
+import io.grove.tree.ZnodePath;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Many clients of ZooKeeper read a large value at the same moment, as after a change of a configuration. */
+class ManyReadersTest {
+    private static final Request READ =
+            new Request.Read(new Query.Get(new ZnodePath("/large")), new ReadOptions(Consistency.STALE, 0));
+
+    private final SimMember member = new SimMember(
+            new TestConfig().with(Settings.OUTBOXES_BYTES_MAX, 40 << 20).build());
+
+    @Test
+    void theyWaitForRoomAndKeepTheirConnections() {
+        opened().submit(1, 1, new Request.Write(States.create("/large", new byte[1_000_000]), null));
+        List<SessionStream> waiting =
+                new ArrayList<>(Stream.generate(this::opened).limit(100).toList());
+
+        while (!waiting.isEmpty()) {
+            List<SessionStream> taken = waiting.stream()
+                    .filter(stream -> stream.submit(1, 0, READ) == null)
+                    .toList();
+            member.time().advance(20);
+
+            assertThat(taken).hasSizeGreaterThanOrEqualTo(Math.min(10, waiting.size()));
+            for (SessionStream stream : taken) {
+                assertThat(stream.outbox().poll()).isInstanceOf(OutboundFrame.Answered.class);
+                assertThat(stream.outbox().poll()).isNull();
+            }
+            waiting.removeAll(taken);
+        }
+    }
+
+    private SessionStream opened() {
+        SessionStream stream = member.core()
+                .pipeline()
+                .connectUnnumbered(Caller.ANONYMOUS, member.time(), () -> {}, AnswerEncoder.NONE);
+        stream.open(new OpenSessionParams(30_000, "test"));
+        member.time().advance(50);
+        assertThat(stream.outbox().poll()).isInstanceOf(OutboundFrame.Opened.class);
+        return stream;
+    }
+}
