@@ -39,8 +39,7 @@ final class StreamReads {
     }
 
     /** The answer from this root, or null when it will be added to the outbox later. */
-    @Nullable
-    Answer answer(long xid, MachineState root, Request.Read read, Viewer viewer) {
+    @Nullable Answer answer(long xid, MachineState root, Request.Read read, Viewer viewer) {
         AimedRead aimed = parts.reads().aim(root, read, viewer, connection.owner());
         if (!parts.costlyReads().isCostly(aimed)) {
             return watches.read(aimed, read);

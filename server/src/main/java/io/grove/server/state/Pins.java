@@ -110,8 +110,7 @@ final class Pins {
     }
 
     /** The pinned state at a zxid, or null. */
-    @Nullable
-    MachineState at(long zxid) {
+    @Nullable MachineState at(long zxid) {
         Pin pin = find(zxid);
         return pin == null ? null : pin.state();
     }

@@ -95,8 +95,7 @@ final class RequestBytes {
     }
 
     /** The message, if it is light enough for an event loop and has no fault; otherwise {@link #checked} decides. */
-    @Nullable
-    Checked ifLight() {
+    @Nullable Checked ifLight() {
         int most = isCompressed() ? LIGHT_COMPRESSED_BYTES_MAX : LIGHT_BYTES_MAX;
         try {
             byte[] plain = bytes.length > most ? bytes : inflated(most);
