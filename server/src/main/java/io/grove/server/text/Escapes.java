@@ -26,7 +26,7 @@ public final class Escapes {
         StringBuilder escaped = null;
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
-            boolean isKept = isHarmless(c) || kept.indexOf(c) >= 0;
+            boolean isKept = (c >= ' ' && c <= '~') || isHarmless(c) || kept.indexOf(c) >= 0;
             if (!isKept && escaped == null) {
                 escaped = new StringBuilder(text.length() + 32).append(text, 0, i);
             }
