@@ -21,6 +21,7 @@ public final class StateLimit {
     /** A lock with its containers is not larger. */
     private static final long LOCK_BYTES_MAX = 16 << 10;
 
+    private static final int UNACKNOWLEDGED_MAX_WHEN_FULL = 8;
     private static final int RESERVES_IN_LIMIT = 20;
     private static final long RESERVE_BYTES_MIN = 256 << 10;
 
@@ -65,8 +66,19 @@ public final class StateLimit {
                 .anyMatch(znode -> znode != null && Footprint.isLasting(znode.kind()));
     }
 
+    /**
+     * The number of writes that a session may have without an acknowledgement. Even a refused write leaves a result, so
+     * very many sessions with a few each would fill the heap.
+     */
+    long unacknowledgedMax(Footprint footprint) {
+        if (hasRoomForResults(footprint)) {
+            return Long.MAX_VALUE;
+        }
+        return footprint.results() > bytesMax() / 2 ? 1 : UNACKNOWLEDGED_MAX_WHEN_FULL;
+    }
+
     /** Whether sessions may remember more results than they have to. */
-    boolean hasRoomForResults(Footprint footprint) {
+    private boolean hasRoomForResults(Footprint footprint) {
         return hasRoom(footprint, footprint.results(), 1);
     }
 

@@ -11,9 +11,6 @@ record WriteRoom(int writesInFlightMax, StateLimit stateLimit) {
     /** A client that acknowledges with each frame leaves no more results than twice its writes in flight. */
     private static final int UNACKNOWLEDGED_FACTOR = 4;
 
-    /** The limit while the state has no room for results. Even a refused write leaves one. */
-    private static final int UNACKNOWLEDGED_MAX_WHEN_FULL = 8;
-
     private static final long RETRY_AFTER_MS = 100;
 
     /** Returns null, or why the lane has no room for the write with this number. */
@@ -24,11 +21,11 @@ record WriteRoom(int writesInFlightMax, StateLimit stateLimit) {
                     "the stream has " + lane.writes() + " writes in flight, as many as it may",
                     RETRY_AFTER_MS);
         }
-        if (writeNumber - lane.acknowledged() > UNACKNOWLEDGED_MAX_WHEN_FULL
-                && !stateLimit.hasRoomForResults(state.footprint())) {
+        long unacknowledgedMax = stateLimit.unacknowledgedMax(state.footprint());
+        if (writeNumber - lane.acknowledged() > unacknowledgedMax) {
             return Reply.Refusal.overloaded(
                     Overload.UNACKNOWLEDGED,
-                    "the state is beyond state.bytes.max, so a session may have only " + UNACKNOWLEDGED_MAX_WHEN_FULL
+                    "the state is beyond state.bytes.max, so a session may have only " + unacknowledgedMax
                             + " writes whose answers it has not acknowledged",
                     RETRY_AFTER_MS);
         }

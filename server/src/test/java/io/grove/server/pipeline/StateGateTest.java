@@ -9,6 +9,7 @@ import io.grove.command.Expected;
 import io.grove.command.Result;
 import io.grove.machine.Applied;
 import io.grove.machine.CoordinationMachine;
+import io.grove.machine.Footprint;
 import io.grove.machine.HeapBytes;
 import io.grove.machine.MachineState;
 import io.grove.server.session.Reply;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -83,6 +85,13 @@ class StateGateTest {
 
     private static Command.Operation deleteTree(String path) {
         return new Command.DeleteTree(new ZnodePath(path), Expected.ANY, 10_000);
+    }
+
+    @Test
+    void sessionsMayLeaveFewerResultsTheMoreThereAre() {
+        assertThat(LongStream.of(RESERVE, RESERVE + 1, LIMIT / 2, LIMIT / 2 + 1)
+                        .map(results -> limit.unacknowledgedMax(new Footprint(LIMIT, 0, 0, 0, results))))
+                .containsExactly(Long.MAX_VALUE, 8L, 8L, 1L);
     }
 
     @Test
