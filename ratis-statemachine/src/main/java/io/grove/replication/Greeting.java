@@ -80,6 +80,15 @@ public record Greeting(Identity sender, Optional<Receiver> receiver) {
             }
             values.put(parts[0], value);
         }
+        try {
+            return of(values);
+        } catch (NumberFormatException e) {
+            // Its message is empty if a part of a UUID is missing.
+            throw new IllegalArgumentException("a number or an id is malformed", e);
+        }
+    }
+
+    private static Greeting of(Map<String, String> values) {
         Identity sender = new Identity(
                 value(values, "cluster"),
                 UUID.fromString(value(values, "group")),

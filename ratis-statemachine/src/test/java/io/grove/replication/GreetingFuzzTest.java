@@ -15,6 +15,7 @@ class GreetingFuzzTest {
                         sender.greeting().encode(),
                         sender.greeting(new MemberId("m2")).encode(),
                         "",
+                        "cluster=a&group=0--0-0-0",
                         "cluster=%0A")
                 .map(text -> text.getBytes(StandardCharsets.UTF_8));
     }
