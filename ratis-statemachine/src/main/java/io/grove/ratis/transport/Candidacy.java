@@ -86,7 +86,7 @@ public final class Candidacy {
 
     /**
      * Whether this member should win rather than a candidate with the same log. That holds against the voter that
-     * leaves, which would revert its own removal. Whoever would vote for that voter also votes for this member.
+     * leaves, which would revert its own removal. Each member that would vote for it also votes for this one.
      */
     boolean comesBefore(RaftPeerId candidate) {
         return mayStand() && isLeaving(division.getRaftConf(), candidate);

@@ -30,7 +30,7 @@ class Http1ConnectionTest {
     private static final String WITH_CHUNKS =
             HEAD + "Transfer-Encoding: chunked\r\n\r\n1\r\nb\r\n3\r\nody\r\n0\r\n\r\n";
 
-    /** A connection whose service answers at once, and whose client takes answers only when it is told to. */
+    /** A connection whose service answers at once, and whose client takes answers only when the test allows. */
     private static final class Connection extends ChannelOutboundHandlerAdapter implements HttpService {
         final EmbeddedChannel channel = new EmbeddedChannel();
         final Queue<ChannelPromise> unread = new ArrayDeque<>();
