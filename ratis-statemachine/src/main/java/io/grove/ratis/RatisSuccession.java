@@ -7,6 +7,7 @@ import io.grove.replication.MemberId;
 import io.grove.replication.Succession;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.Proxy;
 import java.net.Socket;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -68,7 +69,7 @@ final class RatisSuccession implements Succession {
     }
 
     private static boolean refuses(String address) {
-        try (Socket socket = new Socket()) {
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
             socket.connect(HostPort.parse(address).firstAddress(), CONNECT_MS);
             return false;
         } catch (ConnectException e) {

@@ -4,6 +4,7 @@ import io.grove.client.MemberAddress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
@@ -95,7 +96,7 @@ final class Reachability {
 
     private static void probe(MemberAddress member, InetAddress[] addresses) {
         for (InetAddress address : addresses) {
-            try (Socket socket = new Socket()) {
+            try (Socket socket = new Socket(Proxy.NO_PROXY)) {
                 socket.connect(new InetSocketAddress(address, member.port()), (int) PROBE_LIMIT.toMillis());
                 return;
             } catch (SocketTimeoutException e) {

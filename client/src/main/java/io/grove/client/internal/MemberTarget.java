@@ -6,10 +6,8 @@ import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.util.NetUtil;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.SocketAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.UnknownHostException;
@@ -17,15 +15,19 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 
-/** Directs a channel to a member: by a proxy, or by {@link HostLookup} in the order of {@link AddressTurns}. */
+/** Directs a channel to a member: by {@link HostLookup} in the order of {@link AddressTurns}. */
 final class MemberTarget {
     private static final HostLookup LOOKUP = new HostLookup(InetAddress::getAllByName, HostsFile.ofProcess());
 
     private MemberTarget() {}
 
-    /** A connection to be set up further. */
-    @SuppressWarnings("deprecation") // Its successor is a registry that the whole process shares.
+    /** A connection to be set up further. It uses no proxy: those of the Java VM are meant for the web. */
     static NettyChannelBuilder connectionTo(MemberAddress member, AddressTurns turns) {
+        return target(member, turns).proxyDetector(address -> null);
+    }
+
+    @SuppressWarnings("deprecation") // Its successor is a registry that the whole process shares.
+    private static NettyChannelBuilder target(MemberAddress member, AddressTurns turns) {
         if (NetUtil.isValidIpV4Address(member.host())) {
             // There is nothing to look up, so gRPC need not wake another thread for it.
             return NettyChannelBuilder.forAddress(member.host(), member.port()).offloadExecutor(Runnable::run);
@@ -49,13 +51,7 @@ final class MemberTarget {
     }
 
     private static List<EquivalentAddressGroup> find(MemberAddress member, AddressTurns turns, NameResolver.Args args)
-            throws IOException, InterruptedException {
-        SocketAddress proxied = fitsUri(member)
-                ? args.getProxyDetector().proxyFor(InetSocketAddress.createUnresolved(member.host(), member.port()))
-                : null;
-        if (proxied != null) {
-            return List.of(new EquivalentAddressGroup(proxied));
-        }
+            throws UnknownHostException, InterruptedException {
         Executor threads = Objects.requireNonNull(args.getOffloadExecutor(), "channels have one");
         List<InetAddress> found = LOOKUP.find(member.host(), ThreadLoop.clockNanos(), threads);
         if (found.isEmpty()) {

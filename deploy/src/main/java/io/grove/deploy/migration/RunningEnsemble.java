@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.Socket;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
@@ -78,7 +79,7 @@ final class RunningEnsemble {
         IOException problem = new IOException("no server leads there. Name the first port of each server.N, 2888 by"
                 + " convention; a server that stands alone has none: import a copy of its dataDir");
         for (InetSocketAddress server : servers) {
-            try (Socket socket = new Socket()) {
+            try (Socket socket = new Socket(Proxy.NO_PROXY)) {
                 if (server.isUnresolved()) {
                     throw new UnknownHostException(server.getHostString());
                 }

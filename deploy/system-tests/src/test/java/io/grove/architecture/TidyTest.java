@@ -41,6 +41,7 @@ class TidyTest {
             new Ban("\\bSystem\\.(currentTimeMillis|nanoTime)\\b", OWN_CLOCK, "io.grove.server.time.Ticker"),
             new Ban("\\b(Instant\\.now|Clock\\.system\\w+)\\(", OWN_CLOCK, "io.grove.server.time.Ticker"),
             new Ban("\\bnew (Timer|Date)\\(", NOWHERE, "io.grove.server.time.Scheduler, java.time"),
+            new Ban("\\bnew Socket\\(\\)", "(?!.*/src/main/).*", "new Socket(Proxy.NO_PROXY)"),
             new Ban("\\.printStackTrace\\(", NOWHERE, "log the exception as SLF4J's last argument"),
             new Ban("@[\\w.]*Disabled\\b", NOWHERE, "fix the test or delete it"),
             new Ban("\\borg\\.junit\\.jupiter\\.api\\.Assertions\\b", NOWHERE, "AssertJ"));

@@ -8,6 +8,7 @@ import io.grove.replication.Member;
 import io.grove.replication.MemberId;
 import io.grove.replication.Membership;
 import java.io.IOException;
+import java.net.Proxy;
 import java.net.Socket;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -151,7 +152,7 @@ public final class Remembrance {
     }
 
     private static boolean accepts(String address) {
-        try (Socket socket = new Socket()) {
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
             socket.connect(HostPort.parse(address).firstAddress(), CONNECT_MS);
             return true;
         } catch (IOException e) {

@@ -5,7 +5,6 @@ import io.grpc.NameResolver;
 import io.grpc.NameResolverProvider;
 import io.grpc.Status;
 import io.grpc.StatusOr;
-import java.io.IOException;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.util.List;
@@ -28,9 +27,9 @@ public final class HostResolver extends NameResolver {
         /**
          * The addresses in the order in which they are tried.
          *
-         * @throws IOException {@link UnknownHostException} if there is none; another one if the proxy cannot be used
+         * @throws UnknownHostException if there is none
          */
-        List<EquivalentAddressGroup> find(Args args) throws IOException, InterruptedException;
+        List<EquivalentAddressGroup> find(Args args) throws UnknownHostException, InterruptedException;
     }
 
     private final Provider target;
@@ -86,8 +85,6 @@ public final class HostResolver extends NameResolver {
             return StatusOr.fromValue(target.lookup.find(args));
         } catch (UnknownHostException e) {
             return unavailable("is not known");
-        } catch (IOException e) {
-            return unavailable("has a proxy that can't be used: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return unavailable("was not looked up");
