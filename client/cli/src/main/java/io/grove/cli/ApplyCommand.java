@@ -1,7 +1,6 @@
 package io.grove.cli;
 
 import io.grove.cli.file.SavedText;
-import io.grove.cli.subtree.Commits;
 import io.grove.cli.subtree.Description;
 import io.grove.cli.subtree.Plan;
 import io.grove.client.Acl;
@@ -10,6 +9,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code grove apply}: brings a part of the tree into the state that a file describes. */
@@ -49,6 +49,9 @@ final class ApplyCommand extends ClientCommand {
     @Option(names = "--in-parts", description = "Commits changes that are too large for one step piece by piece.")
     private boolean isInParts;
 
+    @Mixin
+    private final WritingOptions writing = new WritingOptions();
+
     @Override
     int run(GroveClient client) throws Exception {
         Description wanted;
@@ -61,7 +64,7 @@ final class ApplyCommand extends ClientCommand {
         }
         Plan plan = Plan.of(wanted, client.blocking(), isPruning, acl);
         if (!isDryRun && !plan.operations().isEmpty()) {
-            Commits.run(client.blocking(), plan.operations(), isInParts);
+            writing.writing(client, isInParts, output()).run(plan.operations());
         }
         ChangeText.print(plan.changes(), output());
         if (isDryRun) {

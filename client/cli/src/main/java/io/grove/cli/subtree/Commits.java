@@ -7,6 +7,8 @@ import io.grove.client.GroveException.Reason;
 import io.grove.client.Operation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
 
 /** Commits many operations: at once, or in parts if they are too many for one commit and the user agrees. */
 public final class Commits {
@@ -14,6 +16,12 @@ public final class Commits {
     private static final int OPERATIONS_MAX = 1_000;
 
     private static final int BYTES_MAX = 512 << 10;
+
+    /** The end of the message for operations that are too large for one commit. */
+    static final String IN_PARTS = "; --in-parts commits it piece by piece";
+
+    /** A path that no znode has, in practice. */
+    private static final String ABSENT = "/" + UUID.randomUUID();
 
     private Commits() {}
 
@@ -26,9 +34,7 @@ public final class Commits {
             if (e.reason() != Reason.TOO_LARGE) {
                 throw e;
             }
-            if (!isInParts) {
-                throw with(e, "; --in-parts commits it piece by piece");
-            }
+            requireParts(e, isInParts);
         }
         int done = 0;
         long zxid = 0;
@@ -50,6 +56,28 @@ public final class Commits {
             return grove.commit(operations).zxid();
         } catch (GroveException e) {
             throw explained(e);
+        }
+    }
+
+    /** Throws what a commit of the operations would throw, and changes nothing: a last condition fails. */
+    static void rehearse(BlockingGrove grove, List<Operation> operations, boolean isInParts)
+            throws InterruptedException {
+        List<Operation> failing = new ArrayList<>(operations);
+        failing.add(Operation.check(ABSENT));
+        try {
+            atOnce(grove, failing);
+        } catch (GroveException e) {
+            if (e.reason() == Reason.TOO_LARGE) {
+                requireParts(e, isInParts);
+            } else if (!e.path().equals(Optional.of(ABSENT))) {
+                throw e;
+            }
+        }
+    }
+
+    private static void requireParts(GroveException tooLarge, boolean isInParts) {
+        if (!isInParts) {
+            throw with(tooLarge, IN_PARTS);
         }
     }
 
@@ -80,7 +108,7 @@ public final class Commits {
         };
     }
 
-    private static GroveException with(GroveException failure, String addition) {
+    static GroveException with(GroveException failure, String addition) {
         return new GroveException(failure.reason(), failure.getMessage() + addition, Facts.of(failure.metadata()));
     }
 }

@@ -1,0 +1,158 @@
+package io.grove.cli.subtree;
+
+import io.grove.client.BlockingGrove;
+import io.grove.client.BlockingReader;
+import io.grove.client.CreateOptions;
+import io.grove.client.DeleteOptions;
+import io.grove.client.GroveException;
+import io.grove.client.GroveException.Facts;
+import io.grove.client.GroveException.Reason;
+import io.grove.client.Operation;
+import io.grove.client.ReadOptions;
+import io.grove.client.Stat;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Advances the counters from which parents number their sequential children. A counter is the number of children that
+ * were ever created, and no operation sets it. So a number is skipped by creating and deleting a child in one commit.
+ *
+ * @param skips for each parent, how many numbers it skips
+ */
+record Counters(Map<String, Long> skips) {
+    /** The name of the child that is created and deleted. */
+    static final String CHILD = "/.grove-skip";
+
+    /** Ten digits as the ensemble appends them. Times in seconds and long ids do not begin with zeros. */
+    private static final Pattern NUMBERED = Pattern.compile("(?:(?<![0-9])0[0-9]{9}|0000[0-9]{6})$");
+
+    private static final int SKIPS_AT_ONCE = 500;
+    private static final int PATH_CHARACTERS_AT_ONCE = 50_000;
+    private static final long SKIPS_PER_REMARK = 100_000;
+
+    /** The next number of a parent: its cversion counts creations and deletions. */
+    static long of(Stat parent) {
+        return (parent.cversion() + parent.numChildren()) / 2;
+    }
+
+    /** For each parent of new znodes whose names end with a sequence number, the number after the highest. */
+    static Map<String, Long> afterNames(List<Operation> operations) {
+        Map<String, Long> counters = new LinkedHashMap<>();
+        for (Operation operation : operations) {
+            Matcher number = NUMBERED.matcher(operation.path());
+            if (operation instanceof Operation.Create && number.find()) {
+                counters.merge(Subtree.parent(operation.path()), Long.parseLong(number.group()) + 1, Math::max);
+            }
+        }
+        return counters;
+    }
+
+    /** What has to be skipped besides the operations, so that parents have at least these counters. */
+    static Counters toReach(Map<String, Long> wanted, List<Operation> operations, BlockingReader reader)
+            throws InterruptedException {
+        Set<String> created = new HashSet<>();
+        Map<String, Long> children = new HashMap<>();
+        for (Operation operation : operations) {
+            if (operation instanceof Operation.Create) {
+                created.add(operation.path());
+                children.merge(Subtree.parent(operation.path()), 1L, Long::sum);
+            }
+        }
+        Map<String, Long> skips = new LinkedHashMap<>();
+        for (Map.Entry<String, Long> counter : wanted.entrySet()) {
+            String parent = counter.getKey();
+            long missing = counter.getValue() - children.getOrDefault(parent, 0L);
+            if (missing > 0 && !created.contains(parent)) {
+                missing -= reader.exists(parent, ReadOptions.linearizable())
+                        .stat()
+                        .map(Counters::of)
+                        .orElse(0L);
+            }
+            if (missing > 0) {
+                skips.put(parent, missing);
+            }
+        }
+        return new Counters(skips);
+    }
+
+    /** The counters that the limit allows, the cheapest first. The others are refused, or reported if so requested. */
+    Counters within(Writing.Limits limits, Consumer<String> incomplete) {
+        Map<String, Long> allowed = new LinkedHashMap<>();
+        long left = limits.skipsMax();
+        for (Map.Entry<String, Long> skip :
+                skips.entrySet().stream().sorted(Map.Entry.comparingByValue()).toList()) {
+            if (skip.getValue() <= left) {
+                left -= skip.getValue();
+                allowed.put(skip.getKey(), skip.getValue());
+            } else if (limits.mayRestart()) {
+                incomplete.accept("the sequence numbers below " + skip.getKey() + " restart: new children can sort"
+                        + " before older ones, or fail with NODE_EXISTS");
+            } else {
+                throw new GroveException(
+                        Reason.TOO_LARGE,
+                        "to continue its sequence numbers, " + skip.getKey() + " has to skip " + skip.getValue()
+                                + " of them, each with a write to the log; nothing was changed. --skip-max " + total()
+                                + " allows that; --restart-numbers is for a parent whose numbers do not matter",
+                        Facts.ofPath(skip.getKey()));
+            }
+        }
+        return new Counters(allowed);
+    }
+
+    long total() {
+        return skips.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** The operations with at most this many skips of each parent, before its children if it is new. */
+    List<Operation> among(List<Operation> operations, long skipsMax) {
+        Map<String, Long> left = new LinkedHashMap<>(skips);
+        List<Operation> all = new ArrayList<>();
+        for (Operation operation : operations) {
+            all.add(operation);
+            Long count = operation instanceof Operation.Create ? left.remove(operation.path()) : null;
+            if (count != null) {
+                all.addAll(skipping(operation.path(), Math.min(count, skipsMax)));
+            }
+        }
+        left.forEach((parent, count) -> all.addAll(skipping(parent, Math.min(count, skipsMax))));
+        return all;
+    }
+
+    /** Skips the numbers in commits of their own. The parents exist. */
+    void advance(BlockingGrove grove, Consumer<String> progress) throws InterruptedException {
+        long total = total();
+        long done = 0;
+        for (Map.Entry<String, Long> skip : skips.entrySet()) {
+            int pathLength = skip.getKey().length() + CHILD.length();
+            long atOnce = Math.max(1, Math.min(SKIPS_AT_ONCE, PATH_CHARACTERS_AT_ONCE / pathLength));
+            for (long left = skip.getValue(); left > 0; left -= atOnce) {
+                long count = Math.min(left, atOnce);
+                grove.commit(skipping(skip.getKey(), count));
+                if ((done + count) / SKIPS_PER_REMARK > done / SKIPS_PER_REMARK) {
+                    progress.accept("skipped " + (done + count) + " of " + total + " sequence numbers");
+                }
+                done += count;
+            }
+        }
+    }
+
+    private static List<Operation> skipping(String parent, long count) {
+        String child = Subtree.join(parent, CHILD);
+        List<Operation> pair = List.of(
+                Operation.create(child, null, CreateOptions.persistent()),
+                Operation.delete(child, DeleteOptions.any()));
+        List<Operation> operations = new ArrayList<>();
+        for (long i = 0; i < count; i++) {
+            operations.addAll(pair);
+        }
+        return operations;
+    }
+}

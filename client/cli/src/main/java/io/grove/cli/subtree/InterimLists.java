@@ -1,0 +1,109 @@
+package io.grove.cli.subtree;
+
+import io.grove.client.Acl;
+import io.grove.client.AclEntry;
+import io.grove.client.AclOptions;
+import io.grove.client.BlockingGrove;
+import io.grove.client.GroveException;
+import io.grove.client.GroveException.Facts;
+import io.grove.client.GroveException.Reason;
+import io.grove.client.Identity;
+import io.grove.client.Operation;
+import io.grove.client.Permission;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Lets a caller fill new parents whose access control lists forbid that. A commit cannot set a list, so such a parent
+ * is created with an interim list and gets its final one afterwards. An interim list is the final one, then a mark,
+ * then an entry for the caller. By the mark, a later command finds what an interrupted one has left.
+ *
+ * @param operations the operations, with interim lists where they are needed
+ * @param finalLists the lists to set after the operations, by path
+ */
+record InterimLists(List<Operation> operations, Map<String, Acl> finalLists) {
+    /** Allows nothing. */
+    private static final AclEntry MARK = new AclEntry(new Identity("x509", "CN=unfinished-copy"), Set.of());
+
+    private static final Set<Permission> TO_FILL = EnumSet.of(Permission.CREATE, Permission.DELETE, Permission.ADMIN);
+
+    /**
+     * Finds the parents that need an interim list.
+     *
+     * @param marked znodes that get one in any case
+     */
+    static InterimLists of(List<Operation> operations, Caller caller, Set<String> marked) {
+        Map<String, Set<Permission>> needed = new HashMap<>();
+        for (Operation operation : operations) {
+            if (operation instanceof Operation.Create || operation instanceof Operation.Delete) {
+                needed.computeIfAbsent(Subtree.parent(operation.path()), path -> EnumSet.noneOf(Permission.class))
+                        .add(operation instanceof Operation.Create ? Permission.CREATE : Permission.DELETE);
+            }
+        }
+        InterimLists lists = new InterimLists(new ArrayList<>(), new LinkedHashMap<>());
+        for (Operation operation : operations) {
+            String path = operation.path();
+            if (operation instanceof Operation.Create create
+                    && (marked.contains(path) || !caller.may(needed.getOrDefault(path, Set.of()), listOf(create)))) {
+                lists.add(create, caller);
+            } else {
+                lists.operations.add(operation);
+            }
+        }
+        return lists;
+    }
+
+    static Acl listOf(Operation.Create create) {
+        return create.options().acl().orElseGet(Acl::open);
+    }
+
+    private void add(Operation.Create create, Caller caller) {
+        Acl list = listOf(create);
+        byte[] data = create.data();
+        if (data != null && data.length > 0 && caller.proven().isEmpty() && !Caller.isReadWithoutProof(list)) {
+            throw new GroveException(
+                    Reason.NO_AUTH,
+                    "to create the children of " + create.path() + " without credentials, its data would have to be"
+                            + " open to others for a moment: give --auth or --auth-file; nothing was changed",
+                    Facts.ofPath(create.path()));
+        }
+        finalLists.put(create.path(), list);
+        operations.add(Operation.create(create.path(), data, create.options().withAcl(interim(list, caller))));
+    }
+
+    /** The interim list for a final one. */
+    static Acl interim(Acl list, Caller caller) {
+        List<AclEntry> entries = new ArrayList<>(list.entries());
+        entries.add(MARK);
+        if (!caller.may(TO_FILL, list)) {
+            entries.add(new AclEntry(caller.narrowest(list), TO_FILL));
+        }
+        return new Acl(entries);
+    }
+
+    /** The final list for an interim one; empty for any other list. */
+    static Optional<Acl> finalOf(Acl list) {
+        int mark = list.entries().indexOf(MARK);
+        return mark < 1 ? Optional.empty() : Optional.of(new Acl(list.entries().subList(0, mark)));
+    }
+
+    /** Sets lists, the first one last: as long as the top of a copy has its mark, the copy is unfinished. */
+    static void set(BlockingGrove grove, Map<String, Acl> lists) throws InterruptedException {
+        List<Map.Entry<String, Acl>> entries = List.copyOf(lists.entrySet());
+        for (int i = entries.size() - 1; i >= 0; i--) {
+            try {
+                grove.setAcl(entries.get(i).getKey(), entries.get(i).getValue(), AclOptions.any());
+            } catch (GroveException e) {
+                if (e.reason() != Reason.NO_NODE) {
+                    throw e;
+                }
+            }
+        }
+    }
+}

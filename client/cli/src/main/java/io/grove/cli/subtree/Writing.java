@@ -1,0 +1,179 @@
+package io.grove.cli.subtree;
+
+import io.grove.client.Acl;
+import io.grove.client.BlockingGrove;
+import io.grove.client.CreateMode;
+import io.grove.client.CreateOptions;
+import io.grove.client.CreateParents;
+import io.grove.client.GroveException;
+import io.grove.client.GroveException.Reason;
+import io.grove.client.IfExists;
+import io.grove.client.Operation;
+import io.grove.client.Permission;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Writes a part of the tree, in one commit if possible. Two things need more steps: parents whose lists forbid their
+ * children ({@link InterimLists}), and parents that have to skip many sequence numbers ({@link Counters}). These
+ * parents are then created first; the rest still takes effect at once.
+ *
+ * @param progress receives remarks during a long step
+ * @param incomplete receives what the result lacks
+ */
+public record Writing(BlockingGrove grove, Limits limits, Consumer<String> progress, Consumer<String> incomplete) {
+    /** Up to this number, skips are part of the one commit. */
+    private static final long SKIPS_IN_THE_COMMIT_MAX = 1_000;
+
+    /**
+     * What the user allows.
+     *
+     * @param isInParts whether operations that are too large for one commit are committed piece by piece
+     * @param skipsMax how many sequence numbers may be skipped in all
+     * @param mayRestart whether counters beyond that are left as they are, instead of a refusal
+     */
+    public record Limits(boolean isInParts, long skipsMax, boolean mayRestart) {}
+
+    /** Commits operations, and returns the zxid. Parents continue after the sequence numbers of their new children. */
+    public long run(List<Operation> operations) throws InterruptedException {
+        return run(operations, Counters.afterNames(operations), Optional.empty());
+    }
+
+    /**
+     * The same with given counters.
+     *
+     * @param top a new znode that has the mark of an interim list until all steps are done
+     */
+    long run(List<Operation> given, Map<String, Long> wanted, Optional<String> top) throws InterruptedException {
+        Caller caller = new Caller(grove.whoAmI());
+        List<Operation> operations = withAncestors(given, caller, top.isPresent());
+        Counters counters = Counters.toReach(wanted, operations, grove).within(limits, incomplete);
+        Set<String> marked = top.map(Set::of).orElse(Set.of());
+        if (counters.total() <= SKIPS_IN_THE_COMMIT_MAX) {
+            List<Operation> all = counters.among(operations, SKIPS_IN_THE_COMMIT_MAX);
+            InterimLists lists = InterimLists.of(all, caller, Set.of());
+            lists = lists.finalLists().isEmpty() ? lists : InterimLists.of(all, caller, marked);
+            try {
+                long zxid = all.isEmpty() ? 0 : Commits.atOnce(grove, lists.operations());
+                finish(lists, top);
+                return zxid;
+            } catch (GroveException e) {
+                if (e.reason() != Reason.TOO_LARGE) {
+                    throw e;
+                }
+            }
+        }
+        InterimLists lists = InterimLists.of(counters.among(operations, 1), caller, marked);
+        return inSteps(lists, counters, top);
+    }
+
+    private long inSteps(InterimLists lists, Counters counters, Optional<String> top) throws InterruptedException {
+        Commits.rehearse(grove, lists.operations(), limits.isInParts());
+        List<Operation> operations = lists.operations().stream()
+                .filter(operation -> !isSkip(operation, counters))
+                .toList();
+        Set<String> early = early(operations, counters);
+        List<Operation> first = new ArrayList<>();
+        List<Operation> rest = new ArrayList<>();
+        for (Operation operation : operations) {
+            if (operation instanceof Operation.Create create && early.contains(create.path())) {
+                first.add(operation);
+                // The rest of a copy may delete the originals.
+                top.ifPresent(path -> rest.add(Operation.check(create.path(), 0)));
+            } else {
+                rest.add(operation);
+            }
+        }
+        try {
+            long zxid = first.isEmpty() ? 0 : Commits.run(grove, first, true);
+            counters.advance(grove, progress);
+            zxid = rest.isEmpty() ? zxid : Commits.run(grove, rest, limits.isInParts());
+            finish(lists, top);
+            return zxid;
+        } catch (GroveException e) {
+            throw Commits.with(e, "; " + top.orElse("the change") + " is unfinished: the same command continues it");
+        }
+    }
+
+    private static boolean isSkip(Operation operation, Counters counters) {
+        return operation.path().endsWith(Counters.CHILD)
+                && counters.skips().containsKey(Subtree.parent(operation.path()));
+    }
+
+    /** The parents that skip, and their ancestors. One that the ensemble would delete while empty gets a child. */
+    private static Set<String> early(List<Operation> operations, Counters counters) {
+        Set<String> early = new HashSet<>();
+        for (String parent : counters.skips().keySet()) {
+            for (String path = parent; !path.isEmpty(); path = Subtree.parent(path)) {
+                early.add(path);
+            }
+        }
+        Set<String> endangered = new HashSet<>();
+        for (Operation operation : operations) {
+            if (operation instanceof Operation.Create create) {
+                if (endangered.remove(Subtree.parent(create.path()))) {
+                    early.add(create.path());
+                }
+                if (early.contains(create.path()) && create.options().mode() != CreateMode.PERSISTENT) {
+                    endangered.add(create.path());
+                }
+            }
+        }
+        return early;
+    }
+
+    private void finish(InterimLists lists, Optional<String> top) throws InterruptedException {
+        Map<String, Acl> topFirst = new LinkedHashMap<>();
+        top.ifPresent(path ->
+                topFirst.compute(path, (same, none) -> lists.finalLists().get(path)));
+        topFirst.putAll(lists.finalLists());
+        InterimLists.set(grove, topFirst);
+    }
+
+    /** Names the missing ancestors, which would otherwise keep an interim list or refuse their own child. */
+    private List<Operation> withAncestors(List<Operation> operations, Caller caller, boolean mayMark)
+            throws InterruptedException {
+        Set<String> known = new HashSet<>(Set.of("", "/"));
+        List<Operation> all = new ArrayList<>();
+        for (Operation operation : operations) {
+            if (operation instanceof Operation.Create create) {
+                Acl list = InterimLists.listOf(create);
+                if (create.options().createParents() == CreateParents.PERSISTENT
+                        && (mayMark || !list.equals(Acl.open()))) {
+                    int place = all.size();
+                    CreateOptions options = CreateOptions.persistent()
+                            .withAcl(list)
+                            .ifExists(
+                                    caller.may(Set.of(Permission.CREATE, Permission.READ), list)
+                                            ? IfExists.KEEP
+                                            : IfExists.FAIL);
+                    for (String path = Subtree.parent(create.path());
+                            known.add(path) && !exists(path);
+                            path = Subtree.parent(path)) {
+                        all.add(place, Operation.create(path, null, options));
+                    }
+                }
+                known.add(create.path());
+            }
+            all.add(operation);
+        }
+        return all;
+    }
+
+    private boolean exists(String path) throws InterruptedException {
+        try {
+            return grove.exists(path);
+        } catch (GroveException e) {
+            if (e.reason() != Reason.NO_AUTH) {
+                throw e;
+            }
+            return true;
+        }
+    }
+}
