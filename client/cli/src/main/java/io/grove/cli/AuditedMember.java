@@ -27,15 +27,6 @@ final class AuditedMember implements AutoCloseable {
         this.admin = admin;
     }
 
-    GroveAdmin admin() {
-        return admin;
-    }
-
-    /** Its id; empty until it has answered. */
-    String id() {
-        return id;
-    }
-
     /** For what it records after its last answer; empty if it has not answered yet. */
     String newestToken() {
         return newestToken;

@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
 
 /** A command that talks to an ensemble. Filled by picocli. */
 abstract class ConnectedCommand implements Callable<Integer> {
-    static final Duration SURVEY_LIMIT = Duration.ofSeconds(1);
+    private static final Duration SURVEY_LIMIT = Duration.ofSeconds(1);
 
     @Spec
     @SuppressWarnings("NullAway.Init") // Picocli sets it before it calls.
@@ -50,8 +50,7 @@ abstract class ConnectedCommand implements Callable<Integer> {
     final GroveException explained(GroveException failure) {
         return switch (failure.reason()) {
             case REQUEST_TIMEOUT, NO_LEADER, OUTCOME_UNKNOWN -> {
-                EnsembleSurvey survey =
-                        EnsembleSurvey.of(connection().clientConfig().withRequestTimeout(SURVEY_LIMIT));
+                EnsembleSurvey survey = quickSurvey();
                 Reason reason = failure.reason() == Reason.REQUEST_TIMEOUT
                                 && !survey.answers().isEmpty()
                         ? Reason.NO_LEADER
@@ -62,6 +61,13 @@ abstract class ConnectedCommand implements Callable<Integer> {
             }
             default -> failure;
         };
+    }
+
+    /** The state of the ensemble, as far as its members answer at once. */
+    final EnsembleSurvey quickSurvey() {
+        return EnsembleSurvey.of(
+                connection().clientConfig().withRequestTimeout(SURVEY_LIMIT),
+                connection().hasServers());
     }
 
     /** A usage error that picocli cannot detect. */

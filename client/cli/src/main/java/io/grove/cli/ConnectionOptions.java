@@ -182,6 +182,11 @@ public final class ConnectionOptions {
         return wanted == null ? MemberAddress.parseList(DEFAULT_SERVERS) : wanted;
     }
 
+    /** Whether a flag, a variable or a context names the members. */
+    boolean hasServers() {
+        return orVariable(servers, "GROVE_SERVERS", MemberAddress::parseList) != null;
+    }
+
     /** Time limit of one operation. */
     public Duration timeout() {
         return timeout;
@@ -193,7 +198,8 @@ public final class ConnectionOptions {
     }
 
     /** The given limit of waiting, null without one. */
-    @Nullable Duration waitingLimit() {
+    @Nullable
+    Duration waitingLimit() {
         return waiting;
     }
 

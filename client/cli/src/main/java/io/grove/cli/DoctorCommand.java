@@ -13,16 +13,15 @@ import picocli.CommandLine.Command;
         name = "doctor",
         mixinStandardHelpOptions = true,
         description = {
-            "Asks every given member, and prints what is wrong and the next command to type. The conditions are those",
-            "of the alerts for Prometheus, and the names lead to the sections of docs/operate/runbook.md.",
+            "Asks all members, as 'grove status' does, and prints what is wrong and the next command to type. The",
+            "conditions are those of the alerts for Prometheus; the names are sections of docs/operate/runbook.md.",
             "If members run different versions, a note on standard error names them; it changes no exit code.",
             "Exit codes: 0 nothing is wrong; 3 nothing can be written, or no member answers; 5 something else is wrong."
         })
-final class DoctorCommand extends ConnectedCommand {
+final class DoctorCommand extends SurveyCommand {
 
     @Override
-    public Integer call() {
-        EnsembleSurvey survey = EnsembleSurvey.of(connection().clientConfig());
+    int judge(EnsembleSurvey survey) {
         List<Finding> findings = new ArrayList<>();
         for (Finding finding : survey.diagnosis().findings()) {
             if (finding.severity() == Severity.NOTE) {
@@ -35,7 +34,7 @@ final class DoctorCommand extends ConnectedCommand {
         }
         if (findings.isEmpty()) {
             output().remark("grove: nothing is wrong with "
-                    + Texts.count(survey.answers().size(), "member"));
+                    + Texts.count(survey.members().size(), "member"));
             return 0;
         }
         return findings.get(0).severity() == Severity.OUTAGE ? GroveCli.NO_CONNECTION : GroveCli.DEGRADED;

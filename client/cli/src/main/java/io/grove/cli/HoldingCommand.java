@@ -9,7 +9,6 @@ import io.grove.cli.program.SignalRelay;
 import io.grove.client.ClientConfig;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
-import io.grove.client.internal.EnsembleSurvey;
 import io.grove.client.recipe.Naming;
 import java.time.Duration;
 import java.util.List;
@@ -157,8 +156,7 @@ abstract class HoldingCommand extends ConnectedCommand {
     }
 
     private Optional<String> outage() {
-        return EnsembleSurvey.of(connection().clientConfig().withRequestTimeout(SURVEY_LIMIT))
-                .outage();
+        return quickSurvey().outage();
     }
 
     /** The exit code when nothing is held: another client may hold it, or no majority can say so. */

@@ -1,8 +1,8 @@
 package io.grove.cli;
 
-import io.grove.client.MemberAddress;
 import io.grove.client.MemberStatus;
 import io.grove.client.internal.EnsembleSurvey;
+import io.grove.client.internal.EnsembleSurvey.Entry;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -13,15 +13,15 @@ import picocli.CommandLine.Command;
         name = "status",
         mixinStandardHelpOptions = true,
         description = {
-            "Asks every given member for its state. Members at the same zxid must have the same digest.",
+            "Asks all members for their state; one address is enough to find them. Members at the same zxid must have",
+            "the same digest. A member that can't be asked from here is 'connected' if it answers the leader.",
             "Exit codes: 0 all of them answer, agree and know a leader; 3 none answers, or there is no majority or no",
             "leader; 5 the ensemble works, but one of them does not answer, differs, or belongs to another ensemble."
         })
-final class StatusCommand extends ConnectedCommand {
+final class StatusCommand extends SurveyCommand {
 
     @Override
-    public Integer call() {
-        EnsembleSurvey survey = EnsembleSurvey.of(connection().clientConfig());
+    int judge(EnsembleSurvey survey) {
         print(survey);
         Optional<String> outage = survey.outage();
         Optional<String> defect = survey.defect();
@@ -46,15 +46,16 @@ final class StatusCommand extends ConnectedCommand {
                         "VERSION",
                         "LEVEL",
                         "COMMIT");
-        for (MemberAddress address : connection().servers()) {
-            MemberStatus status = survey.answers().get(address);
+        for (Entry member : survey.members()) {
             listing.add(
-                    fields(address, Optional.ofNullable(status)),
-                    address,
-                    status == null ? unreachable(address) : cells(address, status));
+                    fields(member),
+                    member.address(),
+                    member.status()
+                            .map(status -> cells(member.address(), status))
+                            .orElseGet(() -> unasked(member)));
         }
         listing.end();
-        survey.answers().values().forEach(this::remarkOpenPorts);
+        survey.answers().forEach(this::remarkOpenPorts);
     }
 
     /** The ports that other machines can reach. */
@@ -69,11 +70,13 @@ final class StatusCommand extends ConnectedCommand {
         }
     }
 
-    private static Object[] unreachable(MemberAddress address) {
-        return new Object[] {"?", address, "unreachable", "-", "-", "-", "-", "-", "-", "-", "-", "-"};
+    private static Object[] unasked(Entry member) {
+        String id = member.id().isEmpty() ? "?" : member.id();
+        String role = member.lag().isPresent() ? "connected" : "unreachable";
+        return new Object[] {id, member.address(), role, "-", "-", "-", "-", "-", "-", "-", "-", "-"};
     }
 
-    private static Object[] cells(MemberAddress address, MemberStatus status) {
+    private static Object[] cells(String address, MemberStatus status) {
         return new Object[] {
             status.id(),
             address,
@@ -100,37 +103,42 @@ final class StatusCommand extends ConnectedCommand {
                 : String.valueOf(state.featureLevel());
     }
 
-    private static JsonLine fields(MemberAddress address, Optional<MemberStatus> answer) {
-        JsonLine line = new JsonLine().put("address", address.toString()).put("reachable", answer.isPresent());
-        answer.ifPresent(status -> line.put("cluster", status.cluster())
-                .put("ensemble", status.ensemble())
-                .put("member", status.id())
-                .put("role", role(status))
-                .put("leader", status.raft().leader())
-                .put("term", status.raft().term())
-                .put("zxid", status.state().zxid())
-                .put("digest", status.state().digest())
-                .put("committed_index", status.raft().committedIndex())
-                .put("applied_index", status.raft().appliedIndex())
-                .put("znodes", status.state().znodes())
-                .put("sessions", status.state().sessions())
-                .put("connections", status.state().connections())
-                .put("watches", status.state().watches())
-                .put("not_ready", status.notReady())
-                .put(
-                        "open_ports",
-                        status.openPorts().stream()
-                                .map(port -> new JsonLine()
-                                        .put("name", port.name())
-                                        .put("port", port.port())
-                                        .put("protection", port.protection()))
-                                .toList())
-                .put("cpu_time_ms", status.usage().cpuTime().toMillis())
-                .put("uptime_ms", status.usage().uptime().toMillis())
-                .put("version", status.version())
-                .put("commit", status.commit())
-                .put("feature_level", status.state().featureLevel())
-                .put("known_feature_level", status.state().knownFeatureLevel()));
+    private static JsonLine fields(Entry member) {
+        JsonLine line = new JsonLine().put("address", member.address());
+        if (member.status().isEmpty() && !member.id().isEmpty()) {
+            line.put("member", member.id()).put("answers_leader", member.lag().isPresent());
+        }
+        line.put("reachable", member.status().isPresent());
+        member.status()
+                .ifPresent(status -> line.put("cluster", status.cluster())
+                        .put("ensemble", status.ensemble())
+                        .put("member", status.id())
+                        .put("role", role(status))
+                        .put("leader", status.raft().leader())
+                        .put("term", status.raft().term())
+                        .put("zxid", status.state().zxid())
+                        .put("digest", status.state().digest())
+                        .put("committed_index", status.raft().committedIndex())
+                        .put("applied_index", status.raft().appliedIndex())
+                        .put("znodes", status.state().znodes())
+                        .put("sessions", status.state().sessions())
+                        .put("connections", status.state().connections())
+                        .put("watches", status.state().watches())
+                        .put("not_ready", status.notReady())
+                        .put(
+                                "open_ports",
+                                status.openPorts().stream()
+                                        .map(port -> new JsonLine()
+                                                .put("name", port.name())
+                                                .put("port", port.port())
+                                                .put("protection", port.protection()))
+                                        .toList())
+                        .put("cpu_time_ms", status.usage().cpuTime().toMillis())
+                        .put("uptime_ms", status.usage().uptime().toMillis())
+                        .put("version", status.version())
+                        .put("commit", status.commit())
+                        .put("feature_level", status.state().featureLevel())
+                        .put("known_feature_level", status.state().knownFeatureLevel()));
         return line;
     }
 

@@ -9,6 +9,7 @@ import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
 import io.grove.client.MemberAddress;
 import io.grove.client.MemberLoad;
+import io.grove.client.internal.MemberRoutes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         description = {
             "Prints the clients, paths and operations with most requests, over the last one or two minutes at all",
-            "given members. In a terminal it prints them again every two seconds, until Ctrl-C.",
+            "members. In a terminal it prints them again every two seconds, until Ctrl-C.",
             "Exit code 5: the requests of a member are missing, because it does not answer.",
             "For administrators: needs ADMIN on /zookeeper."
         })
@@ -44,6 +45,8 @@ final class TopCommand extends ConnectedCommand {
     /** The members that did not answer the last question. */
     private final List<MemberAddress> silent = new ArrayList<>();
 
+    private List<String> problems = List.of();
+
     @Override
     public Integer call() throws InterruptedException {
         if (limit < 1) {
@@ -55,9 +58,11 @@ final class TopCommand extends ConnectedCommand {
             // The others are shown although one does not answer.
             Duration given = config.requestTimeout();
             Duration patience = given.compareTo(ANSWER_MAX) < 0 ? given : ANSWER_MAX;
-            for (MemberAddress member : config.members()) {
-                members.put(
-                        member, Grove.admin(config.withMembers(List.of(member)).withRequestTimeout(patience)));
+            ClientConfig each = config.withRequestTimeout(patience).withLearnMembers(false);
+            MemberRoutes routes = MemberRoutes.of(each);
+            problems = routes.problems();
+            for (MemberAddress member : routes.addresses()) {
+                members.put(member, Grove.admin(each.withMembers(List.of(member))));
             }
             boolean isRepeated = !isOnce && output().format() == OutputFormat.TEXT && Terminals.isOutput();
             LoadSummary load = ask(members);
@@ -68,7 +73,7 @@ final class TopCommand extends ConnectedCommand {
                 output().clear();
                 print(load);
             }
-            return silent.isEmpty() ? 0 : GroveCli.DEGRADED;
+            return silent.isEmpty() && problems.isEmpty() ? 0 : GroveCli.DEGRADED;
         } finally {
             members.values().forEach(GroveAdmin::close);
         }
@@ -89,7 +94,7 @@ final class TopCommand extends ConnectedCommand {
                     throw e;
                 }
                 failures.add(failure);
-                if (failure.reason() != Reason.REQUEST_TIMEOUT) {
+                if (failure.reason() != Reason.REQUEST_TIMEOUT && failure.reason() != Reason.TLS_FAILED) {
                     throw failure.rethrown();
                 }
                 silent.add(address);
@@ -112,6 +117,7 @@ final class TopCommand extends ConnectedCommand {
         print(load, "CLIENT", MemberLoad::clients);
         print(load, "PATH", MemberLoad::paths);
         print(load, "OPERATION", MemberLoad::operations);
+        problems.forEach(output()::incomplete);
         silent.forEach(address -> output().incomplete(address + " does not answer, so its requests are missing"));
     }
 

@@ -221,7 +221,7 @@ class GroveCliTest {
         assertThat(err()).matches("""
                     grove: open ports of m1: peer 9091, admin 9290 \\(read-only\\)
                     grove: open ports of m2: peer 9091, admin 9290 \\(read-only\\)
-                    grove: 127\\.0\\.0\\.1:\\d+ does not answer
+                    grove: m3 \\(127\\.0\\.0\\.1:\\d+\\) does not answer
                     """);
 
         assertThat(out().replaceAll("127\\.0\\.0\\.1:\\d+", "ADDRESS").replaceAll(" +", " "))
@@ -229,7 +229,7 @@ class GroveCliTest {
                     MEMBER ADDRESS ROLE TERM ZXID DIGEST ZNODES SESSIONS STREAMS VERSION LEVEL COMMIT
                     m1 ADDRESS leader 1 (\\d+) ([0-9a-f]{16}) 4 0 0 fake - -
                     m2 ADDRESS follower 1 \\1 \\2 4 0 0 fake - -
-                    \\? ADDRESS unreachable - - - - - - - - -
+                    m3 ADDRESS unreachable - - - - - - - - -
                     """);
         assertThat(run("status", "--json")).isEqualTo(5);
         assertThat(err()).isEmpty();

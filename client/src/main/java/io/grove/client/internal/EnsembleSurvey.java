@@ -1,70 +1,120 @@
 package io.grove.client.internal;
 
 import io.grove.api.internal.health.Diagnosis;
+import io.grove.api.internal.health.Diagnosis.Follower;
 import io.grove.api.internal.health.Finding;
 import io.grove.api.v1.GetStatusResponse;
+import io.grove.api.v1.Member;
+import io.grove.api.v1.Role;
 import io.grove.client.ClientConfig;
-import io.grove.client.GroveException;
-import io.grove.client.GroveException.Reason;
 import io.grove.client.MemberAddress;
 import io.grove.client.MemberStatus;
+import io.grpc.ManagedChannel;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
- * The states of all members, requested at once, for the command line.
+ * The states of all members of the member list, for the command line. The configured addresses only lead to the list.
  *
- * @param answers states of the members that answered
+ * @param members all members, first those at configured addresses; without a member list, all of these addresses
+ * @param needless addresses that the user has given, that do not answer, and that the list has for no missing member
  * @param diagnosis what follows from the answers and from those that are missing
  */
-public record EnsembleSurvey(Map<MemberAddress, MemberStatus> answers, Diagnosis diagnosis) {
-    private record Answer(GetStatusResponse response, MemberStatus status) {
-        Answer(GetStatusResponse response) {
-            this(response, ResponseMapping.status(response));
+public record EnsembleSurvey(List<Entry> members, List<MemberAddress> needless, Diagnosis diagnosis) {
+    /**
+     * One member.
+     *
+     * @param id its id; empty if it is not known
+     * @param address where it was asked
+     * @param status its answer
+     * @param lag the log entries that it is behind, if it gave no answer but answers the leader
+     * @param obstacle why it gave no answer
+     */
+    public record Entry(String id, String address, Optional<MemberStatus> status, Optional<Long> lag, String obstacle) {
+        /** Id and address, for a sentence. */
+        public String name() {
+            return id.isEmpty() ? address : id + " (" + address + ")";
         }
     }
 
-    /** Asks these members, each with the request timeout as its limit. */
-    public static EnsembleSurvey of(ClientConfig config) {
+    /**
+     * Asks the members, each with the request timeout as its limit.
+     *
+     * @param isGiven whether the user has chosen the addresses. Default addresses are a guess, so their silence is no
+     *     defect in itself
+     */
+    public static EnsembleSurvey of(ClientConfig config, boolean isGiven) {
         Channels channels = new Channels(config.tls());
-        List<GrpcMemberClient> clients = config.members().stream()
-                .distinct()
-                .map(member -> new GrpcMemberClient(member, config.requestTimeout(), channels, Connections.callbacks()))
-                .toList();
+        MemberRoll roll = new MemberRoll(config, channels);
+        List<Entry> entries = new ArrayList<>();
+        Map<String, GetStatusResponse> answers = new LinkedHashMap<>();
+        roll.answers().forEach((address, answer) -> {
+            answers.put(address.toString(), answer);
+            Optional<MemberStatus> status = Optional.of(ResponseMapping.status(answer));
+            entries.add(new Entry(MemberRoll.id(answer), address.toString(), status, Optional.empty(), ""));
+        });
+        List<String> silent = new ArrayList<>();
+        List<Follower> followers = new ArrayList<>();
+        Map<String, Long> lags = leaderContacts(roll, channels, config);
+        for (Member member : roll.missing()) {
+            Entry entry = missing(member, roll, lags);
+            entries.add(entry);
+            entry.lag().ifPresent(lag -> followers.add(new Follower(entry.id(), entry.name(), lag)));
+            // The user expects to reach a member at an address that both the user and the list have for it.
+            if (entry.lag().isEmpty()
+                    || (isGiven && roll.silentAddressOf(member).isPresent())) {
+                silent.add(entry.name());
+            }
+        }
+        List<MemberAddress> others = isGiven || answers.isEmpty() ? roll.silentOthers() : List.of();
+        for (MemberAddress address : roll.hasList() ? List.<MemberAddress>of() : others) {
+            entries.add(new Entry("", address.toString(), Optional.empty(), Optional.empty(), ""));
+            silent.add(address.toString());
+        }
+        List<String> order = config.members().stream().map(String::valueOf).toList();
+        entries.sort(Comparator.comparingInt(
+                entry -> order.contains(entry.address()) ? order.indexOf(entry.address()) : order.size()));
+        return new EnsembleSurvey(
+                List.copyOf(entries),
+                roll.hasList() ? others : List.of(),
+                new Diagnosis(answers, silent, followers, roll.tlsFailure()));
+    }
+
+    private static Entry missing(Member member, MemberRoll roll, Map<String, Long> lags) {
+        return new Entry(
+                member.getId(),
+                roll.silentAddressOf(member).map(String::valueOf).orElse(member.getClientAddress()),
+                Optional.empty(),
+                Optional.ofNullable(lags.get(member.getId())),
+                roll.obstacle(member));
+    }
+
+    private static Map<String, Long> leaderContacts(MemberRoll roll, Channels channels, ClientConfig config) {
+        Set<String> ids = roll.missing().stream().map(Member::getId).collect(Collectors.toSet());
+        Optional<MemberAddress> informed = roll.answers().entrySet().stream()
+                .filter(answer -> !answer.getValue().getLeader().isEmpty())
+                .max(Comparator.comparing(answer -> answer.getValue().getRole() == Role.ROLE_LEADER))
+                .map(Map.Entry::getKey);
+        if (ids.isEmpty() || informed.isEmpty()) {
+            return Map.of();
+        }
+        ManagedChannel channel = channels.to(informed.get());
         try {
-            // Ask all members before waiting for the first answer.
-            Map<MemberAddress, CompletableFuture<Answer>> asked = new LinkedHashMap<>();
-            clients.forEach(client -> asked.put(client.address(), client.status(Answer::new)));
-            return await(asked);
+            return LeaderContacts.among(ids, channel, config.requestTimeout());
         } finally {
-            clients.forEach(GrpcMemberClient::close);
+            channel.shutdownNow();
         }
     }
 
-    private static EnsembleSurvey await(Map<MemberAddress, CompletableFuture<Answer>> asked) {
-        Map<MemberAddress, MemberStatus> answers = new LinkedHashMap<>();
-        Map<String, GetStatusResponse> responses = new LinkedHashMap<>();
-        List<String> silent = new ArrayList<>();
-        List<String> tlsFailures = new ArrayList<>();
-        asked.forEach((member, future) -> {
-            try {
-                Answer answer = future.join();
-                answers.put(member, answer.status());
-                responses.put(member.toString(), answer.response());
-            } catch (CompletionException e) {
-                silent.add(member.toString());
-                if (e.getCause() instanceof GroveException failure && failure.reason() == Reason.TLS_FAILED) {
-                    tlsFailures.add(failure.getMessage());
-                }
-            }
-        });
-        return new EnsembleSurvey(
-                answers, new Diagnosis(responses, silent, tlsFailures.stream().findFirst()));
+    /** The states of the members that answered. */
+    public List<MemberStatus> answers() {
+        return members.stream().flatMap(member -> member.status().stream()).toList();
     }
 
     /** Why the ensemble is unavailable, according to these answers; empty when it is available. */

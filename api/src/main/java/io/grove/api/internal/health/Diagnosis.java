@@ -4,6 +4,7 @@ import io.grove.api.internal.health.Finding.Next;
 import io.grove.api.internal.health.Finding.Severity;
 import io.grove.api.v1.GetStatusResponse;
 import io.grove.api.v1.Member;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -22,33 +23,79 @@ import java.util.stream.Stream;
 public final class Diagnosis {
     private static final Next MEMBERS = Next.grove("members list");
 
+    /** A member that is more log entries behind the leader than this is catching up, or stuck. */
+    private static final long LAG_MAX = 10_000;
+
+    /** What tells ensembles apart. */
+    private static final List<Function<GetStatusResponse, String>> IDENTITY = List.of(
+            status -> status.getHeader().getCluster(), GetStatusResponse::getGroup, GetStatusResponse::getEnsemble);
+
+    /**
+     * A member that could not be asked, but answers the leader.
+     *
+     * @param id its id
+     * @param name its name in findings
+     * @param lag the number of log entries that it is behind
+     */
+    public record Follower(String id, String name, long lag) {}
+
     private final Map<String, GetStatusResponse> answers;
     private final List<String> silent;
+    private final List<Follower> followers;
     private final Optional<String> tlsFailure;
 
-    /** The voters and the number of all members, according to the member that has applied most. */
+    /** The voters, according to the member that has applied most. */
     private final List<String> voters;
 
-    private final int memberCount;
+    /** Judges these answers, without a report of the leader. */
+    public Diagnosis(Map<String, GetStatusResponse> answers, List<String> silent, Optional<String> tlsFailure) {
+        this(answers, silent, List.of(), tlsFailure);
+    }
 
     /**
      * Judges these answers.
      *
      * @param answers the answers by the address of their member, in the order in which findings name them
      * @param silent the names of the members that did not answer
+     * @param followers the members that only the leader reaches
      * @param tlsFailure why no secure connection to a member was possible, if this is the case
      */
-    public Diagnosis(Map<String, GetStatusResponse> answers, List<String> silent, Optional<String> tlsFailure) {
+    public Diagnosis(
+            Map<String, GetStatusResponse> answers,
+            List<String> silent,
+            List<Follower> followers,
+            Optional<String> tlsFailure) {
         this.answers = new LinkedHashMap<>(answers);
         this.silent = List.copyOf(silent);
+        this.followers = List.copyOf(followers);
         this.tlsFailure = tlsFailure;
-        List<Member> members = answers.values().stream()
-                .filter(status -> status.getMembersCount() > 0)
+        List<Member> members = memberList(answers.values());
+        voters = members.stream().filter(Member::getVoter).map(Member::getId).toList();
+    }
+
+    /** The list of the member that has applied most; empty if none has one, or the answers are of several ensembles. */
+    public static List<Member> memberList(Collection<GetStatusResponse> answers) {
+        return answers.stream()
+                .filter(status -> status.getMembersCount() > 0 && ensembles(answers) < 2)
                 .max(Comparator.comparingLong(GetStatusResponse::getAppliedIndex))
                 .map(GetStatusResponse::getMembersList)
                 .orElse(List.of());
-        voters = members.stream().filter(Member::getVoter).map(Member::getId).toList();
-        memberCount = members.size();
+    }
+
+    /** Whether these members belong to different ensembles. */
+    public static boolean areStrangers(GetStatusResponse one, GetStatusResponse other) {
+        return ensembles(List.of(one, other)) > 1;
+    }
+
+    private static long ensembles(Collection<GetStatusResponse> answers) {
+        return IDENTITY.stream()
+                .mapToLong(field -> answers.stream()
+                        .map(field)
+                        .filter(value -> !value.isEmpty())
+                        .distinct()
+                        .count())
+                .max()
+                .orElse(0);
     }
 
     /** All findings, the worst first. */
@@ -69,7 +116,7 @@ public final class Diagnosis {
         if (answers.isEmpty() && !silent.isEmpty()) {
             return tlsFailure.or(() -> Optional.of("no member answers: " + and(silent)));
         }
-        if (voters.isEmpty()) {
+        if (voters.isEmpty() && ensembles(answers.values()) < 2) {
             return Optional.of("no member that answers takes part in an ensemble"
                     + unreadiness()
                             .map(finding -> ": " + finding.sentence())
@@ -77,7 +124,7 @@ public final class Diagnosis {
                             .orElse(""));
         }
         List<String> voting = answeringVoters();
-        if (isAllAsked() && voting.size() <= voters.size() / 2) {
+        if (!voters.isEmpty() && voting.size() <= voters.size() / 2) {
             return Optional.of("no majority: "
                     + (voting.isEmpty() ? "no voter answers" : with(voting, "answers", "answer")) + ", "
                     + with(silent, "does not", "do not"));
@@ -89,20 +136,15 @@ public final class Diagnosis {
         return Optional.empty();
     }
 
-    private boolean isAllAsked() {
-        return answers.size() + silent.size() >= memberCount;
-    }
-
     /** What is wrong with single members, the worst first. */
     public Stream<Finding> defects() {
-        return Stream.of(strangers(), differences(), silence(), unreadiness()).flatMap(Function.identity());
+        return Stream.of(strangers(), differences(), silence(), unreadiness(), lags())
+                .flatMap(Function.identity());
     }
 
     /** Members of several ensembles, which one list of servers should not contain. */
-    private Stream<Finding> strangers() {
-        long count = Math.max(
-                distinct(status -> status.getHeader().getCluster()),
-                Math.max(distinct(GetStatusResponse::getGroup), distinct(GetStatusResponse::getEnsemble)));
+    public Stream<Finding> strangers() {
+        long count = ensembles(answers.values());
         if (count < 2) {
             return Stream.empty();
         }
@@ -115,22 +157,14 @@ public final class Diagnosis {
                 new Next("grove status --servers HOST:PORT,...", false));
     }
 
-    private long distinct(Function<GetStatusResponse, String> field) {
-        return answers.values().stream()
-                .map(field)
-                .filter(value -> !value.isEmpty())
-                .distinct()
-                .count();
-    }
-
     private static String ensemble(GetStatusResponse status) {
         return status.getHeader().getCluster() + " "
                 + (status.getEnsemble().isEmpty() ? status.getGroup() : status.getEnsemble());
     }
 
     private Stream<Finding> differences() {
-        Stream<GetStatusResponse> known =
-                answers.values().stream().filter(status -> !status.getDigest().isEmpty());
+        Stream<GetStatusResponse> known = answers.values().stream()
+                .filter(status -> !status.getDigest().isEmpty() && ensembles(answers.values()) < 2);
         return groups(known, status -> status.getHeader().getZxid()).values().stream()
                 .flatMap(Diagnosis::differences);
     }
@@ -165,6 +199,15 @@ public final class Diagnosis {
                         MEMBERS));
     }
 
+    private Stream<Finding> lags() {
+        return followers.stream()
+                .filter(follower -> follower.lag() > LAG_MAX)
+                .flatMap(follower -> defect(
+                        "GroveMemberNotReady",
+                        follower.name() + " is not ready: it is " + follower.lag() + " log entries behind the leader",
+                        MEMBERS));
+    }
+
     private static Stream<Finding> defect(String name, String sentence, Next next) {
         return Stream.of(new Finding(name, Severity.DEFECT, sentence, next));
     }
@@ -172,10 +215,7 @@ public final class Diagnosis {
     /** Whether the next failure stops all writes. An ensemble that is unavailable or has one voter gets no warning. */
     private Stream<Finding> spare() {
         List<String> voting = answeringVoters();
-        if (unavailability().isPresent()
-                || !isAllAsked()
-                || voters.size() == 1
-                || voting.size() > voters.size() / 2 + 1) {
+        if (unavailability().isPresent() || voters.size() <= 1 || voting.size() > voters.size() / 2 + 1) {
             return Stream.empty();
         }
         String sentence = "when one more of " + and(voting) + " fails, nothing can be written";
@@ -200,9 +240,13 @@ public final class Diagnosis {
     }
 
     private List<String> answeringVoters() {
-        return answers.entrySet().stream()
-                .filter(answer -> voters.contains(id(answer.getValue())))
-                .map(Diagnosis::name)
+        return Stream.concat(
+                        answers.entrySet().stream()
+                                .filter(answer -> voters.contains(id(answer.getValue())))
+                                .map(Diagnosis::name),
+                        followers.stream()
+                                .filter(follower -> voters.contains(follower.id()))
+                                .map(Follower::name))
                 .toList();
     }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.cli.GroveCli;
 import io.grove.server.testing.TestEnsemble;
-import io.grove.testing.FreePorts;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -34,7 +33,7 @@ class NoMajorityTest {
     static void start() throws Exception {
         ensemble = TestEnsemble.startOneOf(folder, 3, "--request.timeout=500ms", "--staleness.max=300ms");
         alone = ensemble.channel("m1").authority();
-        servers = alone + ",127.0.0.1:" + FreePorts.next() + ",127.0.0.1:" + FreePorts.next();
+        servers = alone + ",127.0.0.1:" + ensemble.clientPort("m2") + ",127.0.0.1:" + ensemble.clientPort("m3");
     }
 
     @AfterAll
@@ -63,7 +62,7 @@ class NoMajorityTest {
     void aFreshReadNamesTheMissingMajority() {
         assertThat(grove("get / --timeout=1s")).isEqualTo(3);
         assertThat(err.toString())
-                .startsWith("grove: NO_LEADER: no majority: m1 (" + alone + ") answers, 127.0.0.1:")
+                .startsWith("grove: NO_LEADER: no majority: m1 (" + alone + ") answers, m2 (127.0.0.1:")
                 .hasLineCount(1);
     }
 
@@ -71,8 +70,8 @@ class NoMajorityTest {
     void aWriteNamesTheMissingMajority() {
         assertThat(grove("create /a --json --timeout=1s")).isEqualTo(3);
         assertThat(err.toString())
-                .startsWith(
-                        "{\"error\":\"NO_LEADER\",\"message\":\"no majority: m1 (" + alone + ") answers, 127.0.0.1:")
+                .startsWith("{\"error\":\"NO_LEADER\",\"message\":\"no majority: m1 (" + alone
+                        + ") answers, m2 (127.0.0.1:")
                 .hasLineCount(1);
     }
 
@@ -113,8 +112,8 @@ class NoMajorityTest {
     void theDoctorNamesTheOutageFirstAndWhatToType() {
         assertThat(grove("doctor")).isEqualTo(3);
         assertThat(out.toString())
-                .startsWith("GroveNoLeader: no majority: m1 (" + alone + ") answers, 127.0.0.1:")
-                .contains("  next: grove server --config=FILE    # on the machine of 127.0.0.1:")
+                .startsWith("GroveNoLeader: no majority: m1 (" + alone + ") answers, m2 (127.0.0.1:")
+                .contains("  next: grove server --config=FILE    # on the machine of m2 (127.0.0.1:")
                 .contains("GroveMemberDown: ", "  next: grove members list --servers " + servers);
 
         out.getBuffer().setLength(0);
@@ -123,8 +122,8 @@ class NoMajorityTest {
     }
 
     @Test
-    void askedAloneTheMemberSaysThatItKnowsNoLeader() {
+    void theAddressOfOneMemberLeadsToTheSameJudgement() {
         assertThat(grove("status", alone)).isEqualTo(3);
-        assertThat(err.toString()).isEqualToIgnoringNewLines("grove: no leader: m1 (" + alone + ") knows none");
+        assertThat(err.toString()).startsWith("grove: no majority: m1 (" + alone + ") answers, m2 (");
     }
 }

@@ -1,0 +1,77 @@
+package io.grove.client.internal;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import io.grove.api.v1.ClusterServiceGrpc;
+import io.grove.api.v1.ListMembersRequest;
+import io.grove.api.v1.MemberProgress;
+import io.grpc.Channel;
+import io.grpc.Deadline;
+import io.grpc.StatusRuntimeException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Asks the leader about members that cannot be asked themselves. The leader calls a member reachable for some seconds
+ * after its end, so this waits until the member has answered the leader once more, or the leader has given it up.
+ */
+final class LeaderContacts {
+    private static final long PAUSE_MS = 100;
+
+    private LeaderContacts() {}
+
+    /**
+     * Those of these members that answer the leader, with the number of log entries that they are behind. At the end of
+     * the limit the leader's own judgement counts.
+     *
+     * @param channel to any member, which passes the question on
+     */
+    static Map<String, Long> among(Set<String> ids, Channel channel, Duration limit) {
+        Deadline deadline = Deadline.after(limit.toNanos(), NANOSECONDS);
+        Map<String, Long> confirmed = new HashMap<>();
+        Map<String, Long> doubtful = new HashMap<>();
+        long earlierNanos = ThreadLoop.clockNanos();
+        while (true) {
+            long nowNanos = ThreadLoop.clockNanos();
+            List<MemberProgress> report = report(channel, deadline);
+            if (!deadline.isExpired()) {
+                doubtful.clear();
+            }
+            for (MemberProgress line : report) {
+                String id = line.getMember().getId();
+                if (ids.contains(id) && line.getReachable() && !confirmed.containsKey(id)) {
+                    boolean isFresh = silence(line).toNanos() <= nowNanos - earlierNanos;
+                    (isFresh ? confirmed : doubtful).put(id, line.getLag());
+                }
+            }
+            if (doubtful.isEmpty() || deadline.isExpired()) {
+                doubtful.forEach(confirmed::putIfAbsent);
+                return confirmed;
+            }
+            earlierNanos = nowNanos;
+            CompletableFuture.runAsync(() -> {}, CompletableFuture.delayedExecutor(PAUSE_MS, MILLISECONDS))
+                    .join();
+        }
+    }
+
+    private static Duration silence(MemberProgress line) {
+        return Duration.ofSeconds(
+                line.getSilence().getSeconds(), line.getSilence().getNanos());
+    }
+
+    private static List<MemberProgress> report(Channel channel, Deadline deadline) {
+        try {
+            return ClusterServiceGrpc.newBlockingStub(channel)
+                    .withDeadline(deadline)
+                    .listMembers(ListMembersRequest.getDefaultInstance())
+                    .getMembersList();
+        } catch (StatusRuntimeException noReport) {
+            return List.of();
+        }
+    }
+}
