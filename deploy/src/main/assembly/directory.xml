@@ -17,6 +17,10 @@
       <fileMode>0755</fileMode>
     </fileSet>
     <fileSet>
+      <directory>${project.basedir}/src/main/perl</directory>
+      <outputDirectory>libexec</outputDirectory>
+    </fileSet>
+    <fileSet>
       <directory>${project.basedir}/src/main/conf</directory>
       <outputDirectory>conf</outputDirectory>
     </fileSet>

@@ -2,6 +2,7 @@ package io.grove.deploy;
 
 import io.grove.cli.GroveCli;
 import io.grove.cli.StandardOutput;
+import io.grove.cli.program.Supervisor;
 import io.grove.deploy.demo.DemoCommand;
 import io.grove.deploy.demo.WorkerCommand;
 import io.grove.deploy.ensemble.Launcher;
@@ -27,10 +28,11 @@ public final class GroveMain {
     public static void main(String[] arguments) {
         // Programs read the output, so digits and dates must not depend on the locale.
         Locale.setDefault(Locale.ROOT);
+        List<String> given = List.of(arguments);
+        Supervisor.connect(given);
         if (System.getenv(Launcher.STOP_WITH_PARENT) != null) {
             stopWithParent();
         }
-        List<String> given = List.of(arguments);
         if (ServerCommand.isPlain(given)) {
             System.exit(ServerMain.run(given.subList(1, given.size())));
         }
@@ -75,7 +77,7 @@ public final class GroveMain {
 
     /** Ends this process when its parent ends, even if the parent was killed. */
     private static void stopWithParent() {
-        ProcessHandle.current().parent().map(ProcessHandle::onExit).ifPresent(end -> {
+        Supervisor.commandProcess().parent().map(ProcessHandle::onExit).ifPresent(end -> {
             CompletableFuture<Void> unused = end.thenRun(() -> System.exit(0));
         });
     }

@@ -6,6 +6,7 @@ import io.grove.cli.program.Job;
 import io.grove.cli.program.LeaseGuard;
 import io.grove.cli.program.Program;
 import io.grove.cli.program.SignalRelay;
+import io.grove.cli.program.Supervisor;
 import io.grove.client.ClientConfig;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
@@ -30,9 +31,6 @@ abstract class HoldingCommand extends ConnectedCommand {
 
     /** Exit code: another client holds it, and the program was not started. */
     static final int TAKEN = 76;
-
-    /** Exit code after a signal, before the program was started. */
-    private static final int STOPPED = 143;
 
     /** The least that {@link ClientConfig} accepts. */
     private static final int SESSION_TIMEOUT_MIN_MS = 100;
@@ -102,7 +100,7 @@ abstract class HoldingCommand extends ConnectedCommand {
         return name != null
                 ? name
                 : System.getProperty("user.name") + "@" + Hosts.own() + " "
-                        + ProcessHandle.current().pid();
+                        + Supervisor.commandProcess().pid();
     }
 
     /** A client with a session of its own, which looks for members until it finds one. */
@@ -162,7 +160,7 @@ abstract class HoldingCommand extends ConnectedCommand {
     /** The exit code when nothing is held: another client may hold it, or no majority can say so. */
     final int notHeld(SignalRelay signals, String why) {
         if (signals.stopped().isDone()) {
-            return STOPPED;
+            return signals.exitCode();
         }
         Optional<String> outage = outage();
         if (outage.isPresent()) {
@@ -176,7 +174,7 @@ abstract class HoldingCommand extends ConnectedCommand {
     /** Runs the program until all its processes have ended: its exit code, or empty when what it relies on was lost. */
     final OptionalInt run(GroveClient client, Holding holding, SignalRelay signals) throws InterruptedException {
         if (signals.stopped().isDone()) {
-            return OptionalInt.of(STOPPED);
+            return OptionalInt.of(signals.exitCode());
         }
         Duration timeout = client.connected().join().timeout();
         checkGrace(timeout, "the session timeout that the ensemble grants (session.timeout.max)");

@@ -29,7 +29,7 @@ final class Executables {
         Stream<String> folders = program.contains(File.separator)
                 ? Stream.of("")
                 : Pattern.compile(File.pathSeparator, Pattern.LITERAL)
-                        .splitAsStream(System.getenv().getOrDefault("PATH", ""));
+                        .splitAsStream(System.getenv().getOrDefault("PATH", "/bin:/usr/bin"));
         return folders.map(folder -> path(folder, program))
                 .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
                 .findFirst();

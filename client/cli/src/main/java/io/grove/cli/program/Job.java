@@ -8,13 +8,14 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A program and all processes that it has started: those with its {@link Mark}, and their descendants. They stay in the
- * process group and the session of this process, so the terminal works for them as it would without it. A
+ * process group and the session of this command, so the terminal works for them as it would without it. A
  * {@link Keeper} kills them when this process ends. Thread-safe.
  */
-public final class Job implements Running, AutoCloseable {
+public final class Job implements AutoCloseable {
     /** Processes that outlive the program by less are not worth a remark. */
     private static final Duration SHORT_WHILE = Duration.ofSeconds(1);
 
@@ -22,7 +23,8 @@ public final class Job implements Running, AutoCloseable {
 
     private final Mark mark;
     private final Keeper keeper;
-    private final Program program;
+    private final Child program;
+    private final CompletableFuture<Integer> programEnded;
     private final CompletableFuture<Long> programEndNanos;
     private final Consumer<String> outlived;
     private volatile boolean isOutlived;
@@ -32,13 +34,14 @@ public final class Job implements Running, AutoCloseable {
     private volatile boolean wasSearched;
     private boolean hasEnded;
 
-    private Job(Mark mark, Keeper keeper, Program program, Consumer<String> outlived) {
+    private Job(Mark mark, Keeper keeper, Child program, Consumer<String> outlived) {
         this.mark = mark;
         this.keeper = keeper;
         this.program = program;
-        this.programEndNanos = program.ended().thenApply(code -> System.nanoTime());
         this.outlived = outlived;
-        this.known = List.of(program.handle());
+        this.known = program.handle().stream().toList();
+        this.programEnded = program.ended().whenCompleteAsync((code, failure) -> endLeftovers(code));
+        this.programEndNanos = programEnded.thenApply(code -> System.nanoTime());
     }
 
     /**
@@ -51,7 +54,14 @@ public final class Job implements Running, AutoCloseable {
      */
     public static Job start(List<String> words, Map<String, String> variables, Consumer<String> outlived)
             throws CannotStartException {
-        Program.require(words.get(0));
+        return start(words, variables, null, outlived);
+    }
+
+    /** The same with this standard input, unless it is null. */
+    static Job start(
+            List<String> words, Map<String, String> variables, byte @Nullable [] input, Consumer<String> outlived)
+            throws CannotStartException {
+        Parent.current().require(words.get(0));
         Mark mark = Mark.random();
         Keeper keeper;
         try {
@@ -60,7 +70,8 @@ public final class Job implements Running, AutoCloseable {
             throw CannotStartException.notExecutable("/bin/sh, which watches over the program,");
         }
         try {
-            Program program = Program.start(mark.on(words), mark.in(variables));
+            Child program =
+                    Parent.current().start(Wrappers.killedWithParent(mark.on(words)), mark.in(variables), input);
             keeper.follow(program);
             return new Job(mark, keeper, program, outlived);
         } catch (CannotStartException e) {
@@ -71,7 +82,7 @@ public final class Job implements Running, AutoCloseable {
 
     /** Completes with the exit code of the program, which others of the processes may outlive. */
     CompletableFuture<Integer> programEnded() {
-        return program.ended();
+        return programEnded;
     }
 
     /** Whether all processes have ended. This is cheap as long as one that was found before still runs. */
@@ -124,16 +135,50 @@ public final class Job implements Running, AutoCloseable {
         }
     }
 
-    @Override
-    public synchronized void terminate() {
+    /** Asks all processes to end, by SIGTERM. */
+    synchronized void terminate() {
         search();
         known.forEach(ProcessHandle::destroy);
     }
 
-    /** What a program leaves behind has mostly left the terminal, or ignores Ctrl-C. */
-    @Override
-    public boolean isInForeground() {
-        return !isOutlived;
+    /** Passes a signal of this command to the program or, after its end, to the processes that it has left behind. */
+    void pass(Signal signal) {
+        if (!Processes.showsMarks()) {
+            // Only the program leads to its descendants, so they are looked for while it may still run.
+            locate();
+        }
+        if (signal.isPassed()) {
+            return;
+        }
+        if (!program.ended().isDone()) {
+            program.received(signal);
+            Parent.current().send(signal, program.handle().stream().toList());
+        } else if (signal.asksToEnd() && isOutlived) {
+            // What a program leaves behind has mostly left the terminal, or ignores Ctrl-C.
+            terminate();
+        } else if (signal.asksToEnd()) {
+            Parent.current().send(signal.asTerminate(), found());
+        } else {
+            Parent.current().send(signal, Processes.eldest(found()));
+        }
+    }
+
+    /** Whether the program has received a signal that stops this command. */
+    boolean wasSignalledToStop() {
+        return program.stopSignal().isPresent();
+    }
+
+    /** A start script dies of a signal without passing it on, and its server would keep the lock forever. */
+    private void endLeftovers(int code) {
+        program.stopSignal()
+                .filter(signal ->
+                        signal.name().equals(Signal.TERMINATE) || (code == signal.exitCode() && !signal.isForGroup()))
+                .ifPresent(signal -> Parent.current().send(signal.asTerminate(), found()));
+    }
+
+    private synchronized List<ProcessHandle> found() {
+        search();
+        return known;
     }
 
     /** Kills the processes. Some may start others meanwhile, so the caller repeats this until the job is over. */
@@ -143,6 +188,12 @@ public final class Job implements Running, AutoCloseable {
         known.forEach(ProcessHandle::destroyForcibly);
         search();
         known.forEach(ProcessHandle::destroyForcibly);
+    }
+
+    /** Lets the processes that are left continue without this command. */
+    void release() {
+        keeper.dismiss();
+        keeper.close();
     }
 
     /** Kills what is left. */

@@ -46,8 +46,8 @@ final class Keeper implements AutoCloseable {
     }
 
     /** Names the program while it runs, for systems on which marks can't be read. */
-    void follow(Program program) {
-        tell("program=" + program.handle().pid());
+    void follow(Child program) {
+        program.handle().ifPresent(process -> tell("program=" + process.pid()));
         var unused = program.ended().thenRun(() -> tell("program="));
     }
 

@@ -111,6 +111,14 @@ final class Processes {
         return all;
     }
 
+    /** Those of these processes whose parent is not among them. */
+    static List<ProcessHandle> eldest(List<ProcessHandle> processes) {
+        Set<ProcessHandle> all = Set.copyOf(processes);
+        return processes.stream()
+                .filter(process -> process.parent().filter(all::contains).isEmpty())
+                .toList();
+    }
+
     /** Java calls a process alive until its parent has taken the exit code, which in a container may never happen. */
     static boolean isRunning(ProcessHandle process) {
         return !hasEnded(status(process.pid())) && process.isAlive();

@@ -1,34 +1,34 @@
 package io.grove.cli.program;
 
-import java.io.IOException;
-import java.io.OutputStream;
-import java.lang.ProcessBuilder.Redirect;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A program that was started with the standard input and output of this one. Its words are taken as they are, without a
- * shell. Where the system can do that, it is killed when the thread that started it ends. Thread-safe.
+ * A {@link Job} that counts only while its program runs: the processes that the program leaves behind are neither
+ * waited for nor killed. The thread that starts it must outlive it. Thread-safe.
  */
-public final class Program implements Running {
-    private final Process process;
+public final class Program {
+    private final Job job;
     private final CompletableFuture<Integer> ended;
 
-    private Program(Process process) {
-        this.process = process;
-        this.ended = process.onExit().thenApply(Process::exitValue);
+    private Program(List<String> words, Map<String, String> variables, byte @Nullable [] input)
+            throws CannotStartException {
+        Job started = Job.start(words, variables, input, processes -> {});
+        this.job = started;
+        this.ended = started.programEnded().whenComplete((code, failure) -> started.release());
     }
 
     /**
-     * Starts a program.
+     * Starts a program with the standard input and output of this command.
      *
      * @param words the program and its arguments
      * @param variables added to the environment
      * @throws CannotStartException when there is no such program, or it can't be executed
      */
     public static Program start(List<String> words, Map<String, String> variables) throws CannotStartException {
-        return new Program(start(words, variables, Redirect.INHERIT));
+        return new Program(words, variables, null);
     }
 
     /**
@@ -40,11 +40,7 @@ public final class Program implements Running {
      */
     public static Program startWithInput(List<String> words, Map<String, String> variables, byte[] input)
             throws CannotStartException {
-        Process process = start(words, variables, Redirect.PIPE);
-        Thread writer = new Thread(() -> write(input, process), "grove-input");
-        writer.setDaemon(true);
-        writer.start();
-        return new Program(process);
+        return new Program(words, variables, input);
     }
 
     /** Whether there is a program with this name, which may have spaces. */
@@ -54,28 +50,7 @@ public final class Program implements Running {
 
     /** Checks that there is a program with this name, and that it can be executed. */
     public static void require(String name) throws CannotStartException {
-        Executables.require(name);
-    }
-
-    private static void write(byte[] input, Process process) {
-        try (OutputStream to = process.getOutputStream()) {
-            to.write(input);
-        } catch (IOException e) {
-            // The program has ended, or closed its input.
-        }
-    }
-
-    private static Process start(List<String> words, Map<String, String> variables, Redirect input)
-            throws CannotStartException {
-        require(words.get(0));
-        ProcessBuilder builder =
-                new ProcessBuilder(Wrappers.killedWithParent(words)).inheritIO().redirectInput(input);
-        builder.environment().putAll(variables);
-        try {
-            return builder.start();
-        } catch (IOException e) {
-            throw CannotStartException.notExecutable(words.get(0));
-        }
+        Parent.current().require(name);
     }
 
     /** Completes with the exit code: 128 and the number of the signal if one has ended the program. */
@@ -83,18 +58,21 @@ public final class Program implements Running {
         return ended.copy();
     }
 
-    ProcessHandle handle() {
-        return process.toHandle();
+    Job job() {
+        return job;
     }
 
-    /** Asks the program and its descendants to end; the program first, so that it starts nothing more. */
-    @Override
+    /** Asks the processes to end, unless a signal that stops this command has reached the program already. */
     public void terminate() {
-        Processes.withDescendants(List.of(handle())).forEach(ProcessHandle::destroy);
+        if (!ended.isDone() && !job.wasSignalledToStop()) {
+            job.terminate();
+        }
     }
 
-    /** Kills the program and its descendants. */
+    /** Kills the processes, unless the program has ended. */
     void kill() {
-        Processes.withDescendants(List.of(handle())).forEach(ProcessHandle::destroyForcibly);
+        if (!ended.isDone()) {
+            job.kill();
+        }
     }
 }

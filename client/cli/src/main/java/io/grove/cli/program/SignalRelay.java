@@ -4,44 +4,55 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the signals that ask this process to end on to the program that it runs. Without a program they end the wait
- * for one. Thread-safe.
+ * Passes the signals of this command on to the job that it runs. Without a job they end the wait for one. Thread-safe.
  */
 public final class SignalRelay implements AutoCloseable {
-    private final CompletableFuture<Void> stopped = new CompletableFuture<>();
-    private final EndSignals signals = new EndSignals(this::received);
-    private volatile @Nullable Running program;
+    private final CompletableFuture<Signal> stopped = new CompletableFuture<>();
+    private final Runnable stopListening = Parent.current().listen(this::received);
 
-    /** Completes at the first signal. */
+    // Guarded by this object.
+    private @Nullable Job job;
+
+    /** Completes at the first signal after which no further job may start. */
     public CompletableFuture<Void> stopped() {
-        return stopped.copy();
+        return stopped.thenRun(() -> {});
     }
 
-    /** From now on, this program gets the signals. */
-    public void runs(Running started) {
-        program = started;
+    /** The exit code of a command that was {@link #stopped} without a job. */
+    public int exitCode() {
+        return stopped.join().exitCode();
+    }
+
+    /** From now on, this job gets the signals; also one that came while it was started. */
+    public synchronized void runs(Job started) {
+        job = started;
         if (stopped.isDone()) {
-            started.terminate();
+            Signal early = stopped.join();
+            started.pass(new Signal(early.name(), early.number(), false, early.isPassed()));
         }
     }
 
-    /** The program has ended. */
-    public void ended() {
-        program = null;
+    /** From now on, this program gets the signals. */
+    public void runs(Program started) {
+        runs(started.job());
     }
 
-    private void received(String signal) {
-        stopped.complete(null);
-        Running running = program;
-        // Ctrl-C reaches all programs of a terminal, and some continue after it.
-        if (running != null
-                && !(signal.equals(EndSignals.INTERRUPT) && running.isInForeground() && Terminals.isInput())) {
-            running.terminate();
+    /** The job has ended. */
+    public synchronized void ended() {
+        job = null;
+    }
+
+    private synchronized void received(Signal signal) {
+        if (signal.asksToEnd() || (job == null && !signal.isPassed())) {
+            stopped.complete(signal);
+        }
+        if (job != null) {
+            job.pass(signal);
         }
     }
 
     @Override
     public void close() {
-        signals.close();
+        stopListening.run();
     }
 }

@@ -1,6 +1,7 @@
 package io.grove.cli.program;
 
 import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,7 +37,12 @@ final class Wrappers {
     }
 
     private static List<String> joined(List<String> wrapper, List<String> words) {
-        return Stream.concat(wrapper.stream(), words.stream()).toList();
+        // The PATH of the user's environment may lack the wrapper.
+        String name = wrapper.get(0);
+        String file = Executables.find(name).map(Path::toString).orElse(name);
+        return Stream.of(List.of(file), wrapper.subList(1, wrapper.size()), words)
+                .flatMap(List::stream)
+                .toList();
     }
 
     /** Small systems have these programs with fewer options. */

@@ -1,0 +1,32 @@
+package io.grove.cli.program;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The process that receives the signals of this command and starts its programs, one at a time. */
+interface Parent {
+    /** The {@link Supervisor} where the launcher has started one, otherwise the Java VM itself. */
+    static Parent current() {
+        return Supervisor.connected().orElseGet(VmParent::new);
+    }
+
+    /** Checks that there is a program with this name, and that it can be executed. */
+    void require(String name) throws CannotStartException;
+
+    /**
+     * Starts a program.
+     *
+     * @param words the program and its arguments
+     * @param variables added to the environment
+     * @param input its standard input, which it need not read; null for that of this command
+     */
+    Child start(List<String> words, Map<String, String> variables, byte @Nullable [] input) throws CannotStartException;
+
+    /** Sends a signal to those of these processes that it has not reached as members of the process group. */
+    void send(Signal signal, List<ProcessHandle> processes);
+
+    /** Passes the signals of this command to the receiver, on any thread, until the result is run. */
+    Runnable listen(Consumer<Signal> receiver);
+}

@@ -1,0 +1,37 @@
+package io.grove.cli.program;
+
+import java.util.Set;
+
+/**
+ * A signal that was sent to this command, and that ends a process by default.
+ *
+ * @param name its name, without "SIG"
+ * @param number its number
+ * @param isForGroup whether the other processes of the process group have received it, too
+ * @param isPassed whether the program has received it already
+ */
+record Signal(String name, int number, boolean isForGroup, boolean isPassed) {
+    static final String TERMINATE = "TERM";
+
+    private static final Set<String> ENDING = Set.of(TERMINATE, EndSignals.INTERRUPT, "QUIT");
+
+    /** Whether it asks for the end of a program. The others often mean something else, such as a reload. */
+    boolean asksToEnd() {
+        return ENDING.contains(name);
+    }
+
+    /** Whether it ends a command that runs until it is stopped. */
+    boolean stopsCommand() {
+        return asksToEnd() || name.equals("HUP");
+    }
+
+    /** The exit code of a process that it has ended. */
+    int exitCode() {
+        return 128 + number;
+    }
+
+    /** SIGTERM for the processes that this signal has not reached. */
+    Signal asTerminate() {
+        return new Signal(TERMINATE, 15, isForGroup, false);
+    }
+}
