@@ -1,6 +1,6 @@
 package io.grove.cli;
 
-import io.grove.cli.file.SavedText;
+import io.grove.api.internal.text.SavedText;
 import io.grove.cli.subtree.Description;
 import io.grove.cli.subtree.Plan;
 import io.grove.client.Acl;

@@ -1,9 +1,9 @@
 package io.grove.cli;
 
+import io.grove.api.internal.text.SavedText;
 import io.grove.cli.context.ContextException;
 import io.grove.cli.context.Contexts;
 import io.grove.cli.context.Contexts.Chosen;
-import io.grove.cli.file.SavedText;
 import io.grove.cli.file.UserPath;
 import io.grove.client.ClientConfig;
 import io.grove.client.ClientTls;

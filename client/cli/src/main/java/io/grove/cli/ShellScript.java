@@ -1,6 +1,6 @@
 package io.grove.cli;
 
-import io.grove.cli.file.SavedText;
+import io.grove.api.internal.text.SavedText;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,10 +1,8 @@
 package io.grove.server.config;
 
-import io.grove.api.internal.text.ByteOrderMark;
+import io.grove.api.internal.text.SavedText;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -85,7 +83,8 @@ final class Sources {
             return true;
         }
         try {
-            List<String> lines = text(Files.readAllBytes(Path.of(file))).lines().toList();
+            List<String> lines =
+                    SavedText.of(Files.readAllBytes(Path.of(file))).lines().toList();
             Map<String, Integer> seen = new HashMap<>();
             int next = 0;
             while (next < lines.size()) {
@@ -114,13 +113,6 @@ final class Sources {
     private static boolean isContinued(CharSequence line) {
         int last = line.length() - 1;
         return last >= 0 && line.charAt(last) == '\\' && line.charAt(0) != '#';
-    }
-
-    private static String text(byte[] bytes) throws CharacterCodingException {
-        return StandardCharsets.UTF_8
-                .newDecoder()
-                .decode(ByteBuffer.wrap(ByteOrderMark.removedFrom(bytes)))
-                .toString();
     }
 
     /** Keys are in lower case; how they are written does not matter. */

@@ -1,10 +1,9 @@
 package io.grove.api.internal.pem;
 
-import io.grove.api.internal.text.ByteOrderMark;
+import io.grove.api.internal.text.SavedText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -116,7 +115,7 @@ public final class PemFiles {
 
     private static List<byte[]> blocks(Pattern pattern, byte[] content) {
         List<byte[]> blocks = new ArrayList<>();
-        Matcher block = pattern.matcher(new String(content, StandardCharsets.ISO_8859_1));
+        Matcher block = pattern.matcher(SavedText.orLatin1(content));
         while (block.find()) {
             blocks.add(Base64.getMimeDecoder().decode(block.group(1)));
         }
@@ -168,7 +167,7 @@ public final class PemFiles {
 
     private static byte[] bytes(Path file) throws PemException {
         try {
-            return ByteOrderMark.removedFrom(Files.readAllBytes(file));
+            return Files.readAllBytes(file);
         } catch (NoSuchFileException e) {
             throw new PemException(file + " does not exist", e);
         } catch (AccessDeniedException e) {

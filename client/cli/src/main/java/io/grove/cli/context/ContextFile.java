@@ -2,8 +2,8 @@ package io.grove.cli.context;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.grove.api.internal.text.SavedText;
 import io.grove.cli.file.NewFile;
-import io.grove.cli.file.SavedText;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringWriter;

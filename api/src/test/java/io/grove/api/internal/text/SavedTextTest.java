@@ -1,4 +1,4 @@
-package io.grove.cli.file;
+package io.grove.api.internal.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package io.grove.cli.file;
+package io.grove.api.internal.text;
 
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
@@ -7,10 +7,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.StringWriter;
+import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * Text as editors and shells save it: in UTF-8, or in the encoding that the byte order mark at its beginning names,
@@ -42,6 +44,30 @@ public final class SavedText {
         StringWriter text = new StringWriter();
         reader(new ByteArrayInputStream(bytes)).transferTo(text);
         return text.toString();
+    }
+
+    /**
+     * The same for a file of another program, which may also be in ISO-8859-1, as Java's properties are. Each line that
+     * is not UTF-8 is read so: an old comment does not change the meaning of another line.
+     */
+    public static String orLatin1(byte[] bytes) {
+        try {
+            return of(bytes);
+        } catch (IOException notAllOfIt) {
+            return new String(bytes, StandardCharsets.ISO_8859_1)
+                    .lines()
+                    .map(SavedText::decodedIfUtf8)
+                    .collect(Collectors.joining("\n"));
+        }
+    }
+
+    private static String decodedIfUtf8(String latin1) {
+        ByteBuffer bytes = StandardCharsets.ISO_8859_1.encode(latin1);
+        try {
+            return StandardCharsets.UTF_8.newDecoder().decode(bytes).toString().replace(MARK, "");
+        } catch (CharacterCodingException e) {
+            return latin1;
+        }
     }
 
     /** Reads only as far as the mark matches: in a pipe, the next byte may come much later. */
