@@ -1,6 +1,6 @@
 package io.grove.cli;
 
-import io.grove.api.internal.text.SavedText;
+import io.grove.cli.context.Connection;
 import io.grove.cli.context.ContextException;
 import io.grove.cli.context.Contexts;
 import io.grove.cli.context.Contexts.Chosen;
@@ -9,17 +9,15 @@ import io.grove.client.ClientConfig;
 import io.grove.client.ClientTls;
 import io.grove.client.Credential;
 import io.grove.client.MemberAddress;
-import java.io.IOException;
 import java.lang.reflect.Field;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.CommandSpec;
@@ -103,6 +101,9 @@ public final class ConnectionOptions {
 
     private @Nullable Chosen chosen;
 
+    /** The file may be a pipe, which can be read only once. */
+    private @Nullable List<Credential> credentialsRead;
+
     /** Options that are not given come from the environment variables of the process. */
     public ConnectionOptions() {
         this(System.getenv());
@@ -116,7 +117,7 @@ public final class ConnectionOptions {
         if (given != null) {
             return given;
         }
-        String text = withoutQuotes(chosen().variables().getOrDefault(variable, ""));
+        String text = Connection.withoutQuotes(chosen().variables().getOrDefault(variable, ""));
         try {
             return text.isEmpty() ? null : parser.apply(text);
         } catch (IllegalArgumentException e) {
@@ -132,8 +133,37 @@ public final class ConnectionOptions {
             } catch (ContextException e) {
                 throw wrongUsage(String.valueOf(e.getMessage()));
             }
+            doubts(chosen.variables()).forEach(this::warn);
         }
         return chosen;
+    }
+
+    /** What scripts of earlier versions may rely on, but what mostly comes from a mistake. */
+    private List<String> doubts(Map<String, String> variables) {
+        List<String> doubts = new ArrayList<>();
+        if (servers == null
+                && Connection.withoutQuotes(variables.getOrDefault("GROVE_SERVERS", ""))
+                        .isEmpty()) {
+            Stream.of("GROVE_SERVERS", "GROVE_CONTEXT")
+                    .filter(name -> context == null && variables.containsKey(name))
+                    .forEach(name -> doubts.add(name + " is empty, so the default servers are used"));
+        }
+        String credential = Connection.withoutQuotes(variables.getOrDefault("GROVE_AUTH", ""));
+        if (credentials == null && credentialsFile == null && !credential.equals(credential.stripTrailing())) {
+            doubts.add("GROVE_AUTH ends with a space or a line end, which counts as a part of the password");
+        }
+        return doubts;
+    }
+
+    /** Only beside text: with another format, programs parse the standard error, too. */
+    private void warn(String what) {
+        boolean isText = command != null
+                && command.mixins().values().stream()
+                        .anyMatch(mixin -> mixin.userObject() instanceof OutputOptions output
+                                && (output.format() == OutputFormat.TEXT || output.format() == OutputFormat.VALUE));
+        if (isText) {
+            Output.say(command.commandLine().getErr(), "grove: warning: " + what);
+        }
     }
 
     private ParameterException wrongUsage(String message) {
@@ -166,14 +196,6 @@ public final class ConnectionOptions {
         other.timeout = timeout;
         other.waiting = waiting;
         return other;
-    }
-
-    /** {@code docker --env-file} and the lists of Compose keep the quotes that a shell would remove. */
-    private static String withoutQuotes(String text) {
-        String bare = text.strip();
-        int last = bare.length() - 1;
-        boolean isQuoted = last > 0 && "\"'".indexOf(bare.charAt(0)) >= 0 && bare.charAt(0) == bare.charAt(last);
-        return isQuoted ? bare.substring(1, last) : text;
     }
 
     /** The members to connect to. */
@@ -216,6 +238,7 @@ public final class ConnectionOptions {
      * @throws ParameterException when options exclude each other
      */
     public ClientConfig clientConfig() {
+        refuseEmptyFileNames();
         ClientConfig config =
                 ClientConfig.of(servers()).withRequestTimeout(timeout).withClientName("grove cli");
         List<Credential> identity = identity();
@@ -224,6 +247,17 @@ public final class ConnectionOptions {
         }
         ClientTls tls = tls();
         return tls == null ? config : config.withTls(tls);
+    }
+
+    /** A variable of a script that is not set gives an empty name, which Java takes for the working folder. */
+    private void refuseEmptyFileNames() {
+        for (OptionSpec option : command == null ? List.<OptionSpec>of() : command.options()) {
+            if (has(option)
+                    && option.getValue() instanceof Path file
+                    && file.toString().isEmpty()) {
+                throw wrongUsage(option.longestName() + " is empty; it takes the name of a file");
+            }
+        }
     }
 
     /** The same for a command that opens no session. */
@@ -253,20 +287,14 @@ public final class ConnectionOptions {
     }
 
     private List<Credential> credentialsIn(Path file) {
-        try {
-            return SavedText.of(Files.readAllBytes(file))
-                    .lines()
-                    .filter(line -> !line.isBlank())
-                    .map(Credential::parse)
-                    .toList();
-        } catch (CharacterCodingException e) {
-            throw wrongUsage(file + " is not text in UTF-8");
-        } catch (IOException e) {
-            String why = e instanceof NoSuchFileException ? "there is no such file" : String.valueOf(e.getMessage());
-            throw wrongUsage("can't read credentials from " + file + ": " + why);
-        } catch (IllegalArgumentException e) {
-            throw wrongUsage(file + ": " + e.getMessage());
+        if (credentialsRead == null) {
+            try {
+                credentialsRead = CredentialsFile.read(file, this::warn);
+            } catch (IllegalArgumentException e) {
+                throw wrongUsage(String.valueOf(e.getMessage()));
+            }
         }
+        return credentialsRead;
     }
 
     /** Without the end of a line, which a file or a ConfigMap may leave. */

@@ -71,7 +71,7 @@ final class ContextCommand {
             for (Context context : which) {
                 boolean isCurrent = context.name().equals(contexts.current());
                 JsonLine fields = new JsonLine().put("name", context.name()).put("current", isCurrent);
-                for (String option : Add.OPTIONS) {
+                for (String option : Context.OPTIONS) {
                     fields.put(option.replace('-', '_'), context.values().get(option));
                 }
                 listing.add(
@@ -84,6 +84,11 @@ final class ContextCommand {
                         context.value(Context.AUTH_FILE).isEmpty() ? "-" : context.value(Context.AUTH_FILE));
             }
             listing.end();
+            for (Context context : which) {
+                contexts.twinOf(context.name())
+                        .ifPresent(twin -> output().remark("grove: warning: the names '" + context.name() + "' and '"
+                                + twin + "' differ only in case, and are two contexts"));
+            }
         }
     }
 
@@ -93,9 +98,6 @@ final class ContextCommand {
             mixinStandardHelpOptions = true,
             description = "Saves a connection under a name. The files are not copied.")
     static final class Add extends Step {
-        private static final List<String> OPTIONS =
-                List.of(Context.SERVERS, Context.TLS_CA, Context.TLS_CERT, Context.TLS_KEY, Context.AUTH_FILE);
-
         @Parameters(index = "0", paramLabel = "NAME", description = "Its name.")
         private String name = "";
 
@@ -156,7 +158,7 @@ final class ContextCommand {
             if (file == null) {
                 return;
             }
-            if (!Files.exists(file)) {
+            if (!Files.exists(file) || Files.isDirectory(file)) {
                 throw new ContextException("--" + option + ": there is no file " + file);
             }
             values.put(option, file.toAbsolutePath().normalize().toString());

@@ -54,7 +54,7 @@ class ContextCommandTest {
 
     @Test
     void aSavedConnectionIsUsed() throws Exception {
-        Path password = Files.writeString(folder.resolve("my password"), "digest:me:p:w \n\n");
+        Path password = Files.writeString(folder.resolve("my password"), "'digest:me:p:w '\n\n");
         assertThat(run("context", "add", "prod", "--servers", "p1:1,p2:2", "--auth-file", password.toString()))
                 .isZero();
         assertThat(run("context", "use", "prod")).isZero();

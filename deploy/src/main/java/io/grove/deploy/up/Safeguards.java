@@ -95,7 +95,11 @@ final class Safeguards {
             new SecureRandom().nextBytes(random);
             writeSecret(file, HexFormat.of().formatHex(random) + "\n");
         }
-        return Files.readString(file).strip();
+        String saved = Files.readString(file).strip();
+        if (saved.isEmpty()) {
+            throw new IOException(file + " is empty: write a password into it, or delete it to get a new one");
+        }
+        return saved;
     }
 
     private static void writeSecret(Path file, String text) {

@@ -380,6 +380,9 @@ class ArchitectureTest {
                 .and()
                 // It reads a setting of the JDK's resolver, none of Grove.
                 .doNotHaveFullyQualifiedName("io.grove.client.internal.HostsFile")
+                .and()
+                // It reads the home folder of the account.
+                .doNotHaveFullyQualifiedName("io.grove.api.internal.text.HomeFolder")
                 .should()
                 .accessTargetWhere(access(System.class, "getProperty|getProperties|setProperty|getenv")
                         .or(access(Boolean.class, "getBoolean"))

@@ -1,5 +1,6 @@
 package io.grove.server.config;
 
+import io.grove.api.internal.text.HomeFolder;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -116,9 +117,7 @@ final class ValueForms {
 
     /** A shell replaces {@code ~/} only at the beginning of a word, so not in {@code --data=~/grove}. */
     private static Path path(String text) {
-        return text.equals("~") || text.startsWith("~/")
-                ? Path.of(System.getProperty("user.home") + text.substring(1))
-                : Path.of(text);
+        return HomeFolder.expand(text, System.getenv());
     }
 
     static <E extends Enum<E>> Setting<E> choice(String key, E byDefault, String meaning) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.grove.api.internal.text.HomeFolder;
 import io.grove.replication.MemberId;
 import io.grove.replication.PeerTls;
 import io.grove.server.security.ClientAuth;
@@ -97,7 +98,8 @@ class ConfigLoaderTest {
 
         GroveConfig config = load(flags, Map.of("GROVE_RESTORE_FILE", "~x"));
 
-        assertThat(config.get(Settings.DATA)).isEqualTo(Path.of(System.getProperty("user.home"), "grove"));
+        assertThat(config.get(Settings.DATA))
+                .isEqualTo(HomeFolder.of(System.getenv()).orElseThrow().resolve("grove"));
         assertThat(config.get(Settings.RESTORE_FILE)).contains(Path.of("~x"));
     }
 

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** The environment variables that say how to connect. */
-final class Connection {
+public final class Connection {
     /** The variables with credentials. */
     static final List<String> CREDENTIALS = List.of("GROVE_AUTH", "GROVE_AUTH_FILE");
 
@@ -13,6 +13,14 @@ final class Connection {
             List.of("GROVE_SERVERS", "GROVE_TLS_CA", "GROVE_TLS_CERT", "GROVE_TLS_KEY");
 
     private Connection() {}
+
+    /** A value without a pair of quotes: {@code docker --env-file} and the lists of Compose keep the quotes that a shell would remove. */
+    public static String withoutQuotes(String text) {
+        String bare = text.strip();
+        int last = bare.length() - 1;
+        boolean isQuoted = last > 0 && "\"'".indexOf(bare.charAt(0)) >= 0 && bare.charAt(0) == bare.charAt(last);
+        return isQuoted ? bare.substring(1, last) : text;
+    }
 
     /** Whether one of these variables is set. */
     static boolean isIn(Map<String, String> environment) {

@@ -1,6 +1,7 @@
 package io.grove.cli.context;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -26,6 +27,9 @@ public record Context(String name, Map<String, String> values) {
 
     /** The file with credentials. */
     public static final String AUTH_FILE = "auth-file";
+
+    /** All that a context can have. */
+    public static final List<String> OPTIONS = List.of(SERVERS, TLS_CA, TLS_CERT, TLS_KEY, AUTH_FILE);
 
     private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}._-]{0,63}");
 

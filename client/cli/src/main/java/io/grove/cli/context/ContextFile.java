@@ -1,36 +1,32 @@
 package io.grove.cli.context;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import io.grove.api.internal.text.HomeFolder;
 import io.grove.api.internal.text.SavedText;
 import io.grove.cli.file.NewFile;
 import java.io.IOException;
-import java.io.Reader;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.CharacterCodingException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The file with the contexts of a user: properties such as {@code prod.servers=...}, and {@code current=prod}. Values
- * that this version does not know are kept.
+ * The file with the contexts of a user: properties such as {@code prod.servers=...}, and {@code current=prod}.
  *
  * @param path where it is
  */
 public record ContextFile(Path path) {
-    private static final String CURRENT = "current";
-    private static final String PREVIOUS = "previous";
-
     /** A change of all contexts. */
     public interface Change {
         /** Returns the contexts after it. */
@@ -38,39 +34,45 @@ public record ContextFile(Path path) {
     }
 
     /** The file of the user with this environment, in the configuration folder of the XDG Base Directory rules. */
-    public static ContextFile of(Map<String, String> environment) {
-        String named = environment.getOrDefault("XDG_CONFIG_HOME", "");
-        String home = environment.getOrDefault("HOME", "");
+    public static ContextFile of(Map<String, String> environment) throws ContextException {
+        return find(environment)
+                .orElseThrow(() -> new ContextException("contexts need a folder: set HOME or XDG_CONFIG_HOME"));
+    }
+
+    /** The same; empty for a user without a home folder. */
+    static Optional<ContextFile> find(Map<String, String> environment) {
         // The rules say that a relative path is to be ignored.
-        Path folder = named.startsWith("/")
-                ? Path.of(named)
-                : Path.of(home.isEmpty() ? System.getProperty("user.home", "") : home, ".config");
-        return new ContextFile(folder.resolve("grove").resolve("contexts.properties"));
+        return Optional.of(Path.of(environment.getOrDefault("XDG_CONFIG_HOME", "")))
+                .filter(Path::isAbsolute)
+                .or(() -> HomeFolder.of(environment).map(home -> home.resolve(".config")))
+                .map(folder -> new ContextFile(folder.resolve("grove").resolve("contexts.properties")));
     }
 
     /** All contexts; none when there is no file. */
     public Contexts read() throws ContextException {
-        Properties lines = new Properties();
-        try (Reader in = SavedText.reader(Files.newInputStream(path))) {
-            lines.load(in);
+        ContextLines lines = lines();
+        return lines.check(lines.contexts());
+    }
+
+    private ContextLines lines() throws ContextException {
+        // Accounts of services have a home such as /dev/null, or keep that of the user who has started them.
+        if (!Files.exists(path.resolveSibling(".").normalize(), NOFOLLOW_LINKS)
+                || Files.notExists(path, NOFOLLOW_LINKS)) {
+            return new ContextLines(path, "");
+        }
+        try {
+            return new ContextLines(path, SavedText.of(Files.readAllBytes(path)));
+        } catch (CharacterCodingException e) {
+            throw new ContextException(path + " is damaged: it is not text in UTF-8");
         } catch (NoSuchFileException e) {
-            // There are no contexts yet.
-        } catch (CharacterCodingException | IllegalArgumentException e) {
-            throw new ContextException(path + " is damaged: correct or delete it");
+            throw new ContextException("can't read " + path + ": it is a link to a file that does not exist");
         } catch (IOException e) {
-            throw new ContextException("can't read " + path + ": " + e.getMessage());
+            throw new ContextException("can't read " + path + ": " + reason(e));
         }
-        SortedMap<String, Map<String, String>> values = new TreeMap<>();
-        for (String key : lines.stringPropertyNames()) {
-            int dot = key.lastIndexOf('.');
-            if (dot > 0) {
-                values.computeIfAbsent(key.substring(0, dot), name -> new HashMap<>())
-                        .put(key.substring(dot + 1), lines.getProperty(key));
-            }
-        }
-        SortedMap<String, Context> all = new TreeMap<>();
-        values.forEach((name, of) -> all.put(name, new Context(name, of)));
-        return new Contexts(all, lines.getProperty(CURRENT, ""), lines.getProperty(PREVIOUS, ""));
+    }
+
+    private static String reason(IOException e) {
+        return e.getMessage() + (e instanceof AccessDeniedException ? ": permission denied" : "");
     }
 
     /** Changes the file; changes by several processes at once all take effect. */
@@ -81,7 +83,8 @@ public record ContextFile(Path path) {
             try (FileChannel lock = FileChannel.open(
                     folder.resolve("contexts.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
                 var unused = lock.lock();
-                Contexts after = change.apply(read());
+                ContextLines lines = lines();
+                Contexts after = lines.check(change.apply(lines.contexts()));
                 String text = text(after);
                 // A link to a file elsewhere stays one.
                 Path file = Files.exists(path) ? path.toRealPath() : path;
@@ -94,14 +97,15 @@ public record ContextFile(Path path) {
         } catch (UncheckedIOException e) {
             throw new ContextException(String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            throw new ContextException("can't write " + path + ": " + e.getMessage());
+            throw new ContextException(
+                    "can't write " + path + ": " + reason(e) + "; XDG_CONFIG_HOME names another folder");
         }
     }
 
     private static String text(Contexts contexts) throws IOException {
         Properties lines = new Properties();
-        lines.setProperty(CURRENT, contexts.current());
-        lines.setProperty(PREVIOUS, contexts.previous());
+        lines.setProperty(ContextLines.CURRENT, contexts.current());
+        lines.setProperty(ContextLines.PREVIOUS, contexts.previous());
         contexts.all()
                 .forEach((name, context) ->
                         context.values().forEach((option, value) -> lines.setProperty(name + "." + option, value)));

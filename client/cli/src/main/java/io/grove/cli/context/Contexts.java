@@ -22,7 +22,14 @@ public record Contexts(SortedMap<String, Context> all, String current, String pr
         return Optional.ofNullable(all.get(name)).orElseThrow(() -> new ContextException(missing(name)));
     }
 
-    private String missing(String name) {
+    /** Another name that differs from this one only in case. */
+    public Optional<String> twinOf(String name) {
+        return all.keySet().stream()
+                .filter(other -> other.equalsIgnoreCase(name) && !other.equals(name))
+                .findFirst();
+    }
+
+    String missing(String name) {
         return "there is no context '" + name + "'; "
                 + (all.isEmpty() ? "'grove context add' makes one" : "there are " + String.join(", ", all.keySet()));
     }
@@ -77,7 +84,7 @@ public record Contexts(SortedMap<String, Context> all, String current, String pr
             }
             return of(ContextFile.of(environment).read().get(variable), environment);
         }
-        if (Connection.isIn(environment)) {
+        if (Connection.isIn(environment) || ContextFile.find(environment).isEmpty()) {
             return new Chosen("", environment);
         }
         Contexts contexts = ContextFile.of(environment).read();

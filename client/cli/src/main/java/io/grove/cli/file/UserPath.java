@@ -1,5 +1,6 @@
 package io.grove.cli.file;
 
+import io.grove.api.internal.text.HomeFolder;
 import java.nio.file.Path;
 
 /**
@@ -11,8 +12,6 @@ public final class UserPath {
 
     /** The path that this text means. */
     public static Path of(String text) {
-        return text.equals("~") || text.startsWith("~/")
-                ? Path.of(System.getProperty("user.home") + text.substring(1))
-                : Path.of(text);
+        return HomeFolder.expand(text, System.getenv());
     }
 }

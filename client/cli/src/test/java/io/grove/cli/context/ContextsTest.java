@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Which context applies to a command, and the file that has them. */
 class ContextsTest {
     private static final Context PROD = new Context("prod", Map.of("servers", "p:1", "auth-file", "/secret \\ 한"));
-    private static final Context TEST = new Context("test.eu", Map.of("servers", "t:1", "tls-ca", "/ca", "later", "x"));
+    private static final Context TEST = new Context("test.eu", Map.of("servers", "t:1", "tls-ca", "/ca"));
 
     @TempDir
     private Path folder;
@@ -41,7 +41,7 @@ class ContextsTest {
 
         assertThat(contexts.all().values()).containsExactly(PROD, TEST);
         assertThat(contexts.current()).isEqualTo("prod");
-        assertThat(folder.resolve("grove/contexts.properties")).content().contains("\ntest.eu.later=x\n");
+        assertThat(folder.resolve("grove/contexts.properties")).content().contains("\ntest.eu.tls-ca=/ca\n");
         assertThat(file.change(all -> all.using("test.eu").using("-")).current())
                 .isEqualTo("prod");
         assertThat(file.change(all -> all.without("prod")).current()).isEmpty();
@@ -109,6 +109,25 @@ class ContextsTest {
         assertThatThrownBy(file::read).isInstanceOf(ContextException.class).hasMessageContaining("is damaged");
         Files.delete(file.path());
         assertThat(file.read().all()).isEmpty();
+    }
+
+    @Test
+    void commandsRepairWhatTheyReplace() throws Exception {
+        Files.writeString(file.path(), "current=gone\nprod.server=a:1\n");
+
+        assertThatThrownBy(() -> file.change(all -> all.using(""))).hasMessageContaining("line 2");
+        assertThat(file.change(all -> all.with(PROD).using("prod"))).isEqualTo(file.read());
+    }
+
+    @Test
+    void aHomeThatIsNoFolderHasNoContextsButALostFileIsNamed() throws Exception {
+        assertThat(Contexts.choose(Map.of("HOME", file.path().toString()), null, false)
+                        .context())
+                .isEmpty();
+
+        Files.delete(file.path());
+        Files.createSymbolicLink(file.path(), folder.resolve("gone"));
+        assertThatThrownBy(() -> chosen(null, false)).hasMessageContaining("is a link");
     }
 
     @Test

@@ -1,0 +1,70 @@
+package io.grove.cli;
+
+import io.grove.cli.context.Connection;
+import io.grove.api.internal.text.SavedText;
+import io.grove.client.Credential;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** A file with one credential in each line that is neither empty nor a comment. No message quotes its content. */
+final class CredentialsFile {
+    private static final int BYTES_MAX = 1 << 20;
+
+    private CredentialsFile() {}
+
+    /**
+     * Reads at least one credential.
+     *
+     * @throws IllegalArgumentException with the file, and the line if there is one
+     */
+    static List<Credential> read(Path file, Consumer<String> warnings) {
+        List<String> lines = text(file).lines().toList();
+        List<Credential> credentials = new ArrayList<>();
+        for (int i = 0; i < lines.size(); i++) {
+            String bare = lines.get(i).strip();
+            if (bare.isEmpty() || bare.startsWith("#")) {
+                continue;
+            }
+            String where = file + ", line " + (i + 1) + ": ";
+            String text = Connection.withoutQuotes(bare);
+            try {
+                credentials.add(Credential.parse(text));
+            } catch (IllegalArgumentException e) {
+                throw new IllegalArgumentException(where + e.getMessage(), e);
+            }
+            if (text.equals(bare) && !lines.get(i).endsWith(bare)) {
+                warnings.accept(
+                        where + "the space at the end is ignored; if the password has it, put the line in quotes");
+            }
+        }
+        if (credentials.isEmpty()) {
+            throw new IllegalArgumentException(file + " has no credentials, such as a line digest:user:password");
+        }
+        return List.copyOf(credentials);
+    }
+
+    private static String text(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(BYTES_MAX + 1);
+            if (bytes.length > BYTES_MAX) {
+                throw new IOException("it has more than 1 MiB");
+            }
+            return SavedText.of(bytes);
+        } catch (CharacterCodingException e) {
+            throw new IllegalArgumentException(file + " is not text in UTF-8", e);
+        } catch (IOException e) {
+            String why = e instanceof NoSuchFileException
+                    ? "there is no such file"
+                    : e instanceof AccessDeniedException ? "permission denied" : e.getMessage();
+            throw new IllegalArgumentException("can't read credentials from " + file + ": " + why, e);
+        }
+    }
+}
