@@ -117,7 +117,7 @@ final class AuditCommand extends ConnectedCommand {
     private void follow(AuditSurvey survey, Set<String> remarksAtFirst) throws InterruptedException {
         AuditText text = new AuditText(path);
         Set<String> known = remarksAtFirst;
-        while (!output().isReaderGone()) {
+        while (!output().isReaderGone() && !OutputPipe.hasNoReader()) {
             Thread.sleep(PAUSE_MS);
             for (AuditRecord record : survey.further()) {
                 output().result(AuditText.fields(record), AuditText.value(record), text.line(record));

@@ -57,6 +57,9 @@ public final class GroveCli implements ClientSource {
     /** The ensemble works, but a member does not answer, or differs from the others. */
     public static final int DEGRADED = 5;
 
+    /** Work is left undone because the reader of the output has gone. A shell reports SIGPIPE with this code. */
+    static final int READER_GONE = 141;
+
     private final Consumer<Thread> shutdownHooks;
     private final @Nullable DataFolders folders;
     private final Map<String, String> environment;
@@ -209,7 +212,8 @@ public final class GroveCli implements ClientSource {
     }
 
     /** Reads the data folders of members; null when this program cannot. */
-    @Nullable DataFolders folders() {
+    @Nullable
+    DataFolders folders() {
         return folders;
     }
 

@@ -88,9 +88,10 @@ public record Output(PrintWriter out, PrintWriter err, OutputFormat format) {
         }
     }
 
-    /** Whether the reader has closed the output, as {@code | head} does. */
+    /** Whether a write has failed: the reader has closed the output, as {@code | head} does, or the disk is full. */
     boolean isReaderGone() {
-        return out.checkError();
+        // The writer of a process writes to System.out, which hides its failures.
+        return out.checkError() || System.out.checkError();
     }
 
     /** Prints a human-readable table. */

@@ -7,6 +7,9 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.Pipe;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,9 +17,6 @@ import org.jspecify.annotations.Nullable;
  * and a script would take half of a result for all of it.
  */
 public final class StandardOutput extends OutputStream {
-    /** What the system says when the reader has closed its end, as {@code | head} does. */
-    private static final String READER_GONE = "Broken pipe";
-
     private final OutputStream out;
     private volatile @Nullable IOException failure;
 
@@ -35,11 +35,25 @@ public final class StandardOutput extends OutputStream {
     public int exitCode(int code) {
         System.out.flush();
         IOException why = failure;
-        if (why == null || READER_GONE.equals(why.getMessage())) {
+        if (why == null || isReaderGone(why)) {
             return code;
         }
         System.err.println("grove: the output is incomplete: " + why.getMessage());
         return code == 0 ? GroveCli.REFUSED : code;
+    }
+
+    /** Whether the reader has closed its end, as {@code | head} does. The message is in the language of the user. */
+    private static boolean isReaderGone(IOException failure) {
+        try {
+            Pipe pipe = Pipe.open();
+            try (Pipe.SinkChannel sink = pipe.sink()) {
+                pipe.source().close();
+                sink.write(ByteBuffer.allocate(1));
+            }
+            return false;
+        } catch (IOException brokenPipe) {
+            return Objects.equals(brokenPipe.getMessage(), failure.getMessage());
+        }
     }
 
     @Override

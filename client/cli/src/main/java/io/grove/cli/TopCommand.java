@@ -67,7 +67,7 @@ final class TopCommand extends ConnectedCommand {
             boolean isRepeated = !isOnce && output().format() == OutputFormat.TEXT && Terminals.isOutput();
             LoadSummary load = ask(members);
             print(load);
-            while (isRepeated) {
+            while (isRepeated && !output().isReaderGone()) {
                 Thread.sleep(PAUSE_MS);
                 load = ask(members);
                 output().clear();

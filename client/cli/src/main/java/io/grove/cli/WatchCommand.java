@@ -1,11 +1,11 @@
 package io.grove.cli;
 
+import io.grove.cli.LastingWatch.Target;
 import io.grove.cli.subtree.Gaps;
+import io.grove.client.ClientConfig;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
 import io.grove.client.ScanOptions;
-import io.grove.client.SessionEvent;
-import io.grove.client.SessionListener;
 import io.grove.client.WatchEvent;
 import io.grove.client.WatchListener;
 import io.grove.client.WatchMode;
@@ -15,6 +15,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -28,12 +29,15 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = {
             "Prints the events of a znode as they happen, until Ctrl-C. The znode need not exist.",
+            "When its session expires, it resumes after the last event in a new one.",
             "With --exec it runs a program at each event instead, never two at a time and without a shell. The program"
                     + " finds GROVE_EVENT_TYPE, GROVE_EVENT_PATH and GROVE_EVENT_ZXID in its environment, and the data"
                     + " of the znode on its standard input. GROVE_EVENT_DATA says which data that is: event, current"
                     + " (read later, because the event has none) or none (there is no znode)."
         })
 final class WatchCommand extends ClientCommand {
+    private static final long OUTPUT_CHECK_MS = 500;
+
     @Parameters(index = "0", paramLabel = "PATH", description = "The znode.")
     private String path = "";
 
@@ -80,30 +84,45 @@ final class WatchCommand extends ClientCommand {
                 .ifPresent(why -> {
                     throw wrongUsage(why);
                 });
+        Target target = new Target(path, mode(), options());
         if (program.isGiven()) {
-            return program.run(this, client, new WatchedProgram.Target(path, mode(), options()), arguments);
+            return program.run(this, client, target, arguments);
         }
         StopSignal signal = source().takeStopSignal();
-        SessionListener remarks = this::remark;
         Printer printer = new Printer();
-        try {
-            client.addSessionListener(remarks);
-            client.blocking().addWatch(path, mode(), options(), printer);
+        try (LastingWatch watch = watch(client, target, printer)) {
+            watch.begin();
             JsonLine begin =
                     new JsonLine().put("type", "WATCHING").put("path", path).put("zxid", client.lastZxidSeen());
             output().result(begin, "", "");
             output().remark("watching " + path + "; Ctrl-C ends it");
             CompletableFuture<?> end = CompletableFuture.anyOf(signal.stopped(), printer.done);
+            endWithOutput(printer.done);
             warnOfUnreadable(client, end::isDone);
-            end.join();
+            watch.keep(end);
         } catch (CompletionException e) {
             throw e.getCause() instanceof GroveException cause ? cause.rethrown() : e;
         } finally {
-            client.removeSessionListener(remarks);
-            var unused = client.removeWatches(path, printer);
+            printer.done.complete(null);
             source().giveBack(signal);
         }
         return 0;
+    }
+
+    /** In the shell, the watch ends with the session that all commands share. */
+    LastingWatch watch(GroveClient client, Target target, WatchListener listener) {
+        ClientConfig renewal = source().isSessionShared() ? null : connection().clientConfig();
+        return new LastingWatch(client, renewal, target, listener, output()::remark);
+    }
+
+    /** Completes this future when the output can't be written, even if no further event comes. */
+    private void endWithOutput(CompletableFuture<Void> done) {
+        if (done.isDone() || output().isReaderGone() || OutputPipe.hasNoReader()) {
+            done.complete(null);
+        } else {
+            CompletableFuture.delayedExecutor(OUTPUT_CHECK_MS, TimeUnit.MILLISECONDS)
+                    .execute(() -> endWithOutput(done));
+        }
     }
 
     /** The ensemble sends no events of znodes that the caller may not read. The watch continues: lists can change. */
@@ -137,12 +156,6 @@ final class WatchCommand extends ClientCommand {
         }
     }
 
-    private void remark(SessionEvent event) {
-        if (event == SessionEvent.SUSPENDED || event == SessionEvent.RECONNECTED) {
-            output().remark(event == SessionEvent.SUSPENDED ? "connection lost, reconnecting" : "reconnected");
-        }
-    }
-
     private final class Printer implements WatchListener {
         private final CompletableFuture<Void> done = new CompletableFuture<>();
         private long printed;
@@ -167,11 +180,6 @@ final class WatchCommand extends ClientCommand {
             if (++printed == count || output().isReaderGone()) {
                 done.complete(null);
             }
-        }
-
-        @Override
-        public void ended(GroveException why) {
-            done.completeExceptionally(why);
         }
     }
 }

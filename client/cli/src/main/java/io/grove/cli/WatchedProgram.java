@@ -1,13 +1,14 @@
 package io.grove.cli;
 
+import io.grove.cli.LastingWatch.Target;
 import io.grove.cli.program.CannotStartException;
 import io.grove.cli.program.ChangeRunner;
 import io.grove.cli.program.CurrentZnodes;
 import io.grove.cli.program.ResumeFile;
 import io.grove.cli.program.ResumeFile.Position;
+import io.grove.cli.program.RunTimes;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
-import io.grove.client.WatchMode;
 import io.grove.client.WatchOptions;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,6 +18,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -32,6 +35,27 @@ final class WatchedProgram {
             converter = ConnectionOptions.Time.class)
     private Duration settle = Duration.ZERO;
 
+    @Option(
+            names = "--settle-max",
+            paramLabel = "TIME",
+            description =
+                    "With --settle: runs it after this time even if events keep coming. Default: 4 times --settle",
+            converter = ConnectionOptions.Time.class)
+    private @Nullable Duration settleMax;
+
+    @Option(
+            names = "--retries",
+            paramLabel = "N",
+            description = "With --exec: repeats a failed run, at most this number of times. Default: 0")
+    private int retries;
+
+    @Option(
+            names = "--retry-pause",
+            paramLabel = "TIME",
+            description = "With --retries: the first pause, which then doubles up to 30s. Default: 1s",
+            converter = ConnectionOptions.Time.class)
+    private @Nullable Duration retryPause;
+
     @Option(names = "--initial", description = "With --exec: also runs it at the start, with the type INITIAL.")
     private boolean isInitial;
 
@@ -39,11 +63,8 @@ final class WatchedProgram {
             names = "--resume",
             paramLabel = "FILE",
             description =
-                    "With --exec: remembers the last event in this file, and continues after it at the next start.")
+                    "With --exec: remembers the last handled event in this file, and continues after it at the next start.")
     private @Nullable Path resume;
-
-    /** What is watched. */
-    record Target(String path, WatchMode mode, WatchOptions options) {}
 
     boolean isGiven() {
         return name != null;
@@ -51,14 +72,23 @@ final class WatchedProgram {
 
     /** What is wrong with the options; empty when they fit together. */
     Optional<String> misuse(List<String> arguments, boolean hasOptionsOfPrinting) {
+        if (retries < 0) {
+            return Optional.of("--retries " + retries + " is negative");
+        }
+        if (retryPause != null && retries == 0) {
+            return Optional.of("--retry-pause needs --retries");
+        }
+        if (settleMax != null && (settle.isZero() || settleMax.compareTo(settle) < 0)) {
+            return Optional.of("--settle-max needs a --settle that is not longer");
+        }
         if (isGiven()) {
             return hasOptionsOfPrinting
                     ? Optional.of("--data, --from-zxid and --count exclude --exec")
                     : Optional.empty();
         }
-        return arguments.isEmpty() && !isInitial && resume == null && settle.isZero()
+        return arguments.isEmpty() && !isInitial && resume == null && settle.isZero() && retries == 0
                 ? Optional.empty()
-                : Optional.of("arguments, --settle, --initial and --resume need --exec");
+                : Optional.of("arguments, --settle, --retries, --initial and --resume need --exec");
     }
 
     /** Runs the program until this command is stopped; returns the exit code. */
@@ -68,31 +98,47 @@ final class WatchedProgram {
         ResumeFile file = resume == null ? null : new ResumeFile(resume);
         Position from = start(command, client, file);
         CurrentZnodes znodes = new CurrentZnodes(command.connection().clientConfig());
-        ChangeRunner runner =
-                new ChangeRunner(words(arguments), settle, file, from, znodes::get, command.output()::remark);
         StopSignal signal = command.source().takeStopSignal();
+        AtomicInteger exitCode = new AtomicInteger();
+        Consumer<String> failures = what -> {
+            if (OutputPipe.hasNoReader()) {
+                exitCode.set(GroveCli.READER_GONE);
+                signal.stop();
+            } else {
+                command.output().incomplete(what);
+            }
+        };
+        ChangeRunner runner = new ChangeRunner(words(arguments), times(), file, from, znodes::get, failures);
         var unused = signal.stopped().thenRun(runner::stop).thenRun(znodes::close);
-        try (znodes) {
+        WatchOptions resumed =
+                target.options().withDetail(WatchOptions.Detail.DATA).resumingFrom(from.watchedFrom());
+        try (znodes;
+                LastingWatch watch = command.watch(client, new Target(path, target.mode(), resumed), runner)) {
             if (isInitial) {
                 runner.runInitial(path);
             }
-            WatchOptions resumed = target.options()
-                    .withDetail(WatchOptions.Detail.DATA)
-                    .resumingFrom(from.watchedFrom())
-                    .reportingProgress();
-            client.blocking().addWatch(path, target.mode(), resumed, runner);
-            command.output().remark("running " + name + " at events of " + path + "; Ctrl-C ends it");
-            command.warnOfUnreadable(
-                    client, () -> runner.done().isDone() || signal.stopped().isDone());
-            runner.done().join();
-            return 0;
+            if (!runner.done().isDone()) {
+                watch.begin();
+                command.output().remark("running " + name + " at events of " + path + "; Ctrl-C ends it");
+                command.warnOfUnreadable(client, () -> runner.done().isDone());
+            }
+            watch.keep(runner.done());
+            return exitCode.get();
         } catch (CompletionException e) {
             return failed(command.output(), e.getCause());
         } finally {
+            runner.stop();
             runner.awaitProgram();
-            var unusedRemoval = client.removeWatches(path, runner);
             command.source().giveBack(signal);
         }
+    }
+
+    private RunTimes times() {
+        return new RunTimes(
+                settle,
+                Objects.requireNonNullElse(settleMax, settle.multipliedBy(4)),
+                retries,
+                Objects.requireNonNullElse(retryPause, Duration.ofSeconds(1)));
     }
 
     /** Where the watch begins. A new file gets that at once, because the very first run may be interrupted. */

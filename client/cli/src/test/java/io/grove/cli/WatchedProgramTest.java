@@ -9,6 +9,7 @@ import io.grove.cli.program.ChangeRunner;
 import io.grove.cli.program.CurrentZnodes;
 import io.grove.cli.program.ResumeFile;
 import io.grove.cli.program.ResumeFile.Position;
+import io.grove.cli.program.RunTimes;
 import io.grove.client.ClientConfig;
 import io.grove.client.GroveClient;
 import io.grove.client.NodeKind;
@@ -67,7 +68,14 @@ class WatchedProgramTest {
     }
 
     private ChangeRunner runner(List<String> program, Duration settle, ResumeFile position, Position from) {
-        return new ChangeRunner(program, settle, position, from, znodes::get, remarks::add);
+        RunTimes times = new RunTimes(settle, Duration.ofHours(1), 0, Duration.ofMillis(1));
+        return new ChangeRunner(program, times, position, from, znodes::get, remarks::add);
+    }
+
+    /** Its program runs the data of each event as a script. */
+    private ChangeRunner evaluating(RunTimes times) {
+        return new ChangeRunner(
+                script("eval \"$(cat)\""), times, resume, new Position(4, 0), znodes::get, remarks::add);
     }
 
     private List<String> script(String text) {
@@ -156,19 +164,67 @@ class WatchedProgramTest {
     }
 
     @Test
-    void aFailedRunIsHandledAndAnInterruptedOneIsRepeated() throws Exception {
+    void anInterruptedRunIsRepeated() throws Exception {
         ChangeRunner runner = runner(script("eval \"$(cat)\""), Duration.ZERO, resume, new Position(4, 0));
 
-        runner.changed(event(5, "exit 141"));
         runner.changed(event(6, "[ -e \"$1\" ] || { touch \"$1\"; kill -KILL $$; }; echo six >> \"$1\""));
         runner.changed(event(7, "echo seven >> \"$1\""));
 
         awaitPosition(new Position(7, 1));
         assertThat(runs()).containsExactly("six", "seven");
+        assertThat(remarks).containsExactly("sh ended with exit code 137 at DATA_CHANGED of /a; the run is repeated");
+    }
+
+    @Test
+    void theFileStaysBeforeAFailedRunUntilEverythingIsReadAgain() throws Exception {
+        ChangeRunner runner = runner(script("eval \"$(cat)\""), Duration.ZERO, resume, new Position(4, 0));
+        runner.changed(event(5, "true"));
+        runner.changed(event(6, "exit 141"));
+        runner.changed(event(7, "echo seven >> \"$1\""));
+        runner.progressed(8);
+
+        assertThat(runs()).containsExactly("seven");
         assertThat(remarks)
                 .containsExactly(
                         "sh ended with exit code 141 at DATA_CHANGED of /a",
-                        "sh ended with exit code 137 at DATA_CHANGED of /a; the run is repeated");
+                        resume.path() + " stays before this event, so the next start repeats it");
+        assertPositionStays(Optional.of(new Position(5, 1)));
+
+        runner.changed(new WatchEvent(WatchEvent.Type.RESYNC, "/a", 9));
+        awaitPosition(new Position(9, 0));
+    }
+
+    @Test
+    void aFailedRunIsRepeatedAsOftenAsRequested() throws Exception {
+        ChangeRunner runner = evaluating(new RunTimes(Duration.ZERO, Duration.ZERO, 2, Duration.ofMillis(1)));
+
+        runner.changed(event(5, "echo five >> \"$1\"; [ $(wc -l < \"$1\") = 2 ]"));
+        runner.changed(event(6, "echo six >> \"$1\"; exit 3"));
+
+        assertThat(runs()).containsExactly("five", "five", "six", "six", "six");
+        assertThat(remarks).contains("sh ended with exit code 3 at DATA_CHANGED of /a; retry 2 of 2 in 2 ms");
+        assertPositionStays(Optional.of(new Position(5, 1)));
+    }
+
+    @Test
+    void thePausesDoubleUpToALimit() {
+        RunTimes times = new RunTimes(Duration.ZERO, Duration.ZERO, 0, Duration.ofSeconds(4));
+
+        assertThat(List.of(1L, 2L, 3L, 4L, Long.MAX_VALUE))
+                .map(failures -> times.pauseAfter(failures).toSeconds())
+                .containsExactly(4L, 8L, 16L, 30L, 30L);
+    }
+
+    @Test
+    void aBurstRunsAtTheUpperBoundAndANewerOneReplacesItsRetries() throws Exception {
+        Duration never = Duration.ofHours(1);
+        ChangeRunner runner = evaluating(new RunTimes(never, Duration.ofMillis(1), 5, never));
+
+        runner.changed(event(5, "exit 3"));
+        await().atMost(SOON).until(() -> !remarks.isEmpty());
+        runner.changed(event(6, "true"));
+
+        awaitPosition(new Position(6, 1));
     }
 
     @Test

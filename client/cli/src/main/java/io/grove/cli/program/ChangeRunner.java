@@ -6,7 +6,6 @@ import io.grove.client.WatchEvent;
 import io.grove.client.WatchListener;
 import io.grove.client.Znode;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +15,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -38,8 +38,10 @@ public final class ChangeRunner implements WatchListener {
     /** How long the program may take to end after {@link #stop}; the process waits 5 s for its command. */
     private static final long STOP_LIMIT_MS = 4_000;
 
+    private static final long PAUSE_STEP_MS = 50;
+
     private final List<String> words;
-    private final Duration settle;
+    private final RunTimes times;
     private final @Nullable ResumeFile file;
     private final Function<String, Znode> reader;
     private final Consumer<String> remarks;
@@ -51,8 +53,13 @@ public final class ChangeRunner implements WatchListener {
     // Guarded by this object.
     private Position seen;
     private @Nullable Change waiting;
-    private long waitingSinceNanos;
+    private long firstWaitingNanos;
+    private long lastWaitingNanos;
     private boolean isScheduled;
+
+    /** Whether the file has to stay before an event whose run has failed. */
+    private boolean isBehind;
+
     private @Nullable Program program;
 
     /** The positions of the last {@link #SIGNAL_DELAY_MS}, oldest first. */
@@ -64,7 +71,7 @@ public final class ChangeRunner implements WatchListener {
      * Runs this program.
      *
      * @param words the program and its arguments
-     * @param settle how long no event may come before the program runs; zero runs it for each
+     * @param times when it runs
      * @param file remembers the last handled event, null for none
      * @param from the position from which the watch begins
      * @param reader reads a znode as it is now, or throws {@link GroveException}; called within the callback
@@ -72,13 +79,13 @@ public final class ChangeRunner implements WatchListener {
      */
     public ChangeRunner(
             List<String> words,
-            Duration settle,
+            RunTimes times,
             @Nullable ResumeFile file,
             Position from,
             Function<String, Znode> reader,
             Consumer<String> remarks) {
         this.words = List.copyOf(words);
-        this.settle = settle;
+        this.times = times;
         this.file = file;
         this.reader = reader;
         this.remarks = remarks;
@@ -88,7 +95,7 @@ public final class ChangeRunner implements WatchListener {
 
     /**
      * Completes when no further program will start: exceptionally if it or its input can't be had, its runs for one
-     * event are interrupted again and again, or the watch has ended.
+     * event are interrupted again and again, or the file can't be written.
      */
     public CompletableFuture<Void> done() {
         return done.copy();
@@ -132,10 +139,7 @@ public final class ChangeRunner implements WatchListener {
             position = seen.after(event);
             seen = position;
         }
-        boolean isRepeated = event.type() != WatchEvent.Type.RESYNC
-                && position.zxid() == handledBefore.zxid()
-                && position.events() <= handledBefore.events();
-        if (!isRepeated && !done.isDone()) {
+        if (!handledBefore.includes(event, position) && !done.isDone()) {
             inputFor(event).ifPresent(input -> accept(new Change(event, input, position)));
         }
     }
@@ -155,15 +159,18 @@ public final class ChangeRunner implements WatchListener {
     }
 
     private void accept(Change change) {
-        if (settle.isZero()) {
+        if (times.settle().isZero()) {
             run(change);
             return;
         }
         synchronized (this) {
+            lastWaitingNanos = System.nanoTime();
+            if (waiting == null) {
+                firstWaitingNanos = lastWaitingNanos;
+            }
             waiting = change;
-            waitingSinceNanos = System.nanoTime();
             if (!isScheduled) {
-                schedule(settle.toNanos());
+                schedule(0);
             }
         }
     }
@@ -177,7 +184,8 @@ public final class ChangeRunner implements WatchListener {
     private void settled() {
         Change change;
         synchronized (this) {
-            long left = settle.toNanos() - (System.nanoTime() - waitingSinceNanos);
+            long now = System.nanoTime();
+            long left = times.nanosLeft(now - firstWaitingNanos, now - lastWaitingNanos);
             if (left > 0) {
                 schedule(left);
                 return;
@@ -191,41 +199,71 @@ public final class ChangeRunner implements WatchListener {
         synchronized (this) {
             isScheduled = false;
             if (waiting != null) {
-                schedule(settle.toNanos());
+                schedule(0);
             }
         }
     }
 
     private void run(Change change) {
         WatchEvent event = change.event();
-        run(event.type().name(), event.path(), event.zxid(), change.input());
-        handled(change.position());
+        boolean hasSucceeded = run(event.type().name(), event.path(), event.zxid(), change.input());
+        boolean coversEarlier = !times.settle().isZero() || event.type() == WatchEvent.Type.RESYNC;
+        boolean wasBehind;
+        synchronized (this) {
+            wasBehind = isBehind;
+            isBehind = !hasSucceeded || (wasBehind && !coversEarlier);
+            handled(change.position());
+        }
+        if (!hasSucceeded && !wasBehind && file != null && !done.isDone()) {
+            remarks.accept(file.path() + " stays before this event, so the next start repeats it");
+        }
     }
 
-    /** Returns when the event is handled, or this runner is done. With a file, an interrupted run is repeated. */
-    private void run(String type, String path, long zxid, RunInput input) {
-        for (int attempt = 1; ; attempt++) {
+    /** Whether a run has succeeded. With a file, an interrupted run is repeated even without retries. */
+    private boolean run(String type, String path, long zxid, RunInput input) {
+        for (long attempt = 1; ; attempt++) {
             int code = runOnce(type, path, zxid, input).orElse(0);
-            boolean isRepeated = file != null && INTERRUPTED.contains(code);
-            if (isRepeated) {
-                done.handle((stopped, failure) -> true)
-                        .completeOnTimeout(false, SIGNAL_DELAY_MS, TimeUnit.MILLISECONDS)
-                        .join();
+            boolean isInterrupted = file != null && INTERRUPTED.contains(code);
+            if (isInterrupted) {
+                pause(SIGNAL_DELAY_MS, () -> false);
             }
             if (code == 0 || done.isDone()) {
-                return;
+                return !done.isDone();
             }
             String ending = words.get(0) + " ended with exit code " + code + " at " + type + " of " + path;
-            if (!isRepeated) {
+            if (attempt <= times.retries()) {
+                long pauseMs = times.pauseAfter(attempt).toMillis();
+                remarks.accept(ending + "; retry " + attempt + " of " + times.retries() + " in " + pauseMs + " ms");
+                pause(pauseMs, this::hasNewerChange);
+                if (hasNewerChange()) {
+                    return false;
+                }
+            } else if (!isInterrupted) {
                 remarks.accept(ending);
-                return;
-            }
-            if (attempt == ATTEMPTS_MAX) {
+                return false;
+            } else if (attempt < ATTEMPTS_MAX) {
+                remarks.accept(ending + "; the run is repeated");
+            } else {
                 done.completeExceptionally(new IOException(ending + ", and was interrupted " + attempt
                         + " times; the next start resumes before this event"));
-                return;
+                return false;
             }
-            remarks.accept(ending + "; the run is repeated");
+        }
+    }
+
+    private synchronized boolean hasNewerChange() {
+        return waiting != null;
+    }
+
+    /** Waits for this time, unless this runner is done or the condition holds earlier. */
+    private void pause(long ms, BooleanSupplier isOver) {
+        try {
+            for (long left = ms; left > 0 && !done.isDone() && !isOver.getAsBoolean(); left -= PAUSE_STEP_MS) {
+                Thread.sleep(Math.min(left, PAUSE_STEP_MS));
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            done.completeExceptionally(e);
         }
     }
 
@@ -264,7 +302,7 @@ public final class ChangeRunner implements WatchListener {
 
     /** The file gets the position when it is clear that no signal to this process has cut the run short. */
     private synchronized void handled(Position position) {
-        if (file != null) {
+        if (file != null && !isBehind) {
             unwritten.add(position);
             CompletableFuture.delayedExecutor(SIGNAL_DELAY_MS, TimeUnit.MILLISECONDS)
                     .execute(() -> writeOldest(file));
@@ -295,10 +333,5 @@ public final class ChangeRunner implements WatchListener {
             seen = position;
         }
         handled(position);
-    }
-
-    @Override
-    public void ended(GroveException why) {
-        done.completeExceptionally(why);
     }
 }

@@ -26,13 +26,27 @@ public final class CurrentZnodes implements AutoCloseable {
         this.config = config;
     }
 
-    /** The znode after all writes so far. Waits through an outage; throws {@link GroveException}. */
+    /** The znode after all writes so far. Outlasts outages and sessions; throws {@link GroveException}. */
     public Znode get(String path) {
-        try {
-            return client().patient().get(path, ReadOptions.linearizable()).join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof GroveException failure ? failure.rethrown() : e;
+        while (true) {
+            GroveClient reading = client();
+            try {
+                return reading.patient().get(path, ReadOptions.linearizable()).join();
+            } catch (CompletionException e) {
+                if (!(e.getCause() instanceof GroveException failure)) {
+                    throw e;
+                }
+                if (failure.reason() != Reason.SESSION_EXPIRED) {
+                    throw failure.rethrown();
+                }
+                forget(reading);
+            }
         }
+    }
+
+    private synchronized void forget(GroveClient expired) {
+        expired.close();
+        client = null;
     }
 
     private synchronized GroveClient client() {

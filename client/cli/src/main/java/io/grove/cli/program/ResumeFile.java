@@ -28,8 +28,22 @@ public record ResumeFile(Path path) {
             return events == 0 ? zxid : zxid - 1;
         }
 
+        /** Whether this position is later than the other one. */
+        public boolean isAfter(Position other) {
+            if (zxid != other.zxid) {
+                return zxid > other.zxid;
+            }
+            // Without a number of events, a position is after all events of its zxid.
+            return other.events != 0 && (events == 0 || events > other.events);
+        }
+
+        /** Whether a watch that resumes from this position repeats an event, which has that position. */
+        public boolean includes(WatchEvent event, Position position) {
+            return event.type() != WatchEvent.Type.RESYNC && position.zxid == zxid && position.events <= events;
+        }
+
         /** The position after this event. */
-        Position after(WatchEvent event) {
+        public Position after(WatchEvent event) {
             if (event.type() == WatchEvent.Type.RESYNC) {
                 // It stands for all events up to its zxid.
                 return new Position(event.zxid(), 0);
@@ -48,12 +62,10 @@ public record ResumeFile(Path path) {
             return Optional.empty();
         }
         String[] words = Files.readString(path, UTF_8).strip().split("\\s+", -1);
-        try {
-            return Optional.of(
-                    new Position(Long.parseLong(words[0]), words.length < 2 ? 0 : Integer.parseInt(words[1])));
-        } catch (NumberFormatException e) {
-            throw new IOException("it does not have the form of such a file", e);
+        if (words.length > 2 || !words[0].matches("\\d{1,18}") || !(words.length < 2 || words[1].matches("\\d{1,9}"))) {
+            throw new IOException("it does not have the form of such a file");
         }
+        return Optional.of(new Position(Long.parseLong(words[0]), words.length < 2 ? 0 : Integer.parseInt(words[1])));
     }
 
     /** Replaces the content. */
