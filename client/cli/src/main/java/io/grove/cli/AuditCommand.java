@@ -1,6 +1,7 @@
 package io.grove.cli;
 
 import io.grove.cli.DataFolders.RefusedException;
+import io.grove.cli.time.PastTime;
 import io.grove.client.AuditOptions;
 import io.grove.client.AuditRecord;
 import java.nio.file.Path;
@@ -37,7 +38,8 @@ final class AuditCommand extends ConnectedCommand {
     @Option(
             names = "--since",
             paramLabel = "TIME",
-            description = "Only from this time on: 30m, 1h or 2d ago, or 2026-01-31T09:00:00Z.",
+            description = "Only from this time on: 1h30m ago, yesterday, 09:00, '2026-01-31 09:00' in local time,"
+                    + " or 2026-01-31T09:00:00Z.",
             converter = PastTime.class)
     private @Nullable Instant since;
 

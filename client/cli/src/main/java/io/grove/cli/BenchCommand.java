@@ -4,6 +4,7 @@ import io.grove.cli.bench.BenchPlan;
 import io.grove.cli.bench.BenchResult;
 import io.grove.cli.bench.BenchRun;
 import io.grove.cli.bench.Workload;
+import io.grove.cli.time.DurationOption;
 import io.grove.client.GroveException;
 import java.time.Duration;
 import java.util.OptionalDouble;
@@ -64,26 +65,22 @@ final class BenchCommand extends ConnectedCommand {
     @Option(
             names = "--warmup",
             paramLabel = "SECONDS",
-            description = "Time before the measurement. Default: ${DEFAULT-VALUE}")
-    private int warmupSeconds = 3;
+            description = "Time before the measurement, in seconds or with a unit. Default: 3",
+            converter = DurationOption.Seconds.class)
+    private Duration warmup = Duration.ofSeconds(3);
 
     @Option(
             names = "--seconds",
             paramLabel = "SECONDS",
-            description = "Duration of the measurement. Default: ${DEFAULT-VALUE}")
-    private int seconds = 10;
+            description = "Duration of the measurement, in seconds or with a unit. Default: 10",
+            converter = DurationOption.Seconds.class)
+    private Duration duration = Duration.ofSeconds(10);
 
     @Override
     public Integer call() throws InterruptedException {
         BenchPlan plan;
         try {
-            plan = new BenchPlan(
-                    workload,
-                    clients,
-                    outstanding,
-                    valueBytes,
-                    Duration.ofSeconds(warmupSeconds),
-                    Duration.ofSeconds(seconds));
+            plan = new BenchPlan(workload, clients, outstanding, valueBytes, warmup, duration);
         } catch (IllegalArgumentException e) {
             throw wrongUsage(String.valueOf(e.getMessage()));
         }

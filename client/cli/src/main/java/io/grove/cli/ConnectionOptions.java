@@ -5,6 +5,7 @@ import io.grove.cli.context.ContextException;
 import io.grove.cli.context.Contexts;
 import io.grove.cli.context.Contexts.Chosen;
 import io.grove.cli.file.UserPath;
+import io.grove.cli.time.DurationOption;
 import io.grove.client.ClientConfig;
 import io.grove.client.ClientTls;
 import io.grove.client.Credential;
@@ -14,7 +15,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -329,27 +329,9 @@ public final class ConnectionOptions {
 
     /** A time with its unit. */
     static final class Time implements ITypeConverter<Duration> {
-        private static final Duration LONGEST = Duration.ofDays(1);
-
         @Override
         public Duration convert(String value) {
-            String text = value.strip().toLowerCase(Locale.ROOT);
-            String digits = text.replaceFirst("(ms|s|m)$", "");
-            try {
-                long number = Long.parseLong(digits);
-                Duration time = switch (text.substring(digits.length())) {
-                    case "ms" -> Duration.ofMillis(number);
-                    case "s" -> Duration.ofSeconds(number);
-                    case "m" -> Duration.ofMinutes(number);
-                    default -> Duration.ZERO;
-                };
-                if (number > 0 && !time.isZero() && time.compareTo(LONGEST) <= 0) {
-                    return time;
-                }
-            } catch (NumberFormatException | ArithmeticException e) {
-                // Reported below, together with all other errors.
-            }
-            throw new TypeConversionException("'" + value + "' is not a time such as 500ms, 10s or 1m, at most 1440m");
+            return DurationOption.positive(value);
         }
     }
 }

@@ -108,6 +108,9 @@ abstract class HoldingCommand extends ConnectedCommand {
         if (sessionTimeout.toMillis() < SESSION_TIMEOUT_MIN_MS) {
             throw wrongUsage("--session-timeout must be at least " + SESSION_TIMEOUT_MIN_MS + "ms");
         }
+        if (sessionTimeout.compareTo(Duration.ofDays(1)) > 0) {
+            throw wrongUsage("--session-timeout must be at most 1d");
+        }
         if (name().length() > NAME_MAX || name().chars().anyMatch(Character::isISOControl)) {
             throw wrongUsage("--name must be one line of at most " + NAME_MAX + " characters, without tabs");
         }

@@ -2,6 +2,7 @@ package io.grove.cli;
 
 import io.grove.Grove;
 import io.grove.cli.SessionsCommand.AdminCommand;
+import io.grove.cli.time.DurationOption;
 import io.grove.client.ChangeOptions;
 import io.grove.client.GroveAdmin;
 import io.grove.client.MemberDescription;
@@ -51,8 +52,10 @@ final class MembersCommand {
                 names = "--catch-up",
                 paramLabel = "SECONDS",
                 defaultValue = "60",
-                description = "Time limit for a new member to catch up. Default: ${DEFAULT-VALUE}")
-        private long catchUpSeconds;
+                description =
+                        "Time limit for a new member to catch up, in seconds or with a unit. Default: ${DEFAULT-VALUE}",
+                converter = DurationOption.Seconds.class)
+        private Duration catchUp = Duration.ofSeconds(60);
 
         @Option(
                 names = "--force",
@@ -65,7 +68,6 @@ final class MembersCommand {
         @Override
         public Integer call() {
             Reachability.require(connection().servers(), connection().waiting());
-            Duration catchUp = Duration.ofSeconds(catchUpSeconds);
             try (GroveAdmin admin =
                     Grove.admin(connection().clientConfig().withRequestTimeout(catchUp.plus(BEYOND_CATCH_UP)))) {
                 List<MemberDescription> changed = change(admin, new ChangeOptions(catchUp, isForced));

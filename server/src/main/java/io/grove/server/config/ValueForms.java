@@ -1,6 +1,7 @@
 package io.grove.server.config;
 
 import io.grove.api.internal.text.HomeFolder;
+import io.grove.api.internal.text.DurationText;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,8 +22,6 @@ final class ValueForms {
     /** As Java and ZooKeeper's guide spell them: SHA1, SHA-256, SHA3-512. */
     private static final Pattern HASH = Pattern.compile("SHA(3)?-?(1|224|256|384|512)");
 
-    private static final Map<String, Long> DURATION_UNITS =
-            Map.of("ms", 1L, "s", 1_000L, "m", 60_000L, "h", 3_600_000L);
     private static final Map<String, Long> BYTE_UNITS =
             Map.of("", 1L, "kib", 1L << 10, "mib", 1L << 20, "gib", 1L << 30);
 
@@ -86,8 +85,12 @@ final class ValueForms {
     }
 
     static Setting<Long> duration(String key, String byDefault, long minMs, long maxMs, String meaning) {
-        Range range = new Range(DURATION_UNITS, minMs, maxMs, ValueForms::durationText);
-        return number(key, byDefault, range, ms -> ms, meaning);
+        Function<String, Long> parser = text -> {
+            long ms = DurationText.parse(text).toMillis();
+            require(ms >= minMs && ms <= maxMs, text);
+            return ms;
+        };
+        return new Setting<>(key, byDefault, durationText(minMs) + " to " + durationText(maxMs), parser, meaning);
     }
 
     static Setting<Boolean> yesOrNo(String key, String byDefault, String meaning) {

@@ -1,0 +1,152 @@
+package io.grove.cli.time;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/** Points in time as users type them, in their zones. */
+class TimeTextTest {
+    private static final Instant NOW = Instant.parse("2026-01-31T20:00:00Z");
+    private static final String PARIS_RULE = "CET-1CEST,M3.5.0,M10.5.0/3";
+    private static final Path PARIS_FILE = Path.of("/usr/share/zoneinfo/Europe/Paris");
+
+    /** All of them are 08:00 UTC of that day, in Paris. */
+    private static final List<String> FORMS = List.of(
+            "2026-01-31T08:00:00Z",
+            "2026-01-31 09:00",
+            "2026/1/31 9:00:00",
+            "2026-01-31T09:00",
+            "2026-01-31 09:00:00,000",
+            "2026-01-31 13:30+0530",
+            "2026-01-31 03:00 -05",
+            "2026-01-31 10:00 UTC+2",
+            "2026-01-31 09:00:00 +0100 CET",
+            "2026-01-31 17:00 Asia/Tokyo",
+            "Sat 2026-01-31 09:00:00 CET",
+            "Sat Jan 31 09:00:00 AM CET 2026",
+            "Sat, 31 Jan 2026 08:00:00 GMT",
+            "January 31, 2026 9am",
+            "today 09:00",
+            "09:00",
+            "8:00Z",
+            "12h",
+            "11.5h 30min",
+            "12 hours ago",
+            "-12h",
+            "now-12h",
+            "PT12H",
+            "@1769846400");
+
+    private static Instant read(String zone, String text) {
+        return new TimeText(NOW, Map.of("TZ", zone)).parse(text);
+    }
+
+    private static void assertRefused(String zone, String text, String reason) {
+        assertThatIllegalArgumentException()
+                .as(text)
+                .isThrownBy(() -> read(zone, text))
+                .withMessageContaining(reason);
+    }
+
+    @Test
+    void allFormsMeanTheSame() {
+        assertThat(FORMS)
+                .allSatisfy(text -> assertThat(read("Europe/Paris", text)).isEqualTo("2026-01-31T08:00:00Z"));
+    }
+
+    @Test
+    void daysAreThoseOfTheLocalZone() {
+        assertThat(read("Asia/Kolkata", "today")).isEqualTo("2026-01-31T18:30:00Z");
+        assertThat(read("Asia/Kolkata", "yesterday")).isEqualTo("2026-01-30T18:30:00Z");
+        assertThat(read("America/Sao_Paulo", "2018-11-04")).isEqualTo("2018-11-04T03:00:00Z");
+        assertThat(read("", "1 month ago")).isEqualTo("2025-12-31T20:00:00Z");
+    }
+
+    @Test
+    void theVariableMeansWhatItMeansToTheShell() {
+        Map.of("UTC+2", "14:00", "", "12:00", "CET-1CEST", "10:00", ":Europe/Paris", "10:00", "<+0530>-5:30", "06:30")
+                .forEach((zone, utc) ->
+                        assertThat(read(zone, "2026-07-01 12:00")).as(zone).isEqualTo("2026-07-01T" + utc + ":00Z"));
+        assertThat(new TimeText(NOW, Map.of("TZ", "Asia/Tokyo", "TZDIR", "/none")).parse("2026-07-01 12:00"))
+                .isEqualTo("2026-07-01T03:00:00Z");
+        assertRefused("Europe/Pariss", "09:00", "TZ=Europe/Pariss names no time zone");
+        assertThat(read("Europe/Pariss", "1h")).isEqualTo("2026-01-31T19:00:00Z");
+    }
+
+    @Test
+    void whatIsAmbiguousIsNamed() {
+        assertRefused("", "01/02/2026", "order of day and month");
+        assertRefused("", "1.2.26 10:00", "order of day and month");
+        assertRefused("", "20260131", "needs a unit");
+        assertRefused("", "09:00 IST", "ambiguous");
+        assertRefused("", "2026-02-30", "no such date");
+        assertRefused("", "2026-01-31-09:00", "a time of day has the form");
+        assertRefused(PARIS_RULE, "2026-03-29 02:30", "skips this time");
+        assertRefused("Europe/Paris", "2026-10-25 02:30", "repeats this time, so add +02:00 or +01:00");
+        assertThat(read(PARIS_RULE, "2026-10-25 02:30 CET")).isEqualTo("2026-10-25T01:30:00Z");
+    }
+
+    @Test
+    void rulesAndFilesAgreeWithJava() {
+        assumeTrue(Files.exists(PARIS_FILE), "needs the zones of the system");
+        Map.of(
+                        PARIS_RULE,
+                        "Europe/Paris",
+                        ":" + PARIS_FILE,
+                        "Europe/Paris",
+                        "AEST-10AEDT,M10.1.0,M4.1.0/3",
+                        "Australia/Sydney")
+                .forEach((variable, id) -> {
+                    Zone zone = LocalZone.of(Map.of("TZ", variable));
+                    Zone java = Zone.of(ZoneId.of(id));
+                    new Random(1)
+                            .longs(3_000, 1_300_000_000L, 2_400_000_000L)
+                            .forEach(second -> assertThat(zone.at(second).value())
+                                    .isEqualTo(java.at(second).value()));
+                });
+    }
+
+    @Test
+    void changedTextsAndZonesAreReadOrRefused() {
+        Random random = new Random(2);
+        for (int round = 0; round < 5_000; round++) {
+            String text = changed(FORMS.get(random.nextInt(FORMS.size())), random);
+            try {
+                read(random.nextBoolean() ? PARIS_RULE : changed(PARIS_RULE, random), text);
+            } catch (IllegalArgumentException refused) {
+                assertThat(refused).as(text).isExactlyInstanceOf(IllegalArgumentException.class);
+            }
+        }
+    }
+
+    private static String changed(String text, Random random) {
+        String signs = "0199:-+./ ,TJMpa@";
+        int at = random.nextInt(text.length());
+        return text.substring(0, at)
+                + signs.charAt(random.nextInt(signs.length()))
+                + text.substring(at + random.nextInt(2));
+    }
+
+    @Test
+    void aDamagedZoneFileIsReadOrRefused() throws IOException {
+        assumeTrue(Files.exists(PARIS_FILE), "needs the zones of the system");
+        byte[] whole = Files.readAllBytes(PARIS_FILE);
+        Random random = new Random(3);
+        for (int at = 0; at < whole.length; at++) {
+            byte[] damaged = whole.clone();
+            damaged[at] = (byte) random.nextInt();
+            ZoneFile.parse(damaged)
+                    .ifPresent(zone -> assertThat(zone.at(NOW.getEpochSecond())).isNotNull());
+        }
+    }
+}
