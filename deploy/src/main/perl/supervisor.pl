@@ -1,7 +1,7 @@
 # The process of `grove lock`, `grove elect` and `grove watch --exec`. The launcher becomes this program.
 #
 # A Java VM can't hand on what it was started with: it closes descriptors, decodes arguments, raises limits and takes
-# signals for itself. So this process keeps all of that, and runs the VM as a child that no signal reaches. The VM holds
+# signals for itself. So this process keeps all of that, and runs the VM as a child that ignores signals. The VM holds
 # the session and decides when a program runs; this process starts the program, and passes signals to it.
 #
 # Arguments: FILE CLOSED COUNT VM... ARGUMENTS...
@@ -41,7 +41,7 @@ my @environment = read_environment();
 
 my ($vm, $from_vm, $to_vm, $unread);
 my ($witness, $from_witness, $to_witness);
-my ($program, $is_program_stopped, $to_program, $input);
+my ($has_job, $program, $is_program_stopped, $to_program, $input);
 
 my @arrivals;       # [name, time] of the signals that are not passed on yet
 my %group_until;    # the last time at which a signal of this name is known to have reached the process group
@@ -109,8 +109,7 @@ sub start_vm {
     (my $reports, $to_vm) = new_pipe();
     $unread = '';
     $vm = spawn(sub {
-        POSIX::setsid();
-        # For a signal to all processes of a service. On Linux the VM can suspend its threads by another one than USR2.
+        # On Linux the VM can suspend its threads by another signal than USR2.
         local @SIG{@signals} = ('IGNORE') x @signals;
         local $ENV{_JAVA_SR_SIGNUM} = $^O eq 'linux' ? $number_of{RTMAX} - 3 : $number_of{USR2};
         POSIX::sigprocmask(SIG_SETMASK, POSIX::SigSet->new);
@@ -136,6 +135,7 @@ sub read_requests {
         tell_vm('answer', find_program(decoded(@words))) if $verb eq 'find';
         tell_vm('answer', start_program(@words)) if $verb eq 'start';
         send_signal(@words) if $verb eq 'send';
+        $has_job = 0 if $verb eq 'over';
     }
     return;
 }
@@ -178,7 +178,7 @@ sub start_program {
         POSIX::sigprocmask(SIG_SETMASK, $given_mask);
         return become(@words);
     });
-    ($is_program_stopped, $fatal) = (0, 0);
+    ($has_job, $is_program_stopped, $fatal) = (1, 0, 0);
     if ($to_program) {
         $input = decoded($data);
         fcntl $to_program, F_SETFL, O_NONBLOCK;
@@ -241,7 +241,6 @@ sub start_witness {
 
 sub has_reached_group {
     my ($name, $time) = @_;
-    return 1 if $time <= ($group_until{$name} // -1);
     write_to($to_witness, "$name\n");
     my ($answer, $limit) = ('', now() + 1);
     until (ready($from_witness, undef, $WAIT_MAX)) {
@@ -254,7 +253,7 @@ sub has_reached_group {
         start_witness();
     }
     $group_until{$name} = now() if $answer;
-    return $answer ? 1 : 0;
+    return $time <= ($group_until{$name} // -1) ? 1 : 0;
 }
 
 # Leaves out the processes that have got the signal as members of the group.
@@ -284,7 +283,7 @@ sub pass_signals {
         my $is_heeded = !$was_ignored{$name} && !$given_mask->ismember($number);
         if ($is_heeded && $name !~ $harmless) {
             my $is_passed = $program && ($is_for_group || !$has_program_ended);
-            $fatal ||= $number if !$program;
+            $fatal = $number if !$program;
             tell_vm('signal', $name, $number, $is_for_group, $is_passed ? 1 : 0);
         }
         $asked_stop = $name if $is_heeded && $name =~ $stops;
@@ -298,6 +297,17 @@ sub raise {
     my ($name) = @_;
     local $SIG{$name} = 'DEFAULT' if $name ne 'KILL';
     kill $name, $$;
+    return;
+}
+
+# Returns when this process is continued. The VM keeps the lock of a job meanwhile, but must not take a new one.
+sub suspend {
+    my $name = $asked_stop;
+    undef $asked_stop;
+    my @sleepers = $has_job ? () : $vm;
+    kill 'STOP', @sleepers;
+    raise($name);
+    kill 'CONT', @sleepers;
     return;
 }
 
@@ -323,11 +333,7 @@ POSIX::sigprocmask(SIG_SETMASK, POSIX::SigSet->new);
 while (1) {
     reap();
     pass_signals($SIGNAL_DELAY);
-    if ($asked_stop && (!$program || $is_program_stopped)) {
-        my $name = $asked_stop;
-        undef $asked_stop;
-        raise($name);
-    }
+    suspend() if $asked_stop && (!$program || $is_program_stopped);
     # The VM closes its pipe a moment before it can be reaped.
     read_requests() if ready($from_vm, $to_program, @arrivals || !$from_vm ? 0.005 : $WAIT_MAX);
     feed_program() if $to_program;

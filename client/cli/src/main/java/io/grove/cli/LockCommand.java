@@ -21,8 +21,8 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         customSynopsis = "grove lock [OPTIONS] PATH -- COMMAND [ARGUMENTS]",
         description = {
-            "Waits for the lock at PATH and runs COMMAND while holding it. SIGTERM, SIGINT and SIGHUP ask the program"
-                    + " to end, and this command ends with its exit code. The lock is held until all processes that the"
+            "Waits for the lock at PATH and runs COMMAND while holding it. Signals reach the program unchanged,"
+                    + " and this command ends with its exit code. The lock is held until all processes that the"
                     + " program started have ended, too.",
             "The program is asked to end (SIGTERM) when the session may soon be over, for example when the network"
                     + " fails, and killed before another client can get the lock. It finds GROVE_LOCK_PATH and"

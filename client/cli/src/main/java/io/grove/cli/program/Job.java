@@ -203,5 +203,6 @@ public final class Job implements AutoCloseable {
             keeper.dismiss();
         }
         keeper.close();
+        Parent.current().jobIsOver();
     }
 }

@@ -27,6 +27,9 @@ interface Parent {
     /** Sends a signal to those of these processes that it has not reached as members of the process group. */
     void send(Signal signal, List<ProcessHandle> processes);
 
+    /** The last job is over, so that Ctrl-Z may stop the heartbeats of this command, too. */
+    default void jobIsOver() {}
+
     /** Passes the signals of this command to the receiver, on any thread, until the result is run. */
     Runnable listen(Consumer<Signal> receiver);
 }

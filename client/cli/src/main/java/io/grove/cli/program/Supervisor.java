@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * start -|WORD COUNT WORD...            answer PID|0       the input, COUNT variables, the program and its arguments
  *                                       ended CODE
  * send NAME FOR_GROUP PID...
+ * over
  *                                       signal NAME NUMBER FOR_GROUP PASSED
  * </pre>
  */
@@ -181,6 +182,11 @@ public final class Supervisor implements Parent {
         List<String> request = new ArrayList<>(List.of("send", signal.name(), signal.isForGroup() ? "1" : "0"));
         processes.forEach(process -> request.add(Long.toString(process.pid())));
         tell(String.join(" ", request));
+    }
+
+    @Override
+    public void jobIsOver() {
+        tell("over");
     }
 
     @Override

@@ -24,7 +24,8 @@ final class Wrappers {
     /** The program has this soft limit, which its processes inherit; the resource is named as by {@code prlimit}. */
     static List<String> withLimit(String resource, String limit, List<String> words) {
         List<String> wrapper = List.of("prlimit", "--" + resource + "=" + limit + ":");
-        return works(wrapper) ? joined(wrapper, words) : words;
+        // Marks are all alike, so one trial for each resource is enough.
+        return WORKING.computeIfAbsent(List.of(resource), key -> works(wrapper)) ? joined(wrapper, words) : words;
     }
 
     /** The program gets no signal that is sent to the terminal or the process group of this process. */

@@ -251,6 +251,22 @@ class InvisibleWrapperIT {
     }
 
     @Test
+    void aStoppedCommandThatWaitsDoesNotBlockOthers() throws Exception {
+        String script = """
+                set -m; places() { "$GROVE" ls /l -o value | grep -c .; }
+                "$GROVE" lock /l -- perl listener & holder=$!
+                until [ -s seen ]; do sleep 0.05; done
+                "$GROVE" lock /l --session-timeout 2s -- echo stopped & waiter=$!
+                until [ "$(places)" = 2 ]; do :; done
+                kill -TSTP $waiter; until grep -q '^State:.T' /proc/$waiter/status; do sleep 0.05; done
+                kill $holder; "$GROVE" lock /l -- echo other
+                kill -CONT $waiter; wait -f $waiter
+                """;
+
+        assertThat(printedBy(script).lines()).contains("other");
+    }
+
+    @Test
     void theLauncherWorksInTheEnvironmentsOfUsers() throws Exception {
         String script = """
                 mkdir -p gone other/bin; touch -- -Dx=1; ln -s "${GROVE%/bin/grove}" 'with space'
