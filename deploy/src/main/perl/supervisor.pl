@@ -19,10 +19,12 @@ use POSIX qw(SIG_SETMASK WNOHANG WUNTRACED WIFSTOPPED);
 my ($environment_file, $closed, $count, @arguments) = @ARGV;
 my @vm_words = splice @arguments, 0, $count;
 
-my %number_of;
-@number_of{split ' ', $Config{sig_name}} = split ' ', $Config{sig_num};
+# The names are in the order of their numbers, and second names follow.
 my @name_of = split ' ', $Config{sig_name};
-my @signals = grep { !/^(?:ZERO|KILL|STOP|CHLD|SEGV|BUS|ILL|FPE|NUM3[23])$/ && $name_of[$number_of{$_}] eq $_ } @name_of;
+my %number_of;
+@number_of{@name_of} = split ' ', $Config{sig_num};
+my $not_passed = qr/^(?:ZERO|KILL|STOP|CHLD|SEGV|BUS|ILL|FPE|NUM3[23])$/;
+my @signals = grep { $_ !~ $not_passed && $name_of[$number_of{$_}] eq $_ } @name_of;
 my $stops = qr/^(?:TSTP|TTIN|TTOU)$/;
 my $harmless = qr/$stops|^(?:CONT|WINCH|URG|INFO)$/;
 my $dumps_core = qr/^(?:QUIT|ILL|TRAP|ABRT|BUS|FPE|SEGV|XCPU|XFSZ|SYS)$/;
@@ -117,7 +119,8 @@ sub start_vm {
         # The VM does not start in a folder that was deleted.
         chdir '/proc' if !defined POSIX::getcwd();
         my ($java, @rest) = @vm_words;
-        return become($java, '-Xrs', '-Dgrove.supervisor=' . fileno($reports) . ',' . fileno($requests), @rest, @arguments);
+        my $pipes = join ',', map { fileno $_ } $reports, $requests;
+        return become($java, '-Xrs', "-Dgrove.supervisor=$pipes", @rest, @arguments);
     }) // fail("can't start Java");
     return;
 }
@@ -313,7 +316,7 @@ sub suspend {
 
 # ---- main -----------------------------------------------------------------------------------------------------------
 
-# Waits until the first handle can be read or the second one written, or a signal comes. Returns whether it is the first.
+# Waits until the first handle can be read, the second can be written, or a signal comes. Returns true for the first.
 sub ready {
     my ($reading, $writing, $seconds) = @_;
     my ($readable, $writable) = ('', '');

@@ -20,7 +20,8 @@ import picocli.CommandLine.Command;
         description = {
             "Stands for election at PATH and runs COMMAND while elected. When the leadership is lost, the program is"
                     + " ended as by 'grove lock', and this command stands for election again.",
-            "It ends when the program and all processes that it started have ended by themselves, or at a signal."
+            "It ends when the program and all processes that it started have ended. Signals reach the program"
+                    + " unchanged; after SIGINT, SIGQUIT or SIGTERM this command does not stand for election again."
                     + " The program finds GROVE_ELECTION_PATH and GROVE_FENCING_TOKEN in its environment."
                     + " --wait limits the wait for the first election."
         },

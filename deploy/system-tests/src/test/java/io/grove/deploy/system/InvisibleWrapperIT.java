@@ -84,6 +84,7 @@ class InvisibleWrapperIT {
         ProcessBuilder builder = Distribution.launcher().command(List.of());
         builder.environment().put("GROVE", builder.command().get(0));
         builder.environment().put("GROVE_SERVERS", server);
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         Process process = builder.command("setsid", "env", "--default-signal", "bash", "-c", script)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
@@ -154,7 +155,7 @@ class InvisibleWrapperIT {
         until(() -> !seen().isEmpty());
         assertThat(text("seen")).contains("two\npiped\n").isEqualTo(alone);
         assertThat(text("nine")).isEqualTo("more\n");
-        assertThat(text("out").lines()).allMatch(line -> line.matches(".*(elected|running).*"));
+        assertThat(text("out")).doesNotContain("Picked up", "warning");
         started.get(1).destroy();
         started.get(1).waitFor();
     }

@@ -22,14 +22,15 @@ class LauncherBuildTest {
     void leavesNoListOfClassesThatErrorProneHasNotSeen(String endOfMaven, int exitCode) throws Exception {
         Files.writeString(checkout.resolve("pom.xml"), "  <version>1.0.0</version>\n");
         program("deploy/grove", Files.readString(Path.of("../grove")));
-        program("deploy/target/grove-1.0.0/bin/grove", "#!/bin/sh\n");
+        program("deploy/target/grove-1.0.0/bin/grove", "#!/bin/sh\n[ $1 = prepare ] || echo kept >&9\n");
         program("tools/mvn", """
                 #!/bin/sh
                 case "$*" in *--version) echo 'Apache Maven 3.9.9'; exit ;; esac
                 mkdir -p LISTS
                 touch LISTS/inputFiles.lst LISTS/createdFiles.lst
                 """.replace("LISTS", LISTS) + endOfMaven);
-        ProcessBuilder launcher = new ProcessBuilder(checkout + "/deploy/grove", "--version")
+        ProcessBuilder launcher = new ProcessBuilder("sh", "-c", "exec deploy/grove --version 9>nine")
+                .directory(checkout.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(checkout.resolve("output").toFile());
         launcher.environment().put("JAVA_HOME", System.getProperty("java.home"));
@@ -37,6 +38,8 @@ class LauncherBuildTest {
 
         assertThat(launcher.start().waitFor()).isEqualTo(exitCode);
 
+        // The launcher locks its build with a descriptor of this number.
+        assertThat(checkout.resolve("nine")).hasContent(exitCode == 0 ? "kept" : "");
         assertThat(checkout.resolve(LISTS).resolve("createdFiles.lst")).exists();
         assertThat(checkout.resolve(LISTS).resolve("inputFiles.lst")).doesNotExist();
     }
