@@ -1,19 +1,27 @@
 package io.grove.cli;
 
-import io.grove.cli.subtree.Commits;
+import io.grove.cli.file.UserPath;
+import io.grove.cli.subtree.Copy;
 import io.grove.cli.subtree.FileTree;
+import io.grove.cli.subtree.FolderRead;
 import io.grove.cli.subtree.Subtree;
 import io.grove.cli.subtree.TreeCopy;
+import io.grove.client.Acl;
+import io.grove.client.CreateOptions;
 import io.grove.client.CreateParents;
 import io.grove.client.GroveClient;
-import io.grove.client.Operation;
 import io.grove.client.ReadOptions;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.Path;
+import java.nio.file.FileSystems;
+import java.nio.file.PathMatcher;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.PatternSyntaxException;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -22,9 +30,11 @@ import picocli.CommandLine.Parameters;
         name = "cp",
         mixinStandardHelpOptions = true,
         description = {
-            "Copies a znode to another path, which must not exist, with its access control list. Ephemerals are left"
-                    + " out.",
-            "file:NAME is a file or folder: a file is a znode with data, a folder one with children."
+            "Copies a znode to another path, which must not exist, with its access control list and sequence numbers."
+                    + " What the copy lacks, such as ephemerals and quotas, is named on the standard error. After an"
+                    + " interruption, the same command continues.",
+            "file:NAME is a file or folder: a file is a znode with data, a folder one with children. Links are"
+                    + " followed, and a volume of Kubernetes is read in one version."
         })
 final class CpCommand extends ClientCommand {
     private static final String FILE = "file:";
@@ -48,6 +58,25 @@ final class CpCommand extends ClientCommand {
     @Option(names = "--in-parts", description = "Copies a tree that is too large for one step piece by piece.")
     private boolean isInParts;
 
+    @Option(
+            names = "--acl",
+            paramLabel = "ACL",
+            description = "From files: the access control list of the znodes. Default: everyone may do everything",
+            converter = Texts.AclText.class)
+    private @Nullable Acl acl;
+
+    @Option(
+            names = "--exclude",
+            paramLabel = "PATTERN",
+            description = "From files: leaves out files and folders with such a name, as in '*.tmp'. Repeatable.")
+    private List<String> excluded = new ArrayList<>();
+
+    @Option(names = "--all", description = "From files: also copies .git, lost+found and the leftovers of editors.")
+    private boolean withLeftovers;
+
+    @Mixin
+    private final WritingOptions writing = new WritingOptions();
+
     @Override
     int run(GroveClient client) throws Exception {
         boolean isFromFile = from.startsWith(FILE);
@@ -55,23 +84,15 @@ final class CpCommand extends ClientCommand {
         if (isFromFile && isToFile) {
             throw wrongUsage("one of the two is a znode; 'cp' of the system copies files");
         }
+        if (from.equals(FILE) || to.equals(FILE)) {
+            throw wrongUsage("the name after " + FILE + " is missing");
+        }
+        if (!isFromFile && (acl != null || withLeftovers || !excluded.isEmpty())) {
+            throw wrongUsage("--acl, --all and --exclude are for a copy from " + FILE + "NAME");
+        }
         try {
-            if (isToFile) {
-                Subtree subtree = source(client);
-                subtree.gaps().refuse(client.blocking(), "nothing was copied");
-                FileTree.write(subtree, Path.of(to.substring(FILE.length())));
-                print(subtree.znodes().size(), Optional.empty());
-                return 0;
-            }
-            CreateParents parents = withParents ? CreateParents.PERSISTENT : CreateParents.NO;
-            List<Operation> operations = isFromFile
-                    ? FileTree.creation(Path.of(from.substring(FILE.length())), to, parents)
-                    : copy(client, parents);
-            if (isFromFile && operations.size() > 1) {
-                requireRecursive(from);
-            }
-            long zxid = operations.isEmpty() ? 0 : Commits.run(client.blocking(), operations, isInParts);
-            print(operations.size(), Optional.of(zxid));
+            (isToFile ? toFiles(client) : isFromFile ? fromFiles(client) : betweenZnodes(client))
+                    .forEach(output()::incomplete);
             return 0;
         } catch (IOException e) {
             String why = e instanceof AccessDeniedException ? ": permission denied" : "";
@@ -80,12 +101,54 @@ final class CpCommand extends ClientCommand {
         }
     }
 
-    private List<Operation> copy(GroveClient client, CreateParents parents) throws InterruptedException {
-        TreeCopy copy = new TreeCopy(source(client), client.blocking());
-        if (copy.ephemerals() > 0) {
-            output().incomplete("left out " + copy.ephemerals() + " ephemerals");
+    /** Copies, and returns what the copy lacks or changes. So do the next two methods. */
+    private List<String> toFiles(GroveClient client) throws IOException, InterruptedException {
+        Subtree subtree = source(client);
+        List<String> losses = new TreeCopy(subtree, client.blocking()).lossesInFiles();
+        FileTree.write(subtree, UserPath.of(to.substring(FILE.length())));
+        print(subtree.znodes().size(), Optional.empty());
+        return losses;
+    }
+
+    private List<String> fromFiles(GroveClient client) throws IOException, InterruptedException {
+        CreateOptions options = CreateOptions.persistent().withParents(parents());
+        FolderRead read = FolderRead.of(
+                UserPath.of(from.substring(FILE.length())),
+                to,
+                new FolderRead.Choice(
+                        excluded.stream().map(this::glob).toList(),
+                        withLeftovers,
+                        acl == null ? options : options.withAcl(acl)));
+        if (read.operations().size() > 1) {
+            requireRecursive(from);
         }
-        return copy.creationAt(to, parents);
+        write(Copy.of(to, read.operations()), client);
+        return read.losses();
+    }
+
+    private List<String> betweenZnodes(GroveClient client) throws InterruptedException {
+        TreeCopy source = new TreeCopy(source(client), client.blocking());
+        write(source.at(to, parents()), client);
+        return source.lossesAt(to);
+    }
+
+    private void write(Copy copy, GroveClient client) throws InterruptedException {
+        print(copy.creations().size(), Optional.of(copy.write(writing.writing(client, isInParts, output()))));
+    }
+
+    private CreateParents parents() {
+        return withParents ? CreateParents.PERSISTENT : CreateParents.NO;
+    }
+
+    private PathMatcher glob(String pattern) {
+        if (pattern.contains("/")) {
+            throw wrongUsage("--exclude " + pattern + ": the pattern is for names, and has no /");
+        }
+        try {
+            return FileSystems.getDefault().getPathMatcher("glob:" + pattern);
+        } catch (PatternSyntaxException e) {
+            throw wrongUsage("--exclude " + pattern + ": " + e.getDescription());
+        }
     }
 
     private Subtree source(GroveClient client) {

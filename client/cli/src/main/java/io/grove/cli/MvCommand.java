@@ -1,18 +1,10 @@
 package io.grove.cli;
 
-import io.grove.cli.subtree.Commits;
-import io.grove.cli.subtree.Subtree;
-import io.grove.cli.subtree.TreeCopy;
+import io.grove.cli.subtree.Move;
 import io.grove.client.CreateParents;
 import io.grove.client.GroveClient;
-import io.grove.client.Operation;
-import io.grove.client.Page;
-import io.grove.client.QuotaUsage;
-import io.grove.client.QuotasOptions;
-import io.grove.client.ReadOptions;
-import java.util.ArrayList;
-import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -23,7 +15,9 @@ import picocli.CommandLine.Parameters;
         description = {
             "Moves a znode and all its descendants to another path, which must not exist, in one step: others see it at"
                     + " one of the two paths. Refused when another client changes it meanwhile.",
-            "Versions, numbers of sequential znodes and zxids begin again. Quotas and watches stay with the old path."
+            "Access control lists and sequence numbers are kept; a parent that has to skip many numbers appears earlier.",
+            "Versions, zxids and times to live restart. Quotas and watches stay with the old path. After an"
+                    + " interruption, the same command continues."
         })
 final class MvCommand extends ClientCommand {
     @Parameters(index = "0", paramLabel = "FROM", description = "The znode.")
@@ -37,45 +31,31 @@ final class MvCommand extends ClientCommand {
             description = "Creates missing parents, too.")
     private boolean withParents;
 
+    @Mixin
+    private final WritingOptions writing = new WritingOptions();
+
     @Override
     int run(GroveClient client) throws Exception {
         if (from.equals("/") || (to + "/").startsWith(from + "/")) {
             throw wrongUsage(from + " can't be moved into itself");
         }
-        TreeCopy copy =
-                new TreeCopy(Subtree.read(client.blocking(), from, ReadOptions.linearizable()), client.blocking());
-        if (copy.ephemerals() > 0) {
-            throw wrongUsage(from + " has " + copy.ephemerals() + " ephemerals, which belong to other sessions");
+        Move move;
+        try {
+            move = Move.run(
+                    writing.writing(client, false, output()),
+                    from,
+                    to,
+                    withParents ? CreateParents.PERSISTENT : CreateParents.NO);
+        } catch (IllegalArgumentException e) {
+            throw wrongUsage(String.valueOf(e.getMessage()));
         }
-        List<Operation> operations =
-                new ArrayList<>(copy.creationAt(to, withParents ? CreateParents.PERSISTENT : CreateParents.NO));
-        int moved = operations.size();
-        operations.addAll(copy.deletion());
-        List<String> quotas = quotas(client);
-        long zxid = Commits.atOnce(client.blocking(), operations);
         JsonLine fields = new JsonLine()
                 .put("from", from)
                 .put("to", to)
-                .put("moved", moved)
-                .put("zxid", zxid);
-        output().result(fields, moved, "moved " + moved);
-        for (String quota : quotas) {
-            output().incomplete("the quota of " + quota + " was not moved; 'grove quota set' gives " + to
-                    + quota.substring(from.length()) + " one");
-        }
+                .put("moved", move.moved())
+                .put("zxid", move.zxid());
+        output().result(fields, move.moved(), "moved " + move.moved());
+        move.losses().forEach(output()::incomplete);
         return 0;
-    }
-
-    /** The paths with quotas at and below the old path. Only administrators may set quotas, and not in a commit. */
-    private List<String> quotas(GroveClient client) throws InterruptedException {
-        List<String> paths = new ArrayList<>();
-        QuotasOptions options = new QuotasOptions(from, 0, "", ReadOptions.session());
-        Page<QuotaUsage> page;
-        do {
-            page = client.blocking().quotas(options);
-            page.items().forEach(usage -> paths.add(usage.path()));
-            options = options.after(page.nextPageToken());
-        } while (page.hasNextPage());
-        return paths;
     }
 }

@@ -7,6 +7,7 @@ import io.grove.client.Permission;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The identities by which the ensemble knows this client. */
 record Caller(List<Identity> identities) {
@@ -38,6 +39,41 @@ record Caller(List<Identity> identities) {
     static boolean isReadWithoutProof(Acl list) {
         return list.entries().stream()
                 .anyMatch(entry -> entry.permissions().contains(Permission.READ) && !isProven(entry.identity()));
+    }
+
+    /** Whether a list has entries of others whose hashes the ensemble hides, because the caller lacks ADMIN. */
+    boolean missesEntriesOf(Acl list) {
+        return list.entries().stream()
+                .anyMatch(entry -> isHidden(entry) && own(entry, list).isEmpty());
+    }
+
+    /** The list with the caller in each hidden entry. A caller without a proven identity leaves them out. */
+    Acl withoutHidden(Acl list) {
+        return new Acl(list.entries().stream()
+                .flatMap(entry -> isHidden(entry)
+                        ? own(entry, list).or(this::proven).stream()
+                                .map(identity -> new AclEntry(identity, entry.permissions()))
+                        : Stream.of(entry))
+                .distinct()
+                .toList());
+    }
+
+    private static boolean isHidden(AclEntry entry) {
+        return entry.identity().scheme().equals("digest")
+                && entry.identity().id().endsWith(":x");
+    }
+
+    /** The caller's identity with the user of a hidden entry. If such an entry gives ADMIN, its password differs. */
+    private Optional<Identity> own(AclEntry hidden, Acl list) {
+        String user = hidden.identity().id().substring(0, hidden.identity().id().length() - 1);
+        boolean isOfAnother = list.entries().stream()
+                .anyMatch(entry -> entry.identity().equals(hidden.identity())
+                        && entry.permissions().contains(Permission.ADMIN));
+        return identities.stream()
+                .filter(identity -> !isOfAnother
+                        && identity.scheme().equals("digest")
+                        && identity.id().startsWith(user))
+                .findFirst();
     }
 
     /** The identity of the caller that the fewest others share; if possible, one that the list lets read. */

@@ -37,13 +37,18 @@ public record Subtree(String top, Map<String, ScannedZnode> znodes, Gaps gaps) {
         }
     }
 
-    private static String end(String top, String path) {
+    static String end(String top, String path) {
         return path.equals(top) ? "" : path.substring(top.equals("/") ? 0 : top.length());
     }
 
     /** The path of a znode with this end below a top. */
     public static String join(String top, String end) {
         return end.isEmpty() ? top : top.equals("/") ? end : top + end;
+    }
+
+    /** Whether a znode can have the name of this file. */
+    static boolean isName(String name) {
+        return name.chars().noneMatch(c -> Character.isISOControl(c) || (c >= 0xd800 && c <= 0xf8ff) || c >= 0xfff0);
     }
 
     /** The path of its parent; that of the root is empty. */

@@ -11,45 +11,68 @@ import io.grove.client.GroveException.Reason;
 import io.grove.client.IfExists;
 import io.grove.client.NodeKind;
 import io.grove.client.Operation;
+import io.grove.client.Page;
+import io.grove.client.QuotaUsage;
+import io.grove.client.QuotasOptions;
 import io.grove.client.Read;
 import io.grove.client.ReadOptions;
 import io.grove.client.ReadResult;
 import io.grove.client.ScannedZnode;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 
-/** Copies a subtree with its access control lists, so that the copy of a secret is as secret. */
+/** A subtree with its access control lists, as the source of a copy: the copy of a secret is as secret. */
 public final class TreeCopy {
     private static final int READS_AT_ONCE = 100;
 
     private final Subtree from;
-    private final List<Acl> lists = new ArrayList<>();
+    private final Caller caller;
+    private final List<String> quotas = new ArrayList<>();
+
+    /** By path, as the ensemble shows them. */
+    private final Map<String, Acl> lists = new LinkedHashMap<>();
 
     /**
-     * Reads the access control lists of a subtree.
+     * Reads the access control lists and quotas of a subtree.
      *
      * @throws GroveException also when the caller may not read everything, or the subtree has changed
      */
     public TreeCopy(Subtree from, BlockingReader reader) throws InterruptedException {
         this.from = from;
         from.gaps().refuse(reader, "nothing was changed");
-        List<ScannedZnode> znodes = List.copyOf(from.znodes().values());
+        caller = new Caller(reader.whoAmI());
+        List<ScannedZnode> znodes = List.copyOf(znodes());
         for (int begin = 0; begin < znodes.size(); begin += READS_AT_ONCE) {
             List<ScannedZnode> some = znodes.subList(begin, Math.min(znodes.size(), begin + READS_AT_ONCE));
             List<ReadResult> results = reader.batchRead(
                             some.stream().map(znode -> Read.acl(znode.path())).toList(), ReadOptions.linearizable())
                     .results();
             for (int i = 0; i < some.size(); i++) {
-                lists.add(list(some.get(i), results.get(i)));
+                lists.put(some.get(i).path(), listIn(results.get(i), some.get(i)));
             }
         }
+        QuotasOptions options = new QuotasOptions(from.top(), 0, "", ReadOptions.session());
+        Page<QuotaUsage> page;
+        do {
+            page = reader.quotas(options);
+            page.items().forEach(usage -> quotas.add(usage.path()));
+            options = options.after(page.nextPageToken());
+        } while (page.hasNextPage());
     }
 
-    private static Acl list(ScannedZnode znode, ReadResult result) {
+    static TreeCopy read(BlockingReader reader, String top) throws InterruptedException {
+        return new TreeCopy(Subtree.read(reader, top, ReadOptions.linearizable()), reader);
+    }
+
+    private static Acl listIn(ReadResult result, ScannedZnode znode) {
         if (result instanceof ReadResult.Failed failed) {
             throw failed.why();
         }
@@ -58,53 +81,86 @@ public final class TreeCopy {
         }
         if (got.acl().stat().aversion() != znode.stat().aversion()
                 || got.acl().stat().czxid() != znode.stat().czxid()) {
-            throw refused(Reason.BAD_VERSION, znode, " has changed meanwhile: try again");
+            throw new GroveException(
+                    Reason.BAD_VERSION, znode.path() + " has changed meanwhile: try again", Facts.ofPath(znode.path()));
         }
-        Acl acl = got.acl().acl();
-        // The ensemble shows these hashes to administrators of a znode only.
-        boolean isHidden = acl.entries().stream()
-                .map(entry -> entry.identity())
-                .anyMatch(identity ->
-                        identity.scheme().equals("digest") && identity.id().endsWith(":x"));
-        if (isHidden) {
-            throw refused(Reason.NO_AUTH, znode, ": its access control list can only be copied with ADMIN on it");
-        }
-        return acl;
+        return got.acl().acl();
     }
 
-    private static GroveException refused(Reason reason, ScannedZnode znode, String why) {
-        return new GroveException(reason, znode.path() + why, Facts.ofPath(znode.path()));
+    Collection<ScannedZnode> znodes() {
+        return from.znodes().values();
     }
 
-    /** The number of ephemerals, which no other session can own. */
-    public long ephemerals() {
-        return from.znodes().values().stream().filter(TreeCopy::isEphemeral).count();
+    Caller caller() {
+        return caller;
+    }
+
+    /** The list that a copy of the znode gets. */
+    Acl list(ScannedZnode znode) {
+        return caller.withoutHidden(shown(znode));
+    }
+
+    private Acl shown(ScannedZnode znode) {
+        Acl list = lists.getOrDefault(znode.path(), Acl.open());
+        return InterimLists.finalOf(list).orElse(list);
+    }
+
+    /** The final lists of the znodes that have an interim one, parents first. */
+    Map<String, Acl> unfinishedLists() {
+        Map<String, Acl> unfinished = new LinkedHashMap<>();
+        lists.forEach((path, list) -> InterimLists.finalOf(list).ifPresent(last -> unfinished.put(path, last)));
+        return unfinished;
+    }
+
+    /** The paths of the ephemerals, which no other session can own. */
+    List<String> ephemerals() {
+        return paths(TreeCopy::isEphemeral);
+    }
+
+    /** The paths of the znodes whose lists have entries that the caller cannot see in full. */
+    List<String> withHiddenEntries() {
+        return paths(znode -> !isEphemeral(znode) && caller.missesEntriesOf(shown(znode)));
+    }
+
+    private List<String> paths(Predicate<ScannedZnode> condition) {
+        return znodes().stream().filter(condition).map(ScannedZnode::path).toList();
     }
 
     private static boolean isEphemeral(ScannedZnode znode) {
         return znode.stat().kind() == NodeKind.EPHEMERAL;
     }
 
-    /** Creates everything but the ephemerals below another path, which must not exist. */
-    public List<Operation> creationAt(String to, CreateParents parents) {
+    /** Everything but the ephemerals, at another path. */
+    public Copy at(String to, CreateParents parents) {
         List<Operation> operations = new ArrayList<>();
-        int i = 0;
-        for (Map.Entry<String, ScannedZnode> entry : from.znodes().entrySet()) {
-            Acl acl = lists.get(i++);
-            ScannedZnode znode = entry.getValue();
+        Map<String, Long> counters = new LinkedHashMap<>();
+        Set<String> restarting = new HashSet<>(emptyContainers());
+        from.znodes().forEach((end, znode) -> {
             if (!isEphemeral(znode)) {
+                long ttlMs = znode.stat().ttlMs();
                 CreateOptions options = new CreateOptions(
                         mode(znode),
-                        Optional.of(acl),
-                        znode.stat().ttlMs() == 0
-                                ? Optional.empty()
-                                : Optional.of(Duration.ofMillis(znode.stat().ttlMs())),
+                        Optional.of(list(znode)),
+                        ttlMs == 0 ? Optional.empty() : Optional.of(Duration.ofMillis(ttlMs)),
                         IfExists.FAIL,
                         operations.isEmpty() ? parents : CreateParents.NO);
-                operations.add(Operation.create(Subtree.join(to, entry.getKey()), znode.data(), options));
+                operations.add(Operation.create(Subtree.join(to, end), znode.data(), options));
+                if (Counters.of(znode.stat()) > 0 && !restarting.contains(znode.path())) {
+                    counters.put(Subtree.join(to, end), Counters.of(znode.stat()));
+                }
             }
-        }
-        return operations;
+        });
+        Counters.afterNames(operations).forEach((parent, next) -> counters.merge(parent, next, Math::max));
+        return new Copy(to, operations, counters);
+    }
+
+    /** The used containers whose copies have no children. Skipping a number would make the ensemble delete these. */
+    private List<String> emptyContainers() {
+        Set<String> parents = new HashSet<>();
+        paths(znode -> !isEphemeral(znode)).forEach(path -> parents.add(Subtree.parent(path)));
+        return paths(znode -> znode.stat().kind() == NodeKind.CONTAINER
+                && Counters.of(znode.stat()) > 0
+                && !parents.contains(znode.path()));
     }
 
     private static CreateMode mode(ScannedZnode znode) {
@@ -115,11 +171,34 @@ public final class TreeCopy {
         };
     }
 
-    /** Deletes everything if it is still as it was copied. */
-    public List<Operation> deletion() {
-        List<Operation> operations = new ArrayList<>();
-        from.znodes().values().forEach(znode -> operations.add(Plan.deletion(znode)));
-        Collections.reverse(operations);
-        return operations;
+    /** What a copy at this path lacks or changes, besides versions, zxids and times. */
+    public List<String> lossesAt(String to) {
+        Losses losses = new Losses()
+                .add("ephemerals are left out", ephemerals())
+                .add("times to live restart", paths(znode -> znode.stat().ttlMs() > 0))
+                .add("empty containers restart their numbers, and stay until they have had a child", emptyContainers())
+                .add(
+                        "without ADMIN the hashes of other users are hidden, so their entries in access control lists"
+                                + (caller.proven().isPresent() ? " now name you" : " are left out"),
+                        withHiddenEntries());
+        List<String> sentences = new ArrayList<>(losses.sentences());
+        for (String quota : quotas) {
+            sentences.add("the quota of " + quota + " stays there; 'grove quota set' gives "
+                    + Subtree.join(to, Subtree.end(from.top(), quota)) + " one");
+        }
+        return sentences;
+    }
+
+    /** What a copy in files lacks or changes. */
+    public List<String> lossesInFiles() {
+        return new Losses()
+                .add(
+                        "files keep no access control lists",
+                        paths(znode -> !shown(znode).equals(Acl.open())))
+                .add(
+                        "ephemerals, containers and znodes with a time to live become ordinary files and folders",
+                        paths(znode -> znode.stat().kind() != NodeKind.PERSISTENT))
+                .add("files keep no quotas", quotas)
+                .sentences();
     }
 }

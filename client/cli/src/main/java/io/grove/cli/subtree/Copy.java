@@ -1,0 +1,111 @@
+package io.grove.cli.subtree;
+
+import io.grove.client.Acl;
+import io.grove.client.BlockingGrove;
+import io.grove.client.GroveException;
+import io.grove.client.GroveException.Facts;
+import io.grove.client.GroveException.Reason;
+import io.grove.client.Operation;
+import io.grove.client.ReadOptions;
+import io.grove.client.ScannedZnode;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A subtree that is to be created at a path which does not exist, or at which an interrupted copy of it has begun.
+ *
+ * @param to the path
+ * @param creations parents before their children
+ * @param counters the next sequence number of each parent
+ */
+public record Copy(String to, List<Operation> creations, Map<String, Long> counters) {
+
+    /** A copy whose parents continue after the sequence numbers in the names of their children. */
+    public static Copy of(String to, List<Operation> creations) {
+        return new Copy(to, creations, Counters.afterNames(creations));
+    }
+
+    /** Creates the subtree, and returns the zxid. */
+    public long write(Writing writing) throws InterruptedException {
+        return write(writing, List.of());
+    }
+
+    /** The same, with deletions that take effect in the last commit, and only if the copy is then whole. */
+    long write(Writing writing, List<Operation> deletions) throws InterruptedException {
+        BlockingGrove grove = writing.grove();
+        Map<String, Operation> missing = new LinkedHashMap<>();
+        creations.forEach(creation -> missing.put(creation.path(), creation));
+        List<Operation> operations = new ArrayList<>();
+        Map<String, Acl> finalLists = Map.of();
+        if (finalList(grove, to).isPresent()) {
+            TreeCopy begun = TreeCopy.read(grove, to);
+            for (ScannedZnode znode : begun.znodes()) {
+                requireSame(znode, begun.list(znode), missing.remove(znode.path()));
+                if (!deletions.isEmpty()) {
+                    operations.add(
+                            Operation.checkMzxid(znode.path(), znode.stat().mzxid()));
+                }
+            }
+            finalLists = withAncestors(grove, to, begun.unfinishedLists());
+            writing.progress().accept("continuing the unfinished copy at " + to);
+        }
+        operations.addAll(missing.values());
+        operations.addAll(deletions);
+        long zxid = writing.run(operations, counters, Optional.of(to));
+        InterimLists.set(grove, finalLists);
+        return operations.isEmpty() ? grove.sync() : zxid;
+    }
+
+    private void requireSame(ScannedZnode znode, Acl list, @Nullable Operation wanted) {
+        if (!(wanted instanceof Operation.Create create
+                && Arrays.equals(create.data(), znode.data())
+                && InterimLists.listOf(create).equals(list))) {
+            throw new GroveException(
+                    Reason.NODE_EXISTS,
+                    to + " is an unfinished copy, and " + znode.path() + " differs from the source; nothing was"
+                            + " changed. If nothing in it is needed, 'grove rm -r " + to + "' makes room",
+                    Facts.ofPath(znode.path()));
+        }
+    }
+
+    /** Gives a copy that is complete but for its lists the final ones. Returns its size; 0 if there is no such copy. */
+    static int finish(BlockingGrove grove, String to) throws InterruptedException {
+        if (finalList(grove, to).isEmpty()) {
+            return 0;
+        }
+        TreeCopy copy = TreeCopy.read(grove, to);
+        InterimLists.set(grove, withAncestors(grove, to, copy.unfinishedLists()));
+        return copy.znodes().size();
+    }
+
+    /** Adds the ancestors that were created with the copy. */
+    private static Map<String, Acl> withAncestors(BlockingGrove grove, String top, Map<String, Acl> lists)
+            throws InterruptedException {
+        Map<String, Acl> all = new LinkedHashMap<>(lists);
+        for (String path = Subtree.parent(top); !path.isEmpty(); path = Subtree.parent(path)) {
+            Optional<Acl> list = finalList(grove, path).filter(lists.getOrDefault(top, Acl.open())::equals);
+            if (list.isPresent()) {
+                all.put(path, list.get());
+            }
+        }
+        return all;
+    }
+
+    /** Empty unless the znode exists and has an interim list. */
+    private static Optional<Acl> finalList(BlockingGrove grove, String path) throws InterruptedException {
+        try {
+            return InterimLists.finalOf(
+                    grove.getAcl(path, ReadOptions.linearizable()).acl());
+        } catch (GroveException e) {
+            if (e.reason() != Reason.NO_NODE && e.reason() != Reason.NO_AUTH) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,238 @@
+package io.grove.cli.subtree;
+
+import io.grove.client.CreateOptions;
+import io.grove.client.CreateParents;
+import io.grove.client.Operation;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.PathMatcher;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a file or folder as znodes: a folder has no data, a file no children. Links are followed. If a link to a folder
+ * is swapped meanwhile, as Kubernetes updates a volume, the read is repeated, so that it has one version only.
+ */
+public final class FolderRead {
+    /** Larger files are refused: no ensemble accepts them. */
+    private static final int FILE_BYTES_MAX = 64 << 20;
+
+    private static final int BYTES_PER_ZNODE = 1_000;
+    private static final int ATTEMPTS_MAX = 10;
+
+    /** The link to the present version of a volume of Kubernetes. */
+    private static final String VERSION = "..data";
+
+    private static final Pattern LEFTOVER =
+            Pattern.compile("\\.git|lost\\+found|\\.DS_Store|.+~|\\..+\\.sw[a-p]|#.+#|\\.#.+");
+
+    private final Choice choice;
+    private final List<Operation> operations = new ArrayList<>();
+    private final Losses losses = new Losses();
+
+    /** The real paths of the folders that are being read. */
+    private final Deque<Path> open = new ArrayDeque<>();
+
+    /** The real path that each folder had. */
+    private final Map<Path, Path> resolved = new HashMap<>();
+
+    private long bytesLeft = Runtime.getRuntime().maxMemory() / 4;
+
+    /**
+     * What is read, and what it becomes.
+     *
+     * @param excluded names that are left out without a remark
+     * @param withLeftovers whether the files of Git, editors and file systems are read, too
+     * @param options of the top znode; the others get the same list
+     */
+    public record Choice(List<PathMatcher> excluded, boolean withLeftovers, CreateOptions options) {}
+
+    private FolderRead(Choice choice) {
+        this.choice = choice;
+    }
+
+    /** Reads everything, for a copy at this path. The top may be a pipe. */
+    public static FolderRead of(Path from, String to, Choice choice) throws IOException {
+        return of(from, to, choice, () -> {});
+    }
+
+    /** The same with an action after each file, for tests. */
+    static FolderRead of(Path from, String to, Choice choice, Runnable afterFile) throws IOException {
+        for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+            FolderRead read = new FolderRead(choice);
+            try {
+                read.add(from, from, to, afterFile);
+                if (read.isOneVersion()) {
+                    return read;
+                }
+            } catch (IOException e) {
+                if (read.isOneVersion()) {
+                    throw e;
+                }
+            }
+        }
+        throw new IOException(from + " was replaced during each of " + ATTEMPTS_MAX + " reads");
+    }
+
+    /** The creations, parents first. */
+    public List<Operation> operations() {
+        return operations;
+    }
+
+    /** What they leave out or change. */
+    public List<String> losses() {
+        return losses.sentences();
+    }
+
+    private boolean isOneVersion() {
+        try {
+            for (Map.Entry<Path, Path> folder : resolved.entrySet()) {
+                if (!folder.getKey().toRealPath().equals(folder.getValue())) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (IOException gone) {
+            return false;
+        }
+    }
+
+    /** Adds a file, which users know by the shown path. */
+    private void add(Path file, Path shown, String to, Runnable afterFile) throws IOException {
+        BasicFileAttributes kind;
+        try {
+            kind = Files.readAttributes(file, BasicFileAttributes.class);
+        } catch (NoSuchFileException e) {
+            throw new IOException(
+                    Files.isSymbolicLink(file)
+                            ? shown + " is a link to " + Files.readSymbolicLink(file) + ", which does not exist"
+                            : "there is no file " + shown,
+                    e);
+        }
+        if (kind.isDirectory()) {
+            addFolder(file, shown, to, afterFile);
+        } else if (kind.isRegularFile() || operations.isEmpty()) {
+            create(to, content(file, shown));
+            afterFile.run();
+        } else {
+            losses.add("pipes, sockets and devices are left out", List.of(shown.toString()));
+        }
+    }
+
+    private void addFolder(Path folder, Path shown, String to, Runnable afterFile) throws IOException {
+        Path real = resolve(folder);
+        if (open.stream().anyMatch(above -> above.startsWith(real))) {
+            losses.add("links that lead in a circle are left out", List.of(shown.toString()));
+            return;
+        }
+        create(to, null);
+        notePrivate(real, shown);
+        open.push(real);
+        for (Path file : entries(real)) {
+            Path name = file.getFileName();
+            if (choice.excluded().stream().anyMatch(pattern -> pattern.matches(name))) {
+                continue;
+            }
+            if (!choice.withLeftovers() && LEFTOVER.matcher(name.toString()).matches()) {
+                losses.add(
+                        "files of Git, editors and file systems are left out without --all",
+                        List.of(shown.resolve(name).toString()));
+            } else if (Subtree.isName(name.toString())) {
+                add(file, shown.resolve(name), Subtree.join(to, "/" + name), afterFile);
+            } else {
+                throw new IOException("no znode can have the name of " + shown.resolve(name) + ": it is not UTF-8, or"
+                        + " has a control character, an emoji or the like");
+            }
+        }
+        open.pop();
+    }
+
+    private Path resolve(Path folder) throws IOException {
+        Path real = folder.toRealPath();
+        resolved.putIfAbsent(folder, real);
+        return real;
+    }
+
+    /** The files of a folder by name. Of a volume of Kubernetes: those of its version, and what else was put there. */
+    private List<Path> entries(Path folder) throws IOException {
+        List<Path> entries = list(folder);
+        Path version = folder.resolve(VERSION);
+        if (Files.isSymbolicLink(version)) {
+            List<Path> all = new ArrayList<>(list(resolve(version)));
+            for (Path file : entries) {
+                if (!file.getFileName().toString().startsWith("..") && !leadsIntoVersion(file)) {
+                    all.add(file);
+                }
+            }
+            entries = all;
+        }
+        return entries.stream().sorted(Comparator.comparing(Path::getFileName)).toList();
+    }
+
+    private static boolean leadsIntoVersion(Path file) throws IOException {
+        try {
+            return Files.readSymbolicLink(file).startsWith(VERSION);
+        } catch (NoSuchFileException removedWithItsKey) {
+            return true;
+        } catch (FileSystemException noLink) {
+            return false;
+        }
+    }
+
+    private static List<Path> list(Path folder) throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.toList();
+        } catch (UncheckedIOException e) {
+            throw new IOException(folder + " cannot be listed: " + e.getMessage(), e);
+        }
+    }
+
+    private byte[] content(Path file, Path shown) throws IOException {
+        notePrivate(file, shown);
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] content = in.readNBytes((int) Math.min(FILE_BYTES_MAX, bytesLeft) + 1);
+            if (content.length > FILE_BYTES_MAX) {
+                throw new IOException(
+                        shown + " has more than " + (FILE_BYTES_MAX >> 20) + " MiB, too much for a znode");
+            }
+            return content;
+        }
+    }
+
+    private void notePrivate(Path file, Path shown) throws IOException {
+        PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
+        if (choice.options().acl().isEmpty()
+                && view != null
+                && !view.readAttributes().isOther()
+                && !view.readAttributes().permissions().contains(PosixFilePermission.OTHERS_READ)) {
+            losses.add("without --acl every client may read the copies of private files", List.of(shown.toString()));
+        }
+    }
+
+    private void create(String path, byte @Nullable [] data) throws IOException {
+        bytesLeft -= BYTES_PER_ZNODE + path.length() + (data == null ? 0 : data.length);
+        if (bytesLeft < 0) {
+            throw new IOException("the files up to " + path + " are too much for the memory of this command: copy the"
+                    + " folders one by one");
+        }
+        CreateOptions options = choice.options();
+        operations.add(
+                Operation.create(path, data, operations.isEmpty() ? options : options.withParents(CreateParents.NO)));
+    }
+}
