@@ -15,7 +15,9 @@ public final class SnapshotFormat {
 
     static final int PREAMBLE_BYTES = 12;
 
-    private static final byte[] MAGIC = "GROVSNAP".getBytes(StandardCharsets.US_ASCII);
+    static final String MAGIC_TEXT = "GROVSNAP";
+
+    private static final byte[] MAGIC = MAGIC_TEXT.getBytes(StandardCharsets.US_ASCII);
 
     private SnapshotFormat() {}
 

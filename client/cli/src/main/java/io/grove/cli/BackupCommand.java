@@ -1,12 +1,14 @@
 package io.grove.cli;
 
-import io.grove.cli.file.NewFile;
-import io.grove.cli.file.OwnerOnly;
 import io.grove.client.BackupSummary;
 import io.grove.client.GroveAdmin;
+import io.grove.client.GroveException;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -26,7 +28,12 @@ import picocli.CommandLine.Parameters;
             "With --data it needs no ensemble: it reads all data of a stopped member, including its log."
         })
 final class BackupCommand extends SessionsCommand.AdminCommand {
-    @Parameters(index = "0", paramLabel = "FILE", description = "The file, which must not exist yet.")
+    @Parameters(
+            index = "0",
+            paramLabel = "FILE",
+            description =
+                    "A file that does not exist yet, a pipe, or - for the standard output. With .gz at its end, it"
+                            + " is compressed.")
     private Path file = Path.of("");
 
     @Option(names = "--stale", description = "Takes the state of any member, even if the ensemble has no leader.")
@@ -46,10 +53,11 @@ final class BackupCommand extends SessionsCommand.AdminCommand {
 
     @Override
     public Integer call() {
-        NewFile target = new NewFile(file);
+        BackupPlace target = new BackupPlace(file);
         target.obstacle().ifPresent(obstacle -> {
             throw wrongUsage(obstacle);
         });
+        target.remark().ifPresent(output()::remark);
         if (data == null) {
             if (isIncomplete) {
                 throw wrongUsage("--incomplete goes with --data");
@@ -67,16 +75,38 @@ final class BackupCommand extends SessionsCommand.AdminCommand {
         if (!(source() instanceof GroveCli program) || program.folders() == null) {
             throw wrongUsage("this program does not contain the server, and can't read --data");
         }
-        return new FolderBackup(program.folders(), data, isIncomplete, output()).write(target);
+        return new FolderBackup(program.folders(), data, isIncomplete, target.resultOutput(output())).write(target);
     }
 
     @Override
     int run(GroveAdmin admin) {
-        print(new NewFile(file).write(out -> await(admin.backup(isStale, out::write)), OwnerOnly.file()));
+        BackupPlace target = new BackupPlace(file);
+        print(target.write(out -> backup(admin, out)), target.resultOutput(output()));
         return 0;
     }
 
-    private void print(BackupSummary summary) {
+    /** Throws the failure of the stream, which the client would report as an internal error. */
+    private BackupSummary backup(GroveAdmin admin, OutputStream out) throws IOException {
+        AtomicReference<IOException> failure = new AtomicReference<>();
+        try {
+            return await(admin.backup(isStale, part -> {
+                try {
+                    out.write(part);
+                } catch (IOException e) {
+                    failure.set(e);
+                    throw e;
+                }
+            }));
+        } catch (GroveException e) {
+            IOException notWritten = failure.get();
+            if (notWritten != null) {
+                throw notWritten;
+            }
+            throw e;
+        }
+    }
+
+    private void print(BackupSummary summary, Output output) {
         JsonLine fields = new JsonLine()
                 .put("file", file.toString())
                 .put("cluster", summary.cluster())
@@ -91,6 +121,6 @@ final class BackupCommand extends SessionsCommand.AdminCommand {
                 .row("digest", summary.digest())
                 .row("znodes", summary.znodes())
                 .row("bytes", summary.bytes());
-        output().result(fields, summary.zxid(), table);
+        output.result(fields, summary.zxid(), table);
     }
 }

@@ -2,8 +2,9 @@ package io.grove.cli;
 
 import io.grove.cli.DataFolders.Content;
 import io.grove.cli.DataFolders.RefusedException;
-import io.grove.cli.file.NewFile;
-import io.grove.cli.file.OwnerOnly;
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,14 +17,15 @@ import java.util.Optional;
 record FolderBackup(DataFolders folders, Path folder, boolean isIncomplete, Output output) {
 
     /** Writes the backup, and returns the exit code. */
-    int write(NewFile target) {
+    int write(BackupPlace target) {
         Content content;
         try {
             content = folders.read(folder);
-            if (target.path()
-                    .toAbsolutePath()
-                    .normalize()
-                    .startsWith(folder.toAbsolutePath().normalize())) {
+            if (!target.isStream()
+                    && target.path()
+                            .toAbsolutePath()
+                            .normalize()
+                            .startsWith(folder.toAbsolutePath().normalize())) {
                 throw new RefusedException(
                         "WRONG_PLACE", "a backup can't be written into a data folder: choose another place");
             }
@@ -32,14 +34,33 @@ record FolderBackup(DataFolders folders, Path folder, boolean isIncomplete, Outp
             output.failure(e.reason(), String.valueOf(e.getMessage()), Optional.empty());
             return GroveCli.REFUSED;
         }
-        long bytes = target.write(
-                out -> {
-                    content.backup().write(out);
-                    return out.getChannel().position();
-                },
-                OwnerOnly.file());
+        long bytes = target.write(out -> {
+            Counting counting = new Counting(out);
+            content.backup().write(counting);
+            return counting.bytes;
+        });
         print(target, content, bytes);
         return 0;
+    }
+
+    /** Counts the bytes of the backup before any compression. */
+    private static final class Counting extends FilterOutputStream {
+        private long bytes;
+
+        Counting(OutputStream out) {
+            super(out);
+        }
+
+        @Override
+        public void write(int b) throws IOException {
+            write(new byte[] {(byte) b}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] data, int from, int length) throws IOException {
+            out.write(data, from, length);
+            bytes += length;
+        }
     }
 
     private void refuseDamage(Content content) throws RefusedException {
@@ -52,7 +73,7 @@ record FolderBackup(DataFolders folders, Path folder, boolean isIncomplete, Outp
         }
     }
 
-    private void print(NewFile target, Content content, long bytes) {
+    private void print(BackupPlace target, Content content, long bytes) {
         JsonLine fields = new JsonLine()
                 .put("file", target.path().toString())
                 .put("member", content.member())

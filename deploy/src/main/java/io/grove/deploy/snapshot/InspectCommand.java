@@ -8,7 +8,6 @@ import io.grove.snapshot.SnapshotSummary;
 import io.grove.tree.TreeWalk;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
-import java.io.IOException;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Locale;
@@ -26,7 +25,7 @@ final class InspectCommand extends SnapshotFileCommand {
     private @Nullable String path;
 
     @Override
-    protected int run(MachineState state, long bytes) throws IOException {
+    protected int run(MachineState state, long bytes) {
         if (path == null) {
             summary(SnapshotSummary.of(state), bytes);
             return 0;
@@ -46,7 +45,7 @@ final class InspectCommand extends SnapshotFileCommand {
         return 0;
     }
 
-    private void summary(SnapshotSummary summary, long bytes) throws IOException {
+    private void summary(SnapshotSummary summary, long bytes) {
         String ensemble = ensemble();
         String digest = HexFormat.of().toHexDigits(summary.digest());
         JsonLine fields = new JsonLine()

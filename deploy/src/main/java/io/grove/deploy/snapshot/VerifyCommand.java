@@ -2,7 +2,6 @@ package io.grove.deploy.snapshot;
 
 import io.grove.cli.JsonLine;
 import io.grove.machine.MachineState;
-import java.io.IOException;
 import java.util.HexFormat;
 import picocli.CommandLine.Command;
 
@@ -15,7 +14,7 @@ import picocli.CommandLine.Command;
 final class VerifyCommand extends SnapshotFileCommand {
 
     @Override
-    protected int run(MachineState state, long bytes) throws IOException {
+    protected int run(MachineState state, long bytes) {
         String ensemble = ensemble();
         String digest = HexFormat.of().toHexDigits(state.digest());
         JsonLine fields = new JsonLine()

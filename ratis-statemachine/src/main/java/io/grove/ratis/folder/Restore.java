@@ -4,14 +4,18 @@ import io.grove.codec.FormatException;
 import io.grove.machine.MachineState;
 import io.grove.machine.Restoration;
 import io.grove.ratis.folder.StartRefusedException.Reason;
+import io.grove.snapshot.BackupInput;
 import io.grove.snapshot.HeapTooSmallException;
 import io.grove.snapshot.SnapshotReader;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -36,12 +40,22 @@ public final class Restore {
     private static final TermIndex BEFORE_THE_LOG = TermIndex.valueOf(0, 0);
 
     private final Path file;
+
+    /** What a pipe gave, in a file without a name; null for a backup that can be read again. */
+    private final @Nullable FileChannel kept;
+
     private final RatisSettings.Storage settings;
     private final String identity;
     private final int knownFeatureLevel;
 
-    private Restore(Path file, RatisSettings.Storage settings, String identity, int knownFeatureLevel) {
+    private Restore(
+            Path file,
+            @Nullable FileChannel kept,
+            RatisSettings.Storage settings,
+            String identity,
+            int knownFeatureLevel) {
         this.file = file;
+        this.kept = kept;
         this.settings = settings;
         this.identity = identity;
         this.knownFeatureLevel = knownFeatureLevel;
@@ -54,13 +68,38 @@ public final class Restore {
             return null;
         }
         MessageDigest sha = sha256();
-        try (InputStream in = new DigestInputStream(Files.newInputStream(file), sha)) {
-            in.transferTo(OutputStream.nullOutputStream());
+        try (InputStream in = new DigestInputStream(BackupInput.open(file), sha)) {
+            FileChannel kept = null;
+            if (BackupInput.isStandardInput(file) || !Files.isRegularFile(file)) {
+                kept = kept(in);
+            } else {
+                in.transferTo(OutputStream.nullOutputStream());
+            }
+            return new Restore(file, kept, settings, HexFormat.of().formatHex(sha.digest()), knownFeatureLevel);
         } catch (IOException e) {
-            throw new StartRefusedException(
-                    Reason.BAD_BACKUP, "backup " + file + " cannot be read: " + FileFault.text(e), e);
+            throw refused(file, e);
         }
-        return new Restore(file, settings, HexFormat.of().formatHex(sha.digest()), knownFeatureLevel);
+    }
+
+    private static FileChannel kept(InputStream in) throws IOException {
+        FileChannel kept = FileChannel.open(
+                Files.createTempFile("grove-restore", null),
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.DELETE_ON_CLOSE);
+        try {
+            in.transferTo(Channels.newOutputStream(kept));
+            return kept;
+        } catch (IOException e) {
+            kept.close();
+            throw e;
+        }
+    }
+
+    private static StartRefusedException refused(Path file, IOException why) {
+        boolean isOfTheContent = why instanceof FormatException || why instanceof HeapTooSmallException;
+        String text = isOfTheContent ? ": " + why.getMessage() : " cannot be read: " + FileFault.text(why);
+        return new StartRefusedException(Reason.BAD_BACKUP, "backup " + file + text, why);
     }
 
     private static MessageDigest sha256() {
@@ -71,7 +110,7 @@ public final class Restore {
         }
     }
 
-    /** The same text for the same file. */
+    /** The same text for the same backup, whether it is compressed or not. */
     String identity() {
         return identity;
     }
@@ -86,13 +125,16 @@ public final class Restore {
      * @return the state in the backup
      */
     MachineState verified() throws StartRefusedException {
-        try (InputStream in = new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES)) {
-            return SnapshotReader.read(in, knownFeatureLevel);
-        } catch (FormatException | HeapTooSmallException e) {
-            throw new StartRefusedException(Reason.BAD_BACKUP, "backup " + file + ": " + e.getMessage(), e);
+        try {
+            if (kept != null) {
+                InputStream in = Channels.newInputStream(kept.position(0));
+                return SnapshotReader.read(new BufferedInputStream(in, BUFFER_BYTES), knownFeatureLevel);
+            }
+            try (InputStream in = BackupInput.open(file)) {
+                return SnapshotReader.read(in, knownFeatureLevel);
+            }
         } catch (IOException e) {
-            throw new StartRefusedException(
-                    Reason.BAD_BACKUP, "backup " + file + " cannot be read: " + FileFault.text(e), e);
+            throw refused(file, e);
         }
     }
 
@@ -102,6 +144,9 @@ public final class Restore {
         MachineState state =
                 timeMs.isPresent() ? Restoration.of(verified(), timeMs.getAsLong()) : Restoration.of(verified());
         SingleFileSnapshotInfo written = SnapshotFiles.write(folder, BEFORE_THE_LOG, state, () -> {});
+        if (kept != null) {
+            kept.close();
+        }
         LOG.info(
                 "event=backup_restored file={} zxid={} digest={}",
                 file,

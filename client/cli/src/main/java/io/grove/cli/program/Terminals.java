@@ -5,7 +5,7 @@ public final class Terminals {
     private Terminals() {}
 
     /** Whether the standard input is a terminal. Java can say that only of input and output together. */
-    static boolean isInput() {
+    public static boolean isInput() {
         return isTerminal("0");
     }
 

@@ -1,0 +1,145 @@
+package io.grove.cli.subtree;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import io.grove.client.Acl;
+import io.grove.client.CreateOptions;
+import io.grove.client.Operation;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Folders as people have them. */
+class FolderReadTest {
+    private static final CreateOptions OPEN = CreateOptions.persistent().withAcl(Acl.open());
+    private static final FolderRead.Choice USUAL = new FolderRead.Choice(List.of(), false, OPEN);
+
+    @TempDir
+    private Path folder;
+
+    private Path write(String name, String content) throws IOException {
+        Files.createDirectories(folder.resolve(name).getParent());
+        return Files.writeString(folder.resolve(name), content);
+    }
+
+    private void link(String name, String target) throws IOException {
+        Files.createSymbolicLink(folder.resolve(name), Path.of(target));
+    }
+
+    private static List<String> znodes(FolderRead read) {
+        return read.operations().stream()
+                .map(operation -> {
+                    byte[] data = ((Operation.Create) operation).data();
+                    return operation.path() + (data == null ? "" : "=" + new String(data, UTF_8));
+                })
+                .toList();
+    }
+
+    /** Updates the volume as a kubelet does. */
+    private void publish(int version) {
+        try {
+            write("..v" + version + "/a", "" + version);
+            write("..v" + version + "/sub/b", "" + version);
+            write("..v" + version + "/sub/c", "" + version);
+            link("..data_tmp", "..v" + version);
+            Files.move(folder.resolve("..data_tmp"), folder.resolve("..data"), StandardCopyOption.ATOMIC_MOVE);
+            Files.deleteIfExists(folder.resolve("..v" + (version - 1) + "/sub/c"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
+    void aVolumeOfKubernetesIsReadInOneVersion() throws Exception {
+        publish(1);
+        link("a", "..data/a");
+        link("sub", "..data/sub");
+        link("removed", "..data/removed");
+        write("mounted", "x");
+        AtomicInteger version = new AtomicInteger(1);
+        Runnable swapOnce = () -> {
+            if (version.get() % 2 == 1) {
+                publish(version.incrementAndGet());
+            }
+        };
+
+        FolderRead whole = FolderRead.of(folder, "/t", USUAL, swapOnce);
+        assertThat(znodes(whole)).containsExactly("/t", "/t/a=2", "/t/mounted=x", "/t/sub", "/t/sub/b=2", "/t/sub/c=2");
+        assertThat(whole.losses()).isEmpty();
+
+        publish(version.incrementAndGet());
+        assertThat(znodes(FolderRead.of(folder.resolve("sub"), "/t", USUAL, swapOnce)))
+                .containsExactly("/t", "/t/b=4", "/t/c=4");
+        assertThatIOException()
+                .isThrownBy(() -> FolderRead.of(folder, "/t", USUAL, () -> publish(version.incrementAndGet())))
+                .withMessageContaining("was replaced");
+    }
+
+    @Test
+    void linksAreFollowedButNotInACircle() throws Exception {
+        write("other/x", "1");
+        write("top/f", "2");
+        link("top/file", "f");
+        link("top/folder", "../other");
+        link("top/self", ".");
+        link("top/up", "..");
+        link("other/back", "../top");
+
+        FolderRead read = FolderRead.of(folder.resolve("top"), "/t", USUAL);
+
+        assertThat(znodes(read)).containsExactly("/t", "/t/f=2", "/t/file=2", "/t/folder", "/t/folder/x=1");
+        assertThat(read.losses()).singleElement().asString().contains("circle", "folder/back", "self", "up");
+    }
+
+    @Test
+    void whatIsLeftOutIsNamed() throws Exception {
+        for (String name : List.of(".git/HEAD", "lost+found/1", "a~", ".a.swp", ".env")) {
+            write(name, "");
+        }
+        link(".#a", "ann@host.4711");
+        try (ServerSocketChannel socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+            socket.bind(UnixDomainSocketAddress.of(folder.resolve("s")));
+        }
+
+        FolderRead read = FolderRead.of(folder, "/t", USUAL);
+        assertThat(znodes(read)).containsExactly("/t", "/t/.env=");
+        assertThat(read.losses().toString()).contains(".git", "lost+found", "a~", ".a.swp", ".#a", "sockets");
+
+        var all = new FolderRead.Choice(List.of(name -> name.toString().startsWith(".")), true, OPEN);
+        assertThat(znodes(FolderRead.of(folder, "/t", all))).contains("/t/a~=", "/t/lost+found/1=");
+    }
+
+    @Test
+    void missingContentAndImpossibleNamesAreRefused() throws Exception {
+        write("one/line\nbreak", "");
+        write("two/a", "");
+        link("two/b", "gone");
+
+        assertThatIOException()
+                .isThrownBy(() -> FolderRead.of(folder.resolve("one"), "/t", USUAL))
+                .withMessageContainingAll("no znode can have the name", "break");
+        assertThatIOException()
+                .isThrownBy(() -> FolderRead.of(folder.resolve("two"), "/t", USUAL))
+                .withMessageContaining("b is a link to gone");
+    }
+
+    @Test
+    void aPrivateFileThatBecomesOpenIsNamed() throws Exception {
+        Path key = Files.setPosixFilePermissions(write("key", "1"), PosixFilePermissions.fromString("rw-------"));
+        var withoutList = new FolderRead.Choice(List.of(), false, CreateOptions.persistent());
+
+        assertThat(FolderRead.of(key, "/t", withoutList).losses().toString()).contains("--acl", "key");
+    }
+}

@@ -1,0 +1,236 @@
+package io.grove.deploy.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grove.Grove;
+import io.grove.cli.subtree.Move;
+import io.grove.cli.subtree.Writing;
+import io.grove.client.ClientConfig;
+import io.grove.client.CreateOptions;
+import io.grove.client.CreateParents;
+import io.grove.client.Credential;
+import io.grove.client.DeleteOptions;
+import io.grove.client.GroveClient;
+import io.grove.client.Identity;
+import io.grove.client.Operation;
+import io.grove.deploy.cli.Commands.Outcome;
+import io.grove.server.testing.TestEnsemble;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A copy is whole, or says what it leaves out. */
+@Tag("ensemble")
+@Timeout(300)
+class CopiesTest {
+    private static final String ANN = Identity.digest("ann", "secret").toString();
+
+    @TempDir
+    static Path members;
+
+    private static TestEnsemble ensemble;
+    private static GroveClient client;
+    private static Commands stranger;
+    private static Commands ann;
+
+    @TempDir
+    private Path folder;
+
+    @BeforeAll
+    static void start() throws Exception {
+        ensemble = TestEnsemble.start(members, 1);
+        String address = ensemble.channel("m1").authority();
+        client = Grove.connect(ClientConfig.of(address).withCredentials(List.of(Credential.digest("ann", "secret"))));
+        stranger = Commands.at(address);
+        ann = stranger.with("--auth=digest:ann:secret");
+    }
+
+    @AfterAll
+    static void stop() {
+        client.close();
+        ensemble.close();
+    }
+
+    /** Creates a queue whose first jobs are consumed. */
+    private static void queue(String path, CreateOptions options, int consumed, int waiting) throws Exception {
+        List<Operation> operations = new ArrayList<>();
+        operations.add(Operation.create(path, null, options.withParents(CreateParents.PERSISTENT)));
+        for (int i = 0; i < consumed + waiting; i++) {
+            operations.add(Operation.create(path + "/job-", null, CreateOptions.persistentSequential()));
+            if (i < consumed) {
+                operations.add(Operation.delete(path + "/job-%010d".formatted(i), DeleteOptions.any()));
+            }
+        }
+        client.blocking().commit(operations);
+    }
+
+    private static int next(String queue) {
+        String path = ann.ok("create", "-s", queue + "/job-", "-o", "value").strip();
+        return Integer.parseInt(path.substring(path.length() - 10));
+    }
+
+    private static String list(String path) {
+        return ann.ok("acl", "get", path, "-o", "value");
+    }
+
+    @Test
+    void aQueueContinuesItsNumbers() throws Exception {
+        queue("/q/few", CreateOptions.persistent(), 3, 2);
+        queue("/q/empty", CreateOptions.persistent(), 7, 0);
+        ann.ok("mv", "/q", "/q2");
+        assertThat(client.blocking().get("/q2/few").stat().pzxid())
+                .as("one commit")
+                .isEqualTo(client.blocking().get("/q2").stat().czxid());
+        queue("/q2/many", CreateOptions.container(), 2_500, 2);
+
+        ann.ok("cp", "-r", "/q2", "/q3");
+
+        assertThat(ann.ok("diff", "/q2", "/q3")).isEmpty();
+        assertThat(List.of(next("/q3/few"), next("/q3/empty"), next("/q3/many")))
+                .containsExactly(5, 7, 2_502);
+        assertThat(list("/q3")).isEqualTo(list("/q2"));
+    }
+
+    @Test
+    void tooManyNumbersAreRefusedBeforeAnythingChanges() throws Exception {
+        queue("/busy", CreateOptions.persistent(), 20, 1);
+
+        Outcome refused = ann.run("mv", "/busy", "/busy2", "--skip-max=19");
+        assertThat(refused.exitCode()).isEqualTo(1);
+        assertThat(refused.err()).contains("--skip-max 20", "--restart-numbers");
+        assertThat(client.blocking().exists("/busy2")).isFalse();
+        assertThat(ann.run("mv", "/busy", "/busy2", "--skip-max=19", "--restart-numbers")
+                        .err())
+                .contains("numbers below /busy2 restart");
+    }
+
+    @Test
+    void namesWithNumbersCountInDescriptionsAndFolders() throws Exception {
+        Path file = Files.writeString(folder.resolve("d"), "/named: {job-0000001500: a, at-1700000000: b}");
+        ann.ok("apply", "--file=" + file);
+        Files.writeString(file, "/named: {job-0000001600: a}");
+        ann.ok("apply", "--file=" + file);
+        ann.ok("cp", "-r", "/named", "file:" + folder.resolve("q"));
+        ann.ok("cp", "-r", "file:" + folder.resolve("q"), "/named2");
+
+        assertThat(List.of(next("/named"), next("/named2"))).containsExactly(1_601, 1_601);
+    }
+
+    @Test
+    void parentsThatForbidChildrenAreCopiedWithTheirLists() {
+        ann.ok("create", "-p", "/ro/in/child", "1");
+        ann.ok("acl", "set", "/ro/in", "world:anyone:r");
+        ann.ok("acl", "set", "/ro", "world:anyone:r");
+        ann.ok("create", "-p", "/own/child", "1");
+        ann.ok("acl", "set", "/own", "auth::r");
+
+        stranger.ok("cp", "-rp", "/ro", "/new/er/ro");
+        assertThat(ann.run("cp", "-r", "/own", "/own2").err()).isEmpty();
+
+        for (String path : List.of("/new", "/new/er", "/new/er/ro", "/new/er/ro/in")) {
+            assertThat(list(path)).isEqualTo(list("/ro"));
+        }
+        assertThat(ann.ok("get", "/own2/child", "--json")).contains("\"data\":\"1\"");
+        assertThat(stranger.run("get", "/own2").err()).contains("NO_AUTH");
+        assertThat(ann.run("mv", "/ro", "/ro2").err()).contains("NO_AUTH", "DELETE");
+        assertThat(ann.run("stat", "/ro2").err()).contains("NO_NODE");
+    }
+
+    @Test
+    void hiddenEntriesAreNamedByACopyAndStopAMove() {
+        ann.ok("create", "/hers", "1", "--acl=auth::rwcda,world:anyone:r");
+
+        assertThat(stranger.run("cp", "/hers", "/mine").err()).contains("hidden", "/hers");
+        assertThat(list("/mine")).doesNotContain("ann");
+        assertThat(stranger.run("mv", "/hers", "/gone").err()).contains("NO_AUTH", "nothing was changed");
+    }
+
+    @Test
+    void aCopyNamesWhatItLacks() throws Exception {
+        ann.ok("create", "-p", "/mixed/ttl", "--ttl=60m");
+        ann.ok("create", "/mixed/secret", "1", "--acl=auth::rwcda");
+        ann.ok("quota", "set", "/mixed", "--count=9");
+        client.blocking().create("/mixed/locks", null, CreateOptions.container());
+        client.blocking().create("/mixed/locks/e", null, CreateOptions.ephemeral());
+
+        assertThat(ann.run("cp", "-r", "/mixed", "/mixed2", "--json").err())
+                .contains("INCOMPLETE", "quota of /mixed", "/mixed/ttl", "/mixed/locks/e", "empty containers");
+        assertThat(ann.run("cp", "-r", "/mixed", "file:" + folder.resolve("f")).err())
+                .contains("lists: /mixed/secret", "quotas: /mixed", "/mixed/ttl");
+    }
+
+    @Test
+    void aMoveThatEndsAfterAnyStepIsContinued() throws Exception {
+        for (int steps = 0; ; steps++) {
+            String from = "/from" + steps;
+            String to = "/to" + steps + "/in";
+            queue(from + "/jobs", CreateOptions.persistent(), 1_001, 2);
+            ann.ok("create", "-p", from + "/closed/password", "1", "--acl=auth::rwcda");
+            ann.ok("acl", "set", from + "/closed", "auth::ra");
+            String before = ann.ok("scan", from, "--data").replace(from, to);
+
+            boolean isDone = moves(from, to, steps);
+            assertThat(stranger.run("get", to + "/closed").exitCode()).isEqualTo(1);
+            assertThat(client.blocking().exists(from + "/closed/password")
+                            ^ client.blocking().exists(to + "/closed/password"))
+                    .isTrue();
+            if (!isDone) {
+                ann.ok("mv", "-p", from, to);
+            }
+
+            assertThat(ann.ok("scan", to, "--data")).isEqualTo(before);
+            assertThat(client.blocking().exists(from)).isFalse();
+            assertThat(next(to + "/jobs")).isEqualTo(1_003);
+            assertThat(list(to + "/closed").strip()).isEqualTo(ANN + ":ra");
+            assertThat(List.of(list(to), list("/to" + steps))).containsOnly(list("/"));
+            if (isDone) {
+                assertThat(steps).isGreaterThan(5);
+                return;
+            }
+        }
+    }
+
+    @Test
+    void anUnfinishedCopyOfSomethingElseIsNotTouched() throws Exception {
+        queue("/first/jobs", CreateOptions.persistent(), 1_001, 1);
+        ann.ok("create", "/second", "2");
+        assertThat(moves("/first", "/begun", 2)).isFalse();
+
+        assertThat(ann.run("mv", "/second", "/begun").err()).contains("NODE_EXISTS", "unfinished copy");
+        assertThat(client.blocking().exists("/second")).isTrue();
+    }
+
+    /** Moves with a client that makes only this number of writes, and returns whether they were enough. */
+    private static boolean moves(String from, String to, int writes) throws InterruptedException {
+        AtomicInteger left = new AtomicInteger(writes);
+        InvocationHandler dying = (proxy, method, arguments) -> {
+            if (Set.of("commit", "setAcl").contains(method.getName()) && left.getAndDecrement() <= 0) {
+                throw new CancellationException();
+            }
+            return method.getName().equals("blocking")
+                    ? InvocationHandler.invokeDefault(proxy, method)
+                    : method.invoke(client, arguments);
+        };
+        GroveClient mortal = (GroveClient)
+                Proxy.newProxyInstance(GroveClient.class.getClassLoader(), new Class<?>[] {GroveClient.class}, dying);
+        try {
+            Writing writing = new Writing(mortal.blocking(), new Writing.Limits(false, 9_999, false), x -> {}, x -> {});
+            Move.run(writing, from, to, CreateParents.PERSISTENT);
+            return true;
+        } catch (CancellationException killed) {
+            return false;
+        }
+    }
+}
