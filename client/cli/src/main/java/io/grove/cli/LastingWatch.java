@@ -27,8 +27,12 @@ final class LastingWatch implements AutoCloseable {
     private static final long PAUSE_MS = 1_000;
 
     /** Failures that a later session may not have. */
-    private static final Set<Reason> PASSING =
-            Set.of(Reason.SESSION_EXPIRED, Reason.NO_LEADER, Reason.REQUEST_TIMEOUT, Reason.OVERLOADED);
+    private static final Set<Reason> PASSING = Set.of(
+            Reason.SESSION_EXPIRED,
+            Reason.NO_LEADER,
+            Reason.STALE_READ_REFUSED,
+            Reason.REQUEST_TIMEOUT,
+            Reason.OVERLOADED);
 
     private final GroveClient first;
     private final @Nullable ClientConfig renewal;
@@ -112,8 +116,19 @@ final class LastingWatch implements AutoCloseable {
         client = Grove.connect(config);
         client.addSessionListener(sessionRemarks);
         part = new Part(last);
-        WatchOptions resumed = target.options().resumingFrom(last.watchedFrom()).reportingProgress();
         try {
+            CompletableFuture<Long> newest = client.patient().sync();
+            if (endsBefore(end, newest)) {
+                return;
+            }
+            if (newest.join() < last.zxid()) {
+                // The ensemble has lost its data, or has an older state from a backup.
+                listener.changed(new WatchEvent(WatchEvent.Type.RESYNC, target.path(), newest.join()));
+                last = new Position(newest.join(), 0);
+                part = new Part(last);
+            }
+            WatchOptions resumed =
+                    target.options().resumingFrom(last.watchedFrom()).reportingProgress();
             endsBefore(end, client.patient().addWatch(target.path(), target.mode(), resumed, part));
         } catch (CompletionException e) {
             if (end.isDone() || !(e.getCause() instanceof GroveException failure)) {

@@ -10,12 +10,12 @@ import org.jline.reader.EndOfFileException;
 import org.jline.reader.LineReader;
 import org.jline.reader.LineReaderBuilder;
 import org.jline.reader.UserInterruptException;
-import org.jline.reader.impl.DefaultParser;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 import org.jline.terminal.impl.DumbTerminal;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.TypeConversionException;
@@ -27,11 +27,14 @@ import picocli.CommandLine.TypeConversionException;
         description = {
             "Runs the client commands interactively, with completion of commands and paths.",
             "All of them share one session: an ephemeral lives until the shell ends.",
-            "Put a word with spaces in quotes, ' or \"; everything else is taken literally.",
+            "Quotes, backslashes and comments work as in a POSIX shell; nothing is expanded.",
             "Commands from a file or pipe end with the first one that fails, and with its exit code.",
-            "There, lines that start with # are comments."
+            "There, a line is read literally if it is a valid command in that way, so that JSON needs no quotes."
         })
 final class ShellCommand extends ConnectedCommand {
+    @Option(names = "--posix", description = "Reads no line of a file or pipe literally.")
+    private boolean isPosix;
+
     @Override
     public Integer call() throws IOException {
         Reachability.require(ownConnection().servers(), ownConnection().waiting());
@@ -47,11 +50,11 @@ final class ShellCommand extends ConnectedCommand {
             ShellRoot root = new ShellRoot(client, ownConnection(), format, terminal);
             CommandLine commands = commands(root).setOut(out).setErr(err);
             if (isScript) {
-                return new ShellScript(commands, root).run(System.in);
+                return new ShellScript(commands, root, isPosix).run(System.in);
             }
             LineReader reader = LineReaderBuilder.builder()
                     .terminal(terminal)
-                    .parser(new DefaultParser().escapeChars(null))
+                    .parser(new ShellParser())
                     // An exclamation mark has no special meaning.
                     .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
                     .completer(new ShellCompleter(commands, client))
@@ -97,24 +100,20 @@ final class ShellCommand extends ConnectedCommand {
     private static void converse(LineReader reader, CommandLine commands, ShellRoot root, String prompt) {
         while (!root.isLeaving()) {
             try {
-                execute(commands, reader.readLine(prompt));
+                execute(commands, ShellWords.of(reader.readLine(prompt)));
             } catch (UserInterruptException e) {
                 // Ctrl-C clears the line.
+            } catch (TypeConversionException e) {
+                Output.say(commands.getErr(), "grove: " + e.getMessage());
             } catch (EndOfFileException e) {
                 return;
             }
         }
     }
 
-    /** Runs one line; returns its exit code. */
-    static int execute(CommandLine commands, String line) {
-        try {
-            List<String> words = ShellWords.of(line);
-            return words.isEmpty() ? 0 : commands.execute(words.toArray(new String[0]));
-        } catch (TypeConversionException e) {
-            Output.say(commands.getErr(), "grove: " + e.getMessage());
-            return GroveCli.USAGE;
-        }
+    /** Runs one command; returns its exit code. */
+    static int execute(CommandLine commands, List<String> words) {
+        return words.isEmpty() ? 0 : commands.execute(words.toArray(new String[0]));
     }
 
     private static void print(SessionEvent event, PrintWriter out) {

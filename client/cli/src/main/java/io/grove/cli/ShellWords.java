@@ -5,58 +5,126 @@ import java.util.List;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * The words of a line as they were typed. A quote has a special meaning only at the beginning of a word: the word then
- * extends to the next such quote, including spaces, and a quote within it is written twice. So JSON and backslashes
- * stay as they are.
+ * Splits text into words as a POSIX shell does, with its quotes, backslashes and comments. Nothing is expanded, and
+ * there are no operators. The text may come in pieces.
  */
 final class ShellWords {
-    private ShellWords() {}
+    private static final String ESCAPED_IN_QUOTES = "$`\"\\";
+    private static final String SPECIAL = " \t'\"\\";
+    private static final char NO_QUOTE = ' ';
 
-    /** Throws an exception when a quote is not closed, or is followed by text without a space. */
-    static List<String> of(String line) {
-        List<String> words = new ArrayList<>();
-        int at = 0;
-        while (at < line.length()) {
-            char first = line.charAt(at);
-            if (Character.isWhitespace(first)) {
-                at++;
-            } else if (first == '"' || first == '\'') {
-                StringBuilder word = new StringBuilder();
-                at = quoted(line, at, word);
-                words.add(word.toString());
-            } else {
-                int end = at;
-                while (end < line.length() && !Character.isWhitespace(line.charAt(end))) {
-                    end++;
-                }
-                words.add(line.substring(at, end));
-                at = end;
-            }
-        }
-        return words;
+    private final List<String> words = new ArrayList<>();
+    private final StringBuilder word = new StringBuilder();
+    private boolean isInWord;
+    private boolean isInComment;
+    private boolean isEscaped;
+    private char quote = NO_QUOTE;
+    private int length;
+    private int wordBegin;
+
+    /** The words of a whole text. Throws an exception when a quote is not closed. */
+    static List<String> of(String text) {
+        return new ShellWords().add(text).end();
     }
 
-    /** Reads the quoted word that begins here; returns the index after it. */
-    private static int quoted(String line, int begin, StringBuilder word) {
-        char quote = line.charAt(begin);
-        for (int at = begin + 1; at < line.length(); at++) {
-            char next = line.charAt(at);
-            boolean isTwice = next == quote && at + 1 < line.length() && line.charAt(at + 1) == quote;
-            if (next != quote || isTwice) {
-                word.append(next);
-                at += isTwice ? 1 : 0;
-            } else if (at + 1 == line.length() || Character.isWhitespace(line.charAt(at + 1))) {
-                return at + 1;
-            } else {
-                throw new TypeConversionException(
-                        "a quote within a quoted word must be written twice: " + quote + quote);
-            }
-        }
-        throw new TypeConversionException("the word that starts with " + quote + " has no " + quote + " at its end");
-    }
-
-    /** A word in the form in which it has to be typed. */
+    /** A word in a form in which it can be typed. */
     static String quote(String word) {
-        return "'" + word.replace("'", "''") + "'";
+        return "'" + word.replace("'", "'\\''") + "'";
+    }
+
+    /** The same for the beginning of a word in one line, to which the user adds more. */
+    static String escape(String begin) {
+        StringBuilder typed = new StringBuilder(begin.startsWith("#") ? "\\" : "");
+        begin.chars()
+                .forEach(c -> typed.append(SPECIAL.indexOf(c) < 0 ? "" : "\\").append((char) c));
+        return typed.toString();
+    }
+
+    ShellWords add(String text) {
+        for (int at = 0; at < text.length(); at++) {
+            take(text.charAt(at));
+            length++;
+            if (!isInWord && !isEscaped) {
+                wordBegin = length;
+            }
+        }
+        return this;
+    }
+
+    private void take(char c) {
+        if (isInComment) {
+            isInComment = c != '\n';
+        } else if (isEscaped) {
+            isEscaped = false;
+            if (c != '\n') {
+                word.append(quote == '"' && ESCAPED_IN_QUOTES.indexOf(c) < 0 ? "\\" : "")
+                        .append(c);
+                isInWord = true;
+            }
+        } else if (c == '\\' && quote != '\'') {
+            isEscaped = true;
+        } else if (quote == NO_QUOTE) {
+            takeUnquoted(c);
+        } else if (c == quote) {
+            quote = NO_QUOTE;
+        } else {
+            word.append(c);
+        }
+    }
+
+    private void takeUnquoted(char c) {
+        if (c == ' ' || c == '\t' || c == '\n') {
+            endWord();
+        } else if (c == '#' && !isInWord) {
+            isInComment = true;
+        } else {
+            isInWord = true;
+            if (c == '\'' || c == '"') {
+                quote = c;
+            } else {
+                word.append(c);
+            }
+        }
+    }
+
+    private void endWord() {
+        if (isInWord) {
+            words.add(word.toString());
+        }
+        word.setLength(0);
+        isInWord = false;
+    }
+
+    /** Whether the command continues in the next line: within quotes, or after a backslash. */
+    boolean isOpen() {
+        return isEscaped || isInQuotes();
+    }
+
+    boolean isInQuotes() {
+        return quote != NO_QUOTE;
+    }
+
+    /** The words so far. The last one is that which is being typed, and is empty after a blank. */
+    List<String> begun() {
+        List<String> begun = new ArrayList<>(words);
+        begun.add(word.toString());
+        return begun;
+    }
+
+    /** The index in the text at which that last word begins. */
+    int wordBegin() {
+        return wordBegin;
+    }
+
+    /** The words at the end of the text. Throws an exception when a quote is not closed. */
+    List<String> end() {
+        if (isInQuotes()) {
+            throw new TypeConversionException("the quote " + quote + " is not closed");
+        }
+        if (isEscaped) {
+            take('\\');
+        }
+        endWord();
+        return List.copyOf(words);
     }
 }

@@ -39,7 +39,7 @@ public final class StandardOutput extends OutputStream {
             return code;
         }
         System.err.println("grove: the output is incomplete: " + why.getMessage());
-        return code == 0 ? GroveCli.REFUSED : code;
+        return code == 0 || code == GroveCli.READER_GONE ? GroveCli.REFUSED : code;
     }
 
     /** Whether the reader has closed its end, as {@code | head} does. The message is in the language of the user. */

@@ -9,6 +9,7 @@ import io.grove.cli.program.ResumeFile.Position;
 import io.grove.cli.program.RunTimes;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
+import io.grove.client.WatchEvent;
 import io.grove.client.WatchOptions;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -96,7 +97,8 @@ final class WatchedProgram {
             throws InterruptedException {
         String path = target.path();
         ResumeFile file = resume == null ? null : new ResumeFile(resume);
-        Position from = start(command, client, file);
+        long now = client.blocking().sync();
+        Position from = start(command, now, file);
         CurrentZnodes znodes = new CurrentZnodes(command.connection().clientConfig());
         StopSignal signal = command.source().takeStopSignal();
         AtomicInteger exitCode = new AtomicInteger();
@@ -111,11 +113,15 @@ final class WatchedProgram {
         ChangeRunner runner = new ChangeRunner(words(arguments), times(), file, from, znodes::get, failures);
         var unused = signal.stopped().thenRun(runner::stop).thenRun(znodes::close);
         WatchOptions resumed =
-                target.options().withDetail(WatchOptions.Detail.DATA).resumingFrom(from.watchedFrom());
+                target.options().withDetail(WatchOptions.Detail.DATA).resumingFrom(Math.min(now, from.watchedFrom()));
         try (znodes;
                 LastingWatch watch = command.watch(client, new Target(path, target.mode(), resumed), runner)) {
             if (isInitial) {
                 runner.runInitial(path);
+            }
+            if (from.zxid() > now) {
+                // The file is of another ensemble, or of a later state than that of a restored backup.
+                runner.changed(new WatchEvent(WatchEvent.Type.RESYNC, path, now));
             }
             if (!runner.done().isDone()) {
                 watch.begin();
@@ -142,14 +148,13 @@ final class WatchedProgram {
     }
 
     /** Where the watch begins. A new file gets that at once, because the very first run may be interrupted. */
-    private Position start(ConnectedCommand command, GroveClient client, @Nullable ResumeFile file)
-            throws InterruptedException {
+    private Position start(ConnectedCommand command, long zxid, @Nullable ResumeFile file) {
         try {
             Optional<Position> last = file == null ? Optional.empty() : file.read();
             if (last.isPresent()) {
                 return last.get();
             }
-            Position now = new Position(client.blocking().sync(), 0);
+            Position now = new Position(zxid, 0);
             if (file != null) {
                 file.write(now);
             }

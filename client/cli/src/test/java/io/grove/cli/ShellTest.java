@@ -3,6 +3,7 @@ package io.grove.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.Grove;
+import io.grove.client.ClientConfig;
 import io.grove.client.GroveClient;
 import io.grove.client.fake.FakeEnsemble;
 import io.grove.client.fake.FakeGrpcMembers;
@@ -27,6 +28,8 @@ class ShellTest {
     private final FakeEnsemble ensemble = new FakeEnsemble();
     private final FakeGrpcMembers members = new FakeGrpcMembers(ensemble, 1);
     private StringWriter out;
+    private StringWriter err;
+    private boolean isPosix;
 
     @AfterEach
     void end() {
@@ -98,6 +101,48 @@ class ShellTest {
         assertThat(script("stat /late".getBytes(StandardCharsets.UTF_8))).isEqualTo(1);
     }
 
+    /** What a script stores that sets a znode to this text. */
+    private String stored(String typed) throws Exception {
+        String path = "/v" + ensemble.zxid();
+        String text = "create " + path + "\nset " + path + " " + typed + "\nstat " + path + "\n";
+        assertThat(script(text.getBytes(StandardCharsets.UTF_8)))
+                .as(typed + ": " + err)
+                .isZero();
+        try (GroveClient client = Grove.connect(ClientConfig.of(members.addresses()))) {
+            return new String(client.blocking().get(path).data(), StandardCharsets.UTF_8);
+        }
+    }
+
+    @Test
+    void scriptsForEarlierReleasesKeepTheirMeaning() throws Exception {
+        for (String text : List.of("{\"b\":\"c\\n\"}", "{\"b\":\"c d\"}", "it's", "#fff", "C:\\dir\\", "\\")) {
+            assertThat(stored(text)).isEqualTo(text);
+        }
+        assertThat(stored("[\"a\"]")).isEqualTo("[\"a\"]");
+        assertThat(err).hasToString("");
+        assertThat(stored("'it''s'")).isEqualTo("it's");
+        assertThat(stored("\"a\\\\b\"")).isEqualTo("a\\\\b");
+        assertThat(err.toString()).contains("line 2 is read literally");
+    }
+
+    @Test
+    void otherLinesAreReadAsByAPosixShell() throws Exception {
+        assertThat(stored("a\\ b")).isEqualTo("a b");
+        assertThat(stored("\"say \\\"hi\\\"\"")).isEqualTo("say \"hi\"");
+        assertThat(stored("'it'\\''s' # a comment")).isEqualTo("it's");
+        assertThat(stored("key=\"a b\"")).isEqualTo("key=a b");
+        assertThat(stored("'one\n# two'")).isEqualTo("one\n# two");
+        assertThat(stored("\\\n  value")).isEqualTo("value");
+        assertThat(script("create /a\\ b\ncreate /\"c d\"\nrm '/a b'\nrm '/c d'".getBytes(StandardCharsets.UTF_8)))
+                .isZero();
+        assertThat(script("\ncreate /a 'b\nls /".getBytes(StandardCharsets.UTF_8)))
+                .isEqualTo(2);
+        assertThat(err.toString()).contains("line 2: the quote ' is not closed");
+
+        isPosix = true;
+        assertThat(stored("'it''s'\\\\")).isEqualTo("its\\");
+    }
+
     private int script(byte[] lines) throws Exception {
         ConnectionOptions connection =
                 CommandLine.populateCommand(new ConnectionOptions(), "--servers", members.addresses());
@@ -105,8 +150,9 @@ class ShellTest {
         try (GroveClient client = Grove.connect(connection.clientConfig());
                 Terminal terminal = new DumbTerminal(InputStream.nullInputStream(), OutputStream.nullOutputStream())) {
             ShellRoot root = new ShellRoot(client, connection, OutputFormat.TEXT, terminal);
+            err = new StringWriter();
             CommandLine commands = ShellCommand.commands(root).setOut(new PrintWriter(out));
-            return new ShellScript(commands.setErr(new PrintWriter(new StringWriter())), root)
+            return new ShellScript(commands.setErr(new PrintWriter(err)), root, isPosix)
                     .run(new ByteArrayInputStream(lines));
         }
     }

@@ -114,26 +114,18 @@ class TextStaysTextTest {
             CommandLine commands =
                     ShellCommand.commands(new ShellRoot(client, connection, OutputFormat.TEXT, terminal));
             commands.setOut(new PrintWriter(new StringWriter()));
-            assertThat(ShellCommand.execute(commands, "create /a")).isZero();
+            assertThat(ShellCommand.execute(commands, List.of("create", "/a"))).isZero();
             for (String text : texts()) {
-                assertThat(ShellCommand.execute(commands, "set -- /a " + ShellWords.quote(text)))
+                assertThat(ShellCommand.execute(commands, ShellWords.of("set -- /a " + ShellWords.quote(text))))
                         .as(text)
                         .isZero();
                 out.reset();
-                assertThat(ShellCommand.execute(commands, "get /a --raw")).isZero();
+                assertThat(ShellCommand.execute(commands, List.of("get", "/a", "--raw")))
+                        .isZero();
 
                 assertThat(out.toString(StandardCharsets.UTF_8)).isEqualTo(text);
             }
         }
-    }
-
-    @Test
-    void wordsOfTheShellAreNotInterpreted() {
-        assertThat(ShellWords.of("  set /a {\"b\":\"c\\n\"}  ")).containsExactly("set", "/a", "{\"b\":\"c\\n\"}");
-        assertThat(ShellWords.of("set /a it's C:\\new")).containsExactly("set", "/a", "it's", "C:\\new");
-        assertThat(ShellWords.of("set /a '{\"b\": 1}' \"\"")).containsExactly("set", "/a", "{\"b\": 1}", "");
-        assertThatThrownBy(() -> ShellWords.of("set /a 'b")).hasMessageContaining("has no ' at its end");
-        assertThatThrownBy(() -> ShellWords.of("set /a 'b'c")).hasMessageContaining("written twice");
     }
 
     /** A password may look like a variable itself. */

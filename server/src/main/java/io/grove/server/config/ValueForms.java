@@ -1,7 +1,7 @@
 package io.grove.server.config;
 
-import io.grove.api.internal.text.HomeFolder;
 import io.grove.api.internal.text.DurationText;
+import io.grove.api.internal.text.HomeFolder;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -48,7 +48,7 @@ public final class ChangeRunner implements WatchListener {
     private final CompletableFuture<Void> done = new CompletableFuture<>();
 
     /** The events that an earlier command has handled, and the watch delivers again. */
-    private final Position handledBefore;
+    private volatile Position handledBefore;
 
     // Guarded by this object.
     private Position seen;
@@ -138,6 +138,9 @@ public final class ChangeRunner implements WatchListener {
         synchronized (this) {
             position = seen.after(event);
             seen = position;
+        }
+        if (event.type() == WatchEvent.Type.RESYNC) {
+            handledBefore = position;
         }
         if (!handledBefore.includes(event, position) && !done.isDone()) {
             inputFor(event).ifPresent(input -> accept(new Change(event, input, position)));
