@@ -23,7 +23,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The records of all members in one order. When one does not answer, the records of the others are shown. Not thread-safe.
+ * The records of all members in one order. When one does not answer, the records of the others are shown. Not
+ * thread-safe.
  */
 final class AuditSurvey implements AutoCloseable {
     private static final Duration ANSWER_MAX = Duration.ofSeconds(5);

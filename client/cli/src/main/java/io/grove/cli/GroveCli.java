@@ -132,7 +132,7 @@ public final class GroveCli implements ClientSource {
         line.setCaseInsensitiveEnumValuesAllowed(true);
         // Arguments are taken literally: by default @name would be replaced by the content of a file.
         line.setExpandAtFiles(false);
-        line.registerConverter(Path.class, UserPath::of);
+        line.registerConverter(Path.class, GroveCli::path);
         line.setExecutionExceptionHandler((failure, command, parsed) -> exitCode(failure, command));
         line.setParameterExceptionHandler((failure, args) -> {
             CommandLine command = failure.getCommandLine();
@@ -140,6 +140,14 @@ public final class GroveCli implements ClientSource {
             return USAGE;
         });
         return line;
+    }
+
+    private static Path path(String text) {
+        try {
+            return UserPath.of(text);
+        } catch (IllegalArgumentException e) {
+            throw new CommandLine.TypeConversionException(e.getMessage());
+        }
     }
 
     /** One line about the error in the arguments, and where to find help. */

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
@@ -35,6 +36,8 @@ import picocli.CommandLine.Option;
 final class TopCommand extends ConnectedCommand {
     private static final long PAUSE_MS = 2_000;
     private static final Duration ANSWER_MAX = Duration.ofSeconds(3);
+    private static final Set<Reason> NO_ANSWER =
+            Set.of(Reason.REQUEST_TIMEOUT, Reason.TLS_FAILED, Reason.UNIMPLEMENTED);
 
     @Option(names = "--once", description = "Prints them once.")
     private boolean isOnce;
@@ -94,7 +97,7 @@ final class TopCommand extends ConnectedCommand {
                     throw e;
                 }
                 failures.add(failure);
-                if (failure.reason() != Reason.REQUEST_TIMEOUT && failure.reason() != Reason.TLS_FAILED) {
+                if (!NO_ANSWER.contains(failure.reason())) {
                     throw failure.rethrown();
                 }
                 silent.add(address);

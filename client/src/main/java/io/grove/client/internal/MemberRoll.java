@@ -153,7 +153,7 @@ final class MemberRoll {
         return given.stream().filter(failures::containsKey);
     }
 
-    /** The address at which a missing member may answer later; empty if it has none, or another process answers there. */
+    /** Where a missing member may answer later; empty if it has no address, or another process answers there. */
     Optional<MemberAddress> silentAddress(Member member) {
         return silentAddressOf(member).or(() -> address(member).filter(failures::containsKey));
     }

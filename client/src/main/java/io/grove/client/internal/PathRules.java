@@ -25,7 +25,7 @@ final class PathRules {
                 start = i + 1;
             } else if (isForbidden(path.charAt(i))) {
                 throw new IllegalArgumentException(
-                        String.format("path has the forbidden character U+%04X at place %d", path.codePointAt(i), i));
+                        String.format("path has the forbidden character U+%04X at place %s", path.codePointAt(i), i));
             }
         }
     }

@@ -14,7 +14,7 @@ public final class Connection {
 
     private Connection() {}
 
-    /** A value without a pair of quotes: {@code docker --env-file} and the lists of Compose keep the quotes that a shell would remove. */
+    /** A value without its quotes: {@code docker --env-file} and Compose keep those that a shell would remove. */
     public static String withoutQuotes(String text) {
         String bare = text.strip();
         int last = bare.length() - 1;
