@@ -12,6 +12,7 @@ import io.grove.deploy.rehearsal.PrepareCommand;
 import io.grove.deploy.snapshot.ServerFolders;
 import io.grove.deploy.snapshot.SnapshotCommand;
 import io.grove.deploy.up.UpCommand;
+import io.grove.server.ReloadSignal;
 import io.grove.server.ServerMain;
 import io.grove.server.ServerVersion;
 import io.grove.server.config.SourceCommit;
@@ -26,6 +27,9 @@ public final class GroveMain {
 
     /** Runs one command and ends with its exit code. */
     public static void main(String[] arguments) {
+        if (arguments.length > 0 && arguments[0].equals("server")) {
+            ReloadSignal.handle(() -> {}); // Before anything else is loaded, or the signal would end a starting member.
+        }
         // Programs read the output, so digits and dates must not depend on the locale.
         Locale.setDefault(Locale.ROOT);
         List<String> given = List.of(arguments);

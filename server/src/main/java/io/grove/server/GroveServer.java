@@ -150,6 +150,11 @@ public final class GroveServer implements AutoCloseable {
         reportOpenPorts();
     }
 
+    /** Reads the files of TLS again, soon. */
+    void reloadCertificates() {
+        certificates.reload();
+    }
+
     /** The first half of the start: the log, and what applies it. */
     void startCore() throws ServerStartException, StartRefusedException, TlsFilesException {
         Port.requireFree(config);

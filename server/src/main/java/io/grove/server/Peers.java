@@ -16,6 +16,7 @@ import io.grove.server.peer.PeerGrpcService;
 import io.grove.server.peer.PeerServer;
 import io.grove.server.pipeline.MemberCore;
 import io.grove.server.security.CertificateWatch;
+import io.grove.server.security.Fitness;
 import io.grove.server.security.MemberTls;
 import io.grove.server.security.TlsFiles;
 import io.grove.server.time.Scheduler;
@@ -46,7 +47,11 @@ final class Peers implements AutoCloseable {
         tls = new MemberTls(ports.mode(), ticker);
         TlsFiles files = ports.files();
         if (ports.mode() != PeerTls.Mode.OFF && files != null) {
-            certificates.add(files, ports.reloadMs(), tls::use);
+            certificates.add(
+                    files,
+                    ports.reloadMs(),
+                    Fitness.forMembers(config.ensemble().selfAddress().host()),
+                    tls::use);
         }
         dialer = new PeerDialer(tls, () -> log.get().recognition());
         forwarder = new PeerForwarder(config, id -> member(log.get(), id), dialer, scheduler, ticker);

@@ -35,12 +35,14 @@ public final class ServerMain {
     }
 
     /**
-     * Runs a member until the process is asked to terminate (SIGTERM, SIGINT), which ends with exit code 0.
+     * Runs a member until the process is asked to terminate (SIGTERM, SIGINT), which ends with exit code 0. SIGHUP
+     * reloads its certificates.
      *
      * @param arguments flags of the form {@code --key=value}
      * @return the exit code when the member did not start
      */
     public static int run(List<String> arguments) {
+        ReloadSignal.handle(() -> {}); // The start reads all files.
         AddressCaching.apply();
         ConfigLoader.Loaded loaded;
         try {
@@ -58,6 +60,7 @@ public final class ServerMain {
         GroveServer server;
         try {
             server = new GroveServer(loaded.config(), ServerMain::halt);
+            reloadAtSignal(server);
             server.start();
         } catch (ServerStartException e) {
             LOG.error(e.getMessage());
@@ -71,6 +74,16 @@ public final class ServerMain {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server), "grove-stop"));
         awaitForever();
         return EXIT_OK;
+    }
+
+    private static void reloadAtSignal(GroveServer server) {
+        boolean isHandled = ReloadSignal.handle(() -> {
+            LOG.info("event=reload signal=HUP: certificates are read again, settings only at a start");
+            server.reloadCertificates();
+        });
+        if (!isHandled) {
+            LOG.warn("event=reload_unavailable: this Java VM does not hand SIGHUP over, which ends the member");
+        }
     }
 
     /**

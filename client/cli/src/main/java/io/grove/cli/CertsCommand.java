@@ -261,8 +261,11 @@ final class CertsCommand {
                 index = "0",
                 arity = "0..1",
                 paramLabel = "FILE|DIR",
-                description = "A PEM file, or a folder with files *.crt. Default: that of --folder")
+                description = "A file with certificates, or a folder with files *.crt. Default: that of --folder")
         private @Nullable Path path;
+
+        @Option(names = "--password-file", paramLabel = "FILE", description = "Has the password of a key store.")
+        private @Nullable Path passwordFile;
 
         @Override
         void run() throws CertsException {
@@ -270,7 +273,9 @@ final class CertsCommand {
                 throw wrongUsage("FILE|DIR does not go with --folder");
             }
             print(CertificateFile.read(
-                    path == null ? folderPath() : path, Clock.systemUTC().instant()));
+                    path == null ? folderPath() : path,
+                    passwordFile,
+                    Clock.systemUTC().instant()));
         }
     }
 

@@ -68,18 +68,31 @@ public final class ConnectionOptions {
     @Option(
             names = "--tls-ca",
             paramLabel = "FILE",
-            description = "Connect with TLS to members whose certificate comes from an authority in this PEM file."
-                    + " Default: $GROVE_TLS_CA, or plain text")
+            description = "Connect with TLS to members whose certificate comes from an authority in this file: PEM,"
+                    + " DER, PKCS #12 or JKS. Default: $GROVE_TLS_CA, or plain text")
     private @Nullable Path tlsAuthority;
 
     @Option(
             names = "--tls-cert",
             paramLabel = "FILE",
-            description = "Certificate to show to members, in PEM. Default: $GROVE_TLS_CERT, or none")
+            description = "Certificate to show to members, or a key store. Default: $GROVE_TLS_CERT, or none")
     private @Nullable Path tlsCertificate;
 
-    @Option(names = "--tls-key", paramLabel = "FILE", description = "Its private key, in PEM. Default: $GROVE_TLS_KEY")
+    @Option(names = "--tls-key", paramLabel = "FILE", description = "Its private key. Default: $GROVE_TLS_KEY")
     private @Nullable Path tlsKey;
+
+    @Option(
+            names = "--tls-ca-password-file",
+            paramLabel = "FILE",
+            description = "Has the password of a trust store. Default: $GROVE_TLS_CA_PASSWORD_FILE")
+    private @Nullable Path tlsAuthorityPassword;
+
+    @Option(
+            names = "--tls-key-password-file",
+            paramLabel = "FILE",
+            description = "Has the password of an encrypted key, or of a key store, which then needs no --tls-key."
+                    + " Default: $GROVE_TLS_KEY_PASSWORD_FILE")
+    private @Nullable Path tlsKeyPassword;
 
     @Option(
             names = "--auth",
@@ -306,13 +319,22 @@ public final class ConnectionOptions {
         Path authority = orVariable(tlsAuthority, "GROVE_TLS_CA", ConnectionOptions::path);
         Path certificate = orVariable(tlsCertificate, "GROVE_TLS_CERT", ConnectionOptions::path);
         Path key = orVariable(tlsKey, "GROVE_TLS_KEY", ConnectionOptions::path);
+        Path ofAuthority = orVariable(tlsAuthorityPassword, "GROVE_TLS_CA_PASSWORD_FILE", ConnectionOptions::path);
+        Path ofKey = orVariable(tlsKeyPassword, "GROVE_TLS_KEY_PASSWORD_FILE", ConnectionOptions::path);
+        key = key == null && ofKey != null ? certificate : key;
+        if (ofKey != null && key == null) {
+            throw wrongUsage("--tls-key-password-file is of no use without --tls-cert");
+        }
+        if (ofAuthority != null && authority == null) {
+            throw wrongUsage("--tls-ca-password-file is of no use without --tls-ca");
+        }
         if ((certificate == null) != (key == null)) {
             throw wrongUsage("--tls-cert and --tls-key are given together");
         }
         if (authority == null && certificate != null) {
             throw wrongUsage("--tls-cert is of no use without --tls-ca");
         }
-        return authority == null ? null : new ClientTls(authority, certificate, key);
+        return authority == null ? null : new ClientTls(authority, certificate, key, ofAuthority, ofKey);
     }
 
     /** A list of addresses, held in one value so that the option is not repeatable. */

@@ -109,14 +109,20 @@ final class ContextCommand {
                 converter = ConnectionOptions.Servers.class)
         private List<MemberAddress> servers = List.of();
 
-        @Option(names = "--tls-ca", paramLabel = "FILE", description = "Authority of their certificates, in PEM.")
+        @Option(names = "--tls-ca", paramLabel = "FILE", description = "Authority of their certificates.")
         private @Nullable Path authority;
 
-        @Option(names = "--tls-cert", paramLabel = "FILE", description = "Certificate to show to members, in PEM.")
+        @Option(names = "--tls-cert", paramLabel = "FILE", description = "Certificate to show to members.")
         private @Nullable Path certificate;
 
-        @Option(names = "--tls-key", paramLabel = "FILE", description = "Its private key, in PEM.")
+        @Option(names = "--tls-key", paramLabel = "FILE", description = "Its private key.")
         private @Nullable Path key;
+
+        @Option(names = "--tls-ca-password-file", paramLabel = "FILE", description = "Has the trust store's password.")
+        private @Nullable Path authorityPassword;
+
+        @Option(names = "--tls-key-password-file", paramLabel = "FILE", description = "Has the key's password.")
+        private @Nullable Path keyPassword;
 
         @Option(
                 names = "--auth-file",
@@ -138,6 +144,8 @@ final class ContextCommand {
             put(values, Context.TLS_CA, authority);
             put(values, Context.TLS_CERT, certificate);
             put(values, Context.TLS_KEY, key);
+            put(values, Context.TLS_CA_PASSWORD_FILE, authorityPassword);
+            put(values, Context.TLS_KEY_PASSWORD_FILE, keyPassword);
             put(values, Context.AUTH_FILE, credentials);
             Context context = new Context(name, values);
             Contexts after = file.change(before -> {

@@ -1,5 +1,7 @@
 package io.grove.client.internal;
 
+import io.grove.api.internal.pem.Identity;
+import io.grove.api.internal.pem.Password;
 import io.grove.api.internal.pem.PemException;
 import io.grove.api.internal.pem.PemFiles;
 import io.grove.client.ClientTls;
@@ -17,7 +19,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -94,7 +95,8 @@ final class Channels {
      * The present files, null for plain text. They are read only when they have changed: this is called on threads that
      * all clients share, also when a thousand of them connect again.
      */
-    @Nullable SslContext present() {
+    @Nullable
+    SslContext present() {
         Secured last = lastGood;
         if (tls == null || last == null) {
             return null;
@@ -114,7 +116,7 @@ final class Channels {
     }
 
     private static List<String> versions(ClientTls tls) {
-        return Stream.of(tls.trust(), tls.certificate(), tls.key())
+        return Stream.of(tls.trust(), tls.certificate(), tls.key(), tls.trustPasswordFile(), tls.keyPasswordFile())
                 .filter(Objects::nonNull)
                 .map(Channels::version)
                 .toList();
@@ -131,10 +133,17 @@ final class Channels {
 
     private static SslContext read(ClientTls tls) {
         try {
-            SslContextBuilder builder = SslContextBuilder.forClient().trustManager(PemFiles.certificates(tls.trust()));
+            Password ofTrust = new Password(
+                    tls.trustPasswordFile(), "give --tls-ca-password-file, or in Java withTrustPasswordFile");
+            Password ofKey =
+                    new Password(tls.keyPasswordFile(), "give --tls-key-password-file, or in Java withKeyPasswordFile");
+            // Netty puts the chain into a store. One in PKCS #12 would refuse authorities that are signed twice.
+            SslContextBuilder builder = SslContextBuilder.forClient()
+                    .keyStoreType("JKS")
+                    .trustManager(PemFiles.certificates(tls.trust(), ofTrust));
             if (tls.certificate() != null && tls.key() != null) {
-                List<X509Certificate> chain = PemFiles.certificates(tls.certificate());
-                builder.keyManager(PemFiles.key(tls.key(), chain.get(0), tls.certificate()), chain);
+                Identity own = PemFiles.identity(tls.certificate(), tls.key(), ofKey);
+                builder.keyManager(own.key(), own.chain());
             }
             return GrpcSslContexts.configure(builder, SslProvider.JDK).build();
         } catch (PemException e) {

@@ -19,14 +19,18 @@ final class TlsSettings {
 
     static final Setting<Optional<Path>> CLIENT_TLS_CERTIFICATE_FILE = ROWS.add(file(
             "client.tls.certificate.file",
-            "PEM file with the certificate that this member shows to clients, followed by the intermediate"
-                    + " ones. If given, the client port speaks TLS only."));
-    static final Setting<Optional<Path>> CLIENT_TLS_KEY_FILE = ROWS.add(file(
-            "client.tls.key.file",
-            "PEM file with the private key of that certificate, unencrypted: PKCS #8, PKCS #1 or SEC 1."));
+            "File with the certificate that this member shows to clients and the intermediate ones, in"
+                    + " [any form](../operate/tls.md#forms-of-files). If given, the client port speaks TLS only."));
+    static final Setting<Optional<Path>> CLIENT_TLS_KEY_FILE = ROWS.add(
+            file("client.tls.key.file", "File with the private key of that certificate. It may be the same file."));
+    static final Setting<Optional<Path>> CLIENT_TLS_KEY_PASSWORD_FILE = ROWS.add(file(
+            "client.tls.key.password.file",
+            "File with the password of that key, if it is encrypted or in a key store."));
     static final Setting<Optional<Path>> CLIENT_TLS_TRUST_FILE = ROWS.add(file(
-            "client.tls.trust.file",
-            "PEM file with the certificates of the authorities that sign clients' certificates."));
+            "client.tls.trust.file", "File with the certificates of the authorities that sign clients' certificates."));
+    static final Setting<Optional<Path>> CLIENT_TLS_TRUST_PASSWORD_FILE = ROWS.add(file(
+            "client.tls.trust.password.file",
+            "File with the password of that file, if it is a trust store that needs one."));
     static final Setting<ClientAuth> CLIENT_TLS_CLIENT_AUTH = ROWS.add(choice(
             "client.tls.client.auth",
             ClientAuth.NONE,
@@ -37,7 +41,8 @@ final class TlsSettings {
             "10s",
             100,
             3_600_000,
-            "How often the member checks whether these files were renewed. New connections use the new ones."));
+            "How often the member checks whether these files were renewed; SIGHUP checks at once. New connections"
+                    + " use the new ones."));
 
     static final Setting<PeerTls.Mode> PEER_TLS_MODE = ROWS.add(choice(
             "peer.tls.mode",
@@ -47,23 +52,27 @@ final class TlsSettings {
                     + " [goes through `accept`](../operate/tls.md#tls-between-members)."));
     static final Setting<Optional<Path>> PEER_TLS_CERTIFICATE_FILE = ROWS.add(file(
             "peer.tls.certificate.file",
-            "PEM file with the certificate that this member shows to others, followed by the intermediate ones. It has"
+            "File with the certificate that this member shows to others and the intermediate ones. It has"
                     + " to name the member's host as `members` does. Nothing: `client.tls.certificate.file`."));
     static final Setting<Optional<Path>> PEER_TLS_KEY_FILE = ROWS.add(file(
-            "peer.tls.key.file",
-            "PEM file with the private key of that certificate, unencrypted: PKCS #8, PKCS #1 or SEC 1. Nothing:"
-                    + " `client.tls.key.file`."));
+            "peer.tls.key.file", "File with the private key of that certificate. Nothing: `client.tls.key.file`."));
+    static final Setting<Optional<Path>> PEER_TLS_KEY_PASSWORD_FILE = ROWS.add(file(
+            "peer.tls.key.password.file",
+            "File with the password of that key. Nothing: `client.tls.key.password.file`."));
     static final Setting<Optional<Path>> PEER_TLS_TRUST_FILE = ROWS.add(file(
             "peer.tls.trust.file",
-            "PEM file with the certificates of the authorities that sign members' certificates. Nothing:"
+            "File with the certificates of the authorities that sign members' certificates. Nothing:"
                     + " `client.tls.trust.file`. All these files are checked every `client.tls.reload.interval`."));
+    static final Setting<Optional<Path>> PEER_TLS_TRUST_PASSWORD_FILE = ROWS.add(file(
+            "peer.tls.trust.password.file",
+            "File with the password of that trust store. Nothing: `client.tls.trust.password.file`."));
 
     private TlsSettings() {}
 
     /** Files of TLS that make sense together only. Whether they can be read is seen at the start. */
     static void check(GroveConfig config, Values values) {
         boolean hasCertificate = config.get(CLIENT_TLS_CERTIFICATE_FILE).isPresent();
-        boolean hasKey = config.get(CLIENT_TLS_KEY_FILE).isPresent();
+        boolean hasKey = clientKey(config) != null;
         boolean hasTrust = config.get(CLIENT_TLS_TRUST_FILE).isPresent();
         boolean asksClients = config.get(CLIENT_TLS_CLIENT_AUTH) != ClientAuth.NONE;
         if (config.get(Settings.ZOOKEEPER_SECURE_PORT) != 0 && !hasCertificate) {
@@ -86,9 +95,11 @@ final class TlsSettings {
         } else if (asksClients && !hasTrust) {
             values.refuse(CLIENT_TLS_CLIENT_AUTH, "none, unless client.tls.trust.file is given");
         }
-        if (config.get(PEER_TLS_CERTIFICATE_FILE).isPresent()
-                != config.get(PEER_TLS_KEY_FILE).isPresent()) {
+        if (config.get(PEER_TLS_CERTIFICATE_FILE).isPresent() != (peerKey(config) != null)) {
             values.refuse(PEER_TLS_CERTIFICATE_FILE, "a file exactly when peer.tls.key.file is given");
+        }
+        if (!hasKey && config.get(CLIENT_TLS_KEY_PASSWORD_FILE).isPresent()) {
+            values.refuse(CLIENT_TLS_KEY_PASSWORD_FILE, "nothing, unless client.tls.certificate.file is given");
         }
         if (config.get(PEER_TLS_MODE) != PeerTls.Mode.OFF && peerFiles(config) == null) {
             values.refuse(
@@ -99,13 +110,18 @@ final class TlsSettings {
     /** How the client port is encrypted; null when it is not. */
     static @Nullable Tls clients(GroveConfig config) {
         Path certificate = config.get(CLIENT_TLS_CERTIFICATE_FILE).orElse(null);
-        Path key = config.get(CLIENT_TLS_KEY_FILE).orElse(null);
+        Path key = clientKey(config);
         if (certificate == null || key == null) {
             return null;
         }
         Path trust = config.get(CLIENT_TLS_TRUST_FILE).orElse(null);
         return new Tls(
-                new TlsFiles(certificate, key, trust),
+                new TlsFiles(
+                        certificate,
+                        key,
+                        trust,
+                        config.get(CLIENT_TLS_KEY_PASSWORD_FILE).orElse(null),
+                        config.get(CLIENT_TLS_TRUST_PASSWORD_FILE).orElse(null)),
                 config.get(CLIENT_TLS_CLIENT_AUTH),
                 config.get(CLIENT_TLS_RELOAD_INTERVAL));
     }
@@ -117,9 +133,29 @@ final class TlsSettings {
 
     private static @Nullable TlsFiles peerFiles(GroveConfig config) {
         Path certificate = either(config, PEER_TLS_CERTIFICATE_FILE, CLIENT_TLS_CERTIFICATE_FILE);
-        Path key = either(config, PEER_TLS_KEY_FILE, CLIENT_TLS_KEY_FILE);
+        Path key = peerKey(config) == null ? clientKey(config) : peerKey(config);
         Path trust = either(config, PEER_TLS_TRUST_FILE, CLIENT_TLS_TRUST_FILE);
-        return certificate == null || key == null || trust == null ? null : new TlsFiles(certificate, key, trust);
+        return certificate == null || key == null || trust == null
+                ? null
+                : new TlsFiles(
+                        certificate,
+                        key,
+                        trust,
+                        either(config, PEER_TLS_KEY_PASSWORD_FILE, CLIENT_TLS_KEY_PASSWORD_FILE),
+                        either(config, PEER_TLS_TRUST_PASSWORD_FILE, CLIENT_TLS_TRUST_PASSWORD_FILE));
+    }
+
+    /** A certificate with a password and without a file for its key is a key store. */
+    private static @Nullable Path clientKey(GroveConfig config) {
+        return config.get(CLIENT_TLS_KEY_PASSWORD_FILE).isPresent()
+                ? either(config, CLIENT_TLS_KEY_FILE, CLIENT_TLS_CERTIFICATE_FILE)
+                : config.get(CLIENT_TLS_KEY_FILE).orElse(null);
+    }
+
+    private static @Nullable Path peerKey(GroveConfig config) {
+        return config.get(PEER_TLS_KEY_PASSWORD_FILE).isPresent()
+                ? either(config, PEER_TLS_KEY_FILE, PEER_TLS_CERTIFICATE_FILE)
+                : config.get(PEER_TLS_KEY_FILE).orElse(null);
     }
 
     private static @Nullable Path either(

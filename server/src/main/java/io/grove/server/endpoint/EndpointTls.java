@@ -2,6 +2,7 @@ package io.grove.server.endpoint;
 
 import io.grove.server.config.GroveConfig;
 import io.grove.server.security.CertificateWatch;
+import io.grove.server.security.Fitness;
 import io.grove.server.security.TlsFilesException;
 import io.grove.server.security.TlsMaterial;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
@@ -28,7 +29,7 @@ public final class EndpointTls {
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this Java has no trust managers", e);
         }
-        certificates.add(config.files(), config.reloadMs(), this::use);
+        certificates.add(config.files(), config.reloadMs(), Fitness.forClients(), this::use);
     }
 
     private void use(TlsMaterial material) throws TlsFilesException {

@@ -23,7 +23,7 @@ final class CertificateEnds {
     private static final Duration WARNED_AGAIN = Duration.ofDays(1);
     private static final Comparator<X509Certificate> BY_END = Comparator.comparing(X509Certificate::getNotAfter);
 
-    private final Map<TlsFiles, List<End>> ends = new HashMap<>();
+    private final Map<Object, List<End>> ends = new HashMap<>();
     private Instant nextWarning = Instant.MIN;
 
     /** A certificate that matters, and the file that it is from. */
@@ -33,15 +33,15 @@ final class CertificateEnds {
         }
     }
 
-    /** What these files contain counts from now on. */
-    synchronized void use(TlsFiles files, TlsMaterial material) {
+    /** What these files contain counts from now on for one user. Another may still use what they contained. */
+    synchronized void use(Object user, TlsFiles files, TlsMaterial material) {
         List<End> found = new ArrayList<>();
         material.chain().stream().min(BY_END).ifPresent(first -> found.add(new End(files.certificate(), first)));
         Path trust = files.trust();
         if (trust != null) {
             material.trusted().stream().max(BY_END).ifPresent(last -> found.add(new End(trust, last)));
         }
-        ends.put(files, found);
+        ends.put(user, found);
         nextWarning = Instant.MIN;
     }
 

@@ -5,6 +5,8 @@ import io.grove.server.time.Ticker;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,6 +15,9 @@ import org.slf4j.LoggerFactory;
  * Reads the TLS files of this member, and checks regularly whether they were renewed, on a thread of its own because
  * disks can hang. Files that cannot be used change nothing and are reported, so that a certificate and its key need not
  * be replaced in one step. Add all files before the start.
+ *
+ * <p>A certificate that the other side would refuse never replaces one that it takes. Without a better one it is used,
+ * with a warning: a member that never connects to others, or whose clients do not verify it, works with it.
  */
 public final class CertificateWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CertificateWatch.class);
@@ -21,6 +26,7 @@ public final class CertificateWatch implements AutoCloseable {
     private final CertificateEnds ends = new CertificateEnds();
     private final List<Watched> watched = new ArrayList<>();
     private final ThreadScheduler reader = new ThreadScheduler("grove-certificates");
+    private final AtomicBoolean isAsked = new AtomicBoolean();
 
     /** Receives what files contain, at the start and whenever it has changed. */
     @FunctionalInterface
@@ -35,8 +41,8 @@ public final class CertificateWatch implements AutoCloseable {
     }
 
     /** Adds files that are checked this often. */
-    public void add(TlsFiles files, long intervalMs, User user) {
-        watched.add(new Watched(files, intervalMs, user));
+    public void add(TlsFiles files, long intervalMs, Fitness fitness, User user) {
+        watched.add(new Watched(files, intervalMs, fitness, user));
     }
 
     /**
@@ -44,13 +50,31 @@ public final class CertificateWatch implements AutoCloseable {
      *
      * @throws TlsFilesException when some cannot be used
      */
-    public void start() throws TlsFilesException {
+    public synchronized void start() throws TlsFilesException {
         for (Watched files : watched) {
             files.use(files.files.read());
         }
         ends.check(now());
         for (Watched files : watched) {
             reader.repeat(files::look, files.intervalMs);
+        }
+    }
+
+    /** Checks all files now, and logs again what is wrong with them. Returns at once. */
+    public void reload() {
+        if (isAsked.compareAndSet(false, true)) {
+            reader.schedule(this::lookAtAll, 0);
+        }
+    }
+
+    /** Waits for a start that is reading the files. One that is yet to come reads them itself. */
+    private synchronized void lookAtAll() {
+        isAsked.set(false);
+        for (Watched files : watched) {
+            if (files.present != null) {
+                files.problem = "";
+                files.look();
+            }
         }
     }
 
@@ -72,20 +96,37 @@ public final class CertificateWatch implements AutoCloseable {
     private final class Watched {
         private final TlsFiles files;
         private final long intervalMs;
+        private final Fitness fitness;
         private final User user;
         private @Nullable TlsMaterial present;
         private String problem = "";
 
-        Watched(TlsFiles files, long intervalMs, User user) {
+        Watched(TlsFiles files, long intervalMs, Fitness fitness, User user) {
             this.files = files;
             this.intervalMs = intervalMs;
+            this.fitness = fitness;
             this.user = user;
         }
 
         void use(TlsMaterial material) throws TlsFilesException {
+            Optional<String> objection = fitness.objection(material, now());
+            if (objection.isPresent() && hasBetterThan(material)) {
+                throw new TlsFilesException(files.certificate() + " would be refused: " + objection.get());
+            }
             user.use(material);
             present = material;
-            ends.use(files, material);
+            ends.use(this, files, material);
+            objection.ifPresent(why -> LOG.warn(
+                    "event=certificate_unfit file={}: connections will be refused, replace the file; {}",
+                    files.certificate(),
+                    why));
+        }
+
+        /** A change of the authorities alone always applies, because it may revoke one. */
+        private boolean hasBetterThan(TlsMaterial next) {
+            return present != null
+                    && !present.chain().equals(next.chain())
+                    && fitness.objection(present, now()).isEmpty();
         }
 
         void look() {

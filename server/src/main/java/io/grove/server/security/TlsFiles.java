@@ -1,35 +1,51 @@
 package io.grove.server.security;
 
+import io.grove.api.internal.pem.Identity;
+import io.grove.api.internal.pem.Password;
 import io.grove.api.internal.pem.PemException;
 import io.grove.api.internal.pem.PemFiles;
 import java.nio.file.Path;
-import java.security.cert.X509Certificate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The PEM files that one side of TLS uses.
+ * The files that one side of TLS uses, in any form that {@link PemFiles} reads.
  *
- * @param certificate its certificate, then those that lead to an authority
- * @param key the private key of that certificate, not encrypted
+ * @param certificate its certificate, and those that lead to an authority
+ * @param key the private key of that certificate
  * @param trust certificates of authorities; null when peers need no certificate
+ * @param keyPassword has the password of the key or its store; null for none
+ * @param trustPassword has the password of the trust store; null for none
  */
-public record TlsFiles(Path certificate, Path key, @Nullable Path trust) {
+public record TlsFiles(
+        Path certificate,
+        Path key,
+        @Nullable Path trust,
+        @Nullable Path keyPassword,
+        @Nullable Path trustPassword) {
+    /** Files without passwords. */
+    public TlsFiles(Path certificate, Path key, @Nullable Path trust) {
+        this(certificate, key, trust, null, null);
+    }
+
     /**
-     * Reads them all. The key is known to be that of the certificate; whether the certificate is still valid is not
-     * looked at, as that is for the other side to judge.
+     * Reads them all. The key is known to be that of the certificate; {@link Fitness} judges the certificate.
      *
      * @throws TlsFilesException when a file can't be read, holds something else, or key and certificate differ
      */
     public TlsMaterial read() throws TlsFilesException {
         try {
-            List<X509Certificate> chain = PemFiles.certificates(certificate);
+            Identity own = PemFiles.identity(certificate, key, password(keyPassword, "key"));
             return new TlsMaterial(
-                    chain,
-                    PemFiles.key(key, chain.get(0), certificate),
-                    trust == null ? List.of() : PemFiles.certificates(trust));
+                    own.chain(),
+                    own.key(),
+                    trust == null ? List.of() : PemFiles.certificates(trust, password(trustPassword, "trust")));
         } catch (PemException e) {
             throw new TlsFilesException(e.getMessage(), e);
         }
+    }
+
+    private static Password password(@Nullable Path file, String kind) {
+        return new Password(file, "set client.tls." + kind + ".password.file or peer.tls." + kind + ".password.file");
     }
 }

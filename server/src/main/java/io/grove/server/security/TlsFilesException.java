@@ -4,6 +4,10 @@ package io.grove.server.security;
 public final class TlsFilesException extends Exception {
     private static final long serialVersionUID = 1L;
 
+    TlsFilesException(String message) {
+        super(message);
+    }
+
     /** With a line for people. */
     public TlsFilesException(String message, Throwable cause) {
         super(message, cause);

@@ -56,6 +56,7 @@ class CertificateEndsTest {
         X509Bundle own = ending(END);
         ends.use(
                 FILES,
+                FILES,
                 new TlsMaterial(List.of(own.getCertificate()), own.getKeyPair().getPrivate(), List.of()));
 
         assertThat(warningsAt(END.minus(Duration.ofDays(31)))).isEmpty();
@@ -80,7 +81,7 @@ class CertificateEndsTest {
         TlsMaterial material = new TlsMaterial(
                 List.of(own.getCertificate()), own.getKeyPair().getPrivate(), List.of(former, own.getCertificate()));
 
-        ends.use(FILES, material);
+        ends.use(FILES, FILES, material);
 
         assertThat(warningsAt(END)).isEmpty();
         assertThat(new CertificateEnds().remainingSeconds(END)).isInfinite();

@@ -95,14 +95,14 @@ class TlsFilesTest {
     void refusesWhatIsNoCertificate(String text) throws Exception {
         Files.writeString(files.certificate(), text);
 
-        problem().startsWith(files.certificate() + " does not hold certificates in PEM: ");
+        problem().startsWith(files.certificate() + " does not hold certificates: ");
     }
 
     @Test
     void refusesAnAuthorityThatIsNone() throws Exception {
         Files.writeString(files.trust(), "no certificate");
 
-        problem().startsWith(files.trust() + " does not hold certificates in PEM: ");
+        problem().startsWith(files.trust() + " does not hold certificates: ");
     }
 
     /** As {@code openssl genrsa -traditional}, {@code openssl ecparam -genkey} and cert-manager write them. */
@@ -133,13 +133,23 @@ class TlsFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "ENCRYPTED PRIVATE KEY", "DSA PRIVATE KEY"})
-    void refusesOtherFormsOfKeysAndSaysWhatHelps(String form) throws Exception {
+    @CsvSource({
+        "CERTIFICATE REQUEST, it has a request for a certificate",
+        "OPENSSH PRIVATE KEY, ssh-keygen",
+        "PUBLIC KEY, it has a public key",
+        "CERTIFICATE, it has only certificates"
+    })
+    void saysWhatAFileHasInsteadOfAKey(String form, String instead) throws Exception {
         Files.writeString(files.key(), "-----BEGIN " + form + "-----\nAAAA\n-----END " + form + "-----\n");
 
-        problem()
-                .startsWith(files.key() + " does not hold an unencrypted private key in PEM")
-                .contains("openssl pkcs8 -topk8 -nocrypt");
+        problem().startsWith(files.key() + " does not hold a private key: ").contains(instead);
+    }
+
+    @Test
+    void saysThatFilesAreSwapped() {
+        files = new TlsFiles(files.key(), files.certificate(), null);
+
+        problem().startsWith(files.certificate().toString()).contains("swapped");
     }
 
     @ParameterizedTest
@@ -155,10 +165,9 @@ class TlsFilesTest {
 
     @Test
     void refusesAKeyThatIsCutOff() throws Exception {
-        Files.writeString(files.key(), "-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n");
+        Files.writeString(files.key(), "-----BEGIN PRIVATE KEY-----\nMIGHAgEA\n-----END PRIVATE KEY-----\n");
 
-        problem()
-                .isEqualTo(files.key() + " does not hold the private key of the certificate in " + files.certificate());
+        problem().isEqualTo(files.key() + " holds a private key that is damaged");
     }
 
     private AbstractStringAssert<?> problem() {

@@ -5,8 +5,15 @@ import org.jspecify.annotations.Nullable;
 
 /** A file with certificates or a key cannot be used. The message has one line and begins with the file. */
 public final class PemException extends Exception {
+    private final boolean needsPassword;
+
     PemException(String message, @Nullable Exception cause) {
-        super(message, cause);
+        this(message, cause, false);
+    }
+
+    PemException(String message, @Nullable Exception cause, boolean needsPassword) {
+        super(message.replaceAll("\\p{Cntrl}+", " "), cause);
+        this.needsPassword = needsPassword;
     }
 
     @Override
@@ -17,5 +24,10 @@ public final class PemException extends Exception {
     /** Whether the file does not exist. */
     public boolean isMissing() {
         return getCause() instanceof NoSuchFileException;
+    }
+
+    /** Whether the file is encrypted and no password was given. The file itself may be sound. */
+    public boolean needsPassword() {
+        return needsPassword;
     }
 }

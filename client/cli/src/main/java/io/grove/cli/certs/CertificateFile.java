@@ -1,5 +1,6 @@
 package io.grove.cli.certs;
 
+import io.grove.api.internal.pem.Password;
 import io.grove.cli.certs.CertsException.Reason;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A certificate in a file.
@@ -29,6 +31,12 @@ public record CertificateFile(Path file, X509Certificate certificate, String con
 
     /** The certificates in a file, or in those of a folder whose names end with {@code .crt}. */
     public static List<CertificateFile> read(Path path, Instant now) throws CertsException {
+        return read(path, null, now);
+    }
+
+    /** The same with the file that has the password of a store. */
+    public static List<CertificateFile> read(Path path, @Nullable Path passwordFile, Instant now)
+            throws CertsException {
         if (Files.notExists(path)) {
             throw new CertsException(
                     Reason.NOT_FOUND,
@@ -40,7 +48,8 @@ public record CertificateFile(Path file, X509Certificate certificate, String con
         }
         List<CertificateFile> found = new ArrayList<>();
         for (Path file : files) {
-            List<X509Certificate> certificates = Pem.certificates(file);
+            List<X509Certificate> certificates =
+                    Pem.certificates(file, new Password(passwordFile, "give --password-file"));
             String problem = problemOfKey(file, certificates);
             for (X509Certificate certificate : certificates) {
                 found.add(new CertificateFile(file, certificate, problem.isEmpty() ? age(certificate, now) : problem));
@@ -66,12 +75,9 @@ public record CertificateFile(Path file, X509Certificate certificate, String con
         if (!name.endsWith(ENDING) || !Files.isReadable(key)) {
             return "";
         }
-        try {
-            Pem.key(key, certificates);
-            return "";
-        } catch (CertsException e) {
-            return "can't be used, as " + e.getMessage();
-        }
+        return Pem.problemOfKey(key, certificates)
+                .map(problem -> "can't be used, as " + problem)
+                .orElse("");
     }
 
     private static String age(X509Certificate certificate, Instant now) {

@@ -1,5 +1,7 @@
 package io.grove.cli.certs;
 
+import io.grove.api.internal.pem.Identity;
+import io.grove.api.internal.pem.Password;
 import io.grove.api.internal.pem.PemException;
 import io.grove.api.internal.pem.PemFiles;
 import io.grove.cli.certs.CertsException.Reason;
@@ -14,6 +16,8 @@ import java.util.Optional;
 /** Certificates and keys in the text form that members, clients and other tools read. */
 final class Pem {
     private static final int LINE = 64;
+    private static final String OTHER_KEY = " does not hold the key of the certificate beside it";
+    private static final Password NONE = new Password(null, "'openssl pkey' and 'openssl pkcs12 -nodes' remove it");
 
     private Pem() {}
 
@@ -40,8 +44,13 @@ final class Pem {
 
     /** The certificates in a file, at least one. */
     static List<X509Certificate> certificates(Path file) throws CertsException {
+        return certificates(file, NONE);
+    }
+
+    /** The same for a file that may be a store. */
+    static List<X509Certificate> certificates(Path file, Password password) throws CertsException {
         try {
-            return PemFiles.certificates(file);
+            return PemFiles.certificates(file, password);
         } catch (PemException e) {
             throw refusal(e);
         }
@@ -50,16 +59,23 @@ final class Pem {
     /** The private key in a file, which belongs to one of these certificates: returns both. */
     static CertifiedKey key(Path file, List<X509Certificate> certificates) throws CertsException {
         try {
-            for (X509Certificate certificate : certificates) {
-                Optional<PrivateKey> key = PemFiles.findKey(file, certificate);
-                if (key.isPresent()) {
-                    return new CertifiedKey(certificate, key.get());
-                }
-            }
+            Identity found = PemFiles.findKey(file, certificates, NONE)
+                    .orElseThrow(() -> new CertsException(Reason.UNUSABLE, file + OTHER_KEY));
+            return new CertifiedKey(found.chain().get(0), found.key());
         } catch (PemException e) {
             throw refusal(e);
         }
-        throw new CertsException(Reason.UNUSABLE, file + " does not hold the key of the certificate beside it");
+    }
+
+    /** Why a file does not have the key of one of these certificates; empty if it has, or if a password hides it. */
+    static Optional<String> problemOfKey(Path file, List<X509Certificate> certificates) {
+        try {
+            return PemFiles.findKey(file, certificates, NONE).isPresent()
+                    ? Optional.empty()
+                    : Optional.of(file + OTHER_KEY);
+        } catch (PemException e) {
+            return e.needsPassword() ? Optional.empty() : Optional.of(e.getMessage());
+        }
     }
 
     private static CertsException refusal(PemException e) {

@@ -9,8 +9,13 @@ public final class Connection {
     /** The variables with credentials. */
     static final List<String> CREDENTIALS = List.of("GROVE_AUTH", "GROVE_AUTH_FILE");
 
-    private static final List<String> OTHERS =
-            List.of("GROVE_SERVERS", "GROVE_TLS_CA", "GROVE_TLS_CERT", "GROVE_TLS_KEY");
+    private static final List<String> OTHERS = List.of(
+            "GROVE_SERVERS",
+            "GROVE_TLS_CA",
+            "GROVE_TLS_CERT",
+            "GROVE_TLS_KEY",
+            "GROVE_TLS_CA_PASSWORD_FILE",
+            "GROVE_TLS_KEY_PASSWORD_FILE");
 
     private Connection() {}
 

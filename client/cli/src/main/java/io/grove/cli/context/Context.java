@@ -25,11 +25,18 @@ public record Context(String name, Map<String, String> values) {
     /** The file of its key. */
     public static final String TLS_KEY = "tls-key";
 
+    /** The file with the password of a trust store. */
+    public static final String TLS_CA_PASSWORD_FILE = "tls-ca-password-file";
+
+    /** The file with the password of a key store or an encrypted key. */
+    public static final String TLS_KEY_PASSWORD_FILE = "tls-key-password-file";
+
     /** The file with credentials. */
     public static final String AUTH_FILE = "auth-file";
 
     /** All that a context can have. */
-    public static final List<String> OPTIONS = List.of(SERVERS, TLS_CA, TLS_CERT, TLS_KEY, AUTH_FILE);
+    public static final List<String> OPTIONS =
+            List.of(SERVERS, TLS_CA, TLS_CERT, TLS_KEY, AUTH_FILE, TLS_CA_PASSWORD_FILE, TLS_KEY_PASSWORD_FILE);
 
     private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}._-]{0,63}");
 

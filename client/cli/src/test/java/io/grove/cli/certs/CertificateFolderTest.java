@@ -207,7 +207,7 @@ class CertificateFolderTest {
         Files.copy(other.key("ca"), folder.key("ca"), StandardCopyOption.REPLACE_EXISTING);
         assertRefused(Reason.UNUSABLE, "ca.key does not hold the key", () -> folder.renew("m1", 90));
         Files.writeString(folder.key("ca"), "-----BEGIN EC PRIVATE KEY-----");
-        assertRefused(Reason.UNUSABLE, "does not hold an unencrypted private key", () -> folder.renew("m1", 90));
+        assertRefused(Reason.UNUSABLE, "does not hold a private key", () -> folder.renew("m1", 90));
         Files.writeString(folder.certificate("ca"), "nonsense");
         assertRefused(Reason.UNUSABLE, "ca.crt does not hold certificates", () -> folder.renew("m1", 90));
         Files.delete(folder.certificate("ca"));

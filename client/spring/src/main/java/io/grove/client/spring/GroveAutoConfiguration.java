@@ -32,10 +32,12 @@ public class GroveAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     ClientConfig groveClientConfig(GroveProperties properties) {
-        return ClientConfig.of(properties.servers())
+        ClientConfig config = ClientConfig.of(properties.servers())
                 .withSessionTimeout(properties.sessionTimeout())
                 .withLearnMembers(properties.learnMembers())
                 .withClientName("spring");
+        GroveProperties.Tls tls = properties.tls();
+        return tls == null ? config : config.withTls(tls.files());
     }
 
     @Bean(destroyMethod = "close")

@@ -1,0 +1,108 @@
+package io.grove.api.internal.pem;
+
+import io.grove.api.internal.text.SavedText;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** What a file has, read once: it may be a pipe, or be replaced meanwhile. */
+final class Content {
+    /** Far more than all public authorities together. */
+    private static final int BYTES_MAX = 16 << 20;
+
+    private static final Pattern BLOCK = Pattern.compile(
+            "-BEGIN ([A-Z0-9 #]{1,40}+)-++"
+                    + "(?:\\s*+Proc-Type: *+4,ENCRYPTED\\s++DEK-Info: *+([\\w-]++,\\p{XDigit}++))?"
+                    + "([A-Z0-9+/=\\s]*+)-++END",
+            Pattern.CASE_INSENSITIVE);
+
+    private final Path file;
+    private final byte[] bytes;
+
+    /**
+     * A block of PEM.
+     *
+     * @param encryption the cipher and its vector, for a key that OpenSSL has encrypted in its older form; or empty
+     */
+    record Block(String label, String encryption, String base64) {
+        /** Throws {@link IllegalArgumentException} when the text is damaged. */
+        byte[] bytes() {
+            return Base64.getMimeDecoder().decode(base64);
+        }
+    }
+
+    private Content(Path file, byte[] bytes) {
+        this.file = file;
+        this.bytes = bytes;
+    }
+
+    static Content read(Path file) throws PemException {
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(BYTES_MAX + 1);
+            if (bytes.length > BYTES_MAX) {
+                throw new PemException(file + " has more than 16 MiB, too much for certificates or keys", null);
+            }
+            return new Content(file, bytes);
+        } catch (NoSuchFileException e) {
+            throw new PemException(file + " does not exist", e);
+        } catch (AccessDeniedException e) {
+            throw new PemException(file + " may not be read by this user", e);
+        } catch (IOException e) {
+            throw new PemException(file + " can't be read: " + e.getMessage(), e);
+        }
+    }
+
+    Path file() {
+        return file;
+    }
+
+    byte[] bytes() {
+        return bytes;
+    }
+
+    /** Without zeros, so that ASCII is also read from UTF-16 without a byte order mark. */
+    String text() {
+        return SavedText.orLatin1(bytes).replace("\0", "");
+    }
+
+    /** The blocks whose label matches, also when their lines end with the escapes of JSON. */
+    List<Block> blocks(String labels) {
+        List<Block> blocks = new ArrayList<>();
+        Matcher block = BLOCK.matcher(text().replace("\\r", "").replace("\\n", "\n"));
+        while (block.find()) {
+            String label = block.group(1).toUpperCase(Locale.ROOT);
+            if (label.matches(labels)) {
+                blocks.add(new Block(label, block.group(2) == null ? "" : block.group(2), block.group(3)));
+            }
+        }
+        return blocks;
+    }
+
+    /** What the file has instead of what was expected. Never quotes the file, which may be secret. */
+    String description() {
+        String text = text().strip();
+        if (text.isEmpty()) {
+            return "it is empty";
+        } else if (text.startsWith("LS0tLS1CRUdJTi")) {
+            return "it is encoded once more, as in a secret of Kubernetes; 'base64 -d' decodes it";
+        } else if (!blocks(".*CERTIFICATE REQUEST").isEmpty()) {
+            return "it has a request for a certificate, which an authority has yet to sign";
+        } else if (!blocks("OPENSSH PRIVATE KEY").isEmpty()) {
+            return "it has a key in the form of OpenSSH; 'ssh-keygen -p -m PKCS8' converts it";
+        } else if (!blocks(".*PUBLIC KEY").isEmpty()) {
+            return "it has a public key";
+        } else if (text.contains("-BEGIN ") && blocks(".*").isEmpty()) {
+            return "its block of PEM is cut off or damaged";
+        }
+        return "it has none that can be read from PEM, DER, PKCS #12 or JKS";
+    }
+}

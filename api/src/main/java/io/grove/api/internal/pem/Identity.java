@@ -1,0 +1,40 @@
+package io.grove.api.internal.pem;
+
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
+import javax.security.auth.x500.X500Principal;
+
+/**
+ * What one side of TLS shows.
+ *
+ * @param chain its certificate first, then those that lead to an authority
+ * @param key the private key of that certificate
+ */
+public record Identity(List<X509Certificate> chain, PrivateKey key) {
+    /** Copies the chain. */
+    public Identity {
+        chain = List.copyOf(chain);
+    }
+
+    /** Puts the issuers of a certificate behind it, each once. The other side would refuse a chain with strangers. */
+    static Identity of(X509Certificate own, List<X509Certificate> others, PrivateKey key) {
+        List<X509Certificate> chain = new ArrayList<>(List.of(own));
+        for (int i = 0; i < chain.size(); i++) {
+            X500Principal issuer = chain.get(i).getIssuerX500Principal();
+            for (X509Certificate other : others) {
+                if (other.getSubjectX500Principal().equals(issuer) && !chain.contains(other)) {
+                    chain.add(other);
+                }
+            }
+        }
+        return new Identity(chain, key);
+    }
+
+    /** Without the key. */
+    @Override
+    public String toString() {
+        return chain.get(0).getSubjectX500Principal().getName();
+    }
+}

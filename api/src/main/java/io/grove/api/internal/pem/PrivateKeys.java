@@ -1,0 +1,158 @@
+package io.grove.api.internal.pem;
+
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.NoSuchAlgorithmException;
+import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.Signature;
+import java.security.SignatureException;
+import java.security.cert.X509Certificate;
+import java.security.spec.InvalidKeySpecException;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The private keys in a file. Some forms do not say of which kind they are, so a certificate has to tell. */
+final class PrivateKeys {
+    private static final String LABELS = "(RSA |EC |ENCRYPTED )?PRIVATE KEY";
+
+    private final Path file;
+    private final List<byte[]> keys;
+
+    /** The certificates that a store keeps with its keys. */
+    private final List<X509Certificate> stored;
+
+    private PrivateKeys(Path file, List<byte[]> keys, List<X509Certificate> stored) {
+        this.stored = stored;
+        this.file = file;
+        this.keys = keys;
+    }
+
+    /** Whether the content has a key in PEM or DER. In DER, a key begins with its version unless it is encrypted. */
+    static boolean areIn(Content content) {
+        return !content.blocks(LABELS).isEmpty()
+                || Element.isSequenceOf(content.bytes(), Element.INTEGER)
+                || isEncrypted(content.bytes());
+    }
+
+    private static boolean isEncrypted(byte[] der) {
+        return Element.isSequenceOf(der, Element.SEQUENCE, Element.OCTETS);
+    }
+
+    /** There is at least one. */
+    static PrivateKeys in(Content content, Password password) throws PemException {
+        Path file = content.file();
+        Optional<Store> store = Store.of(content, password);
+        List<byte[]> keys = new ArrayList<>();
+        if (store.isPresent()) {
+            List<Store.Entry> entries = store.get().entries();
+            entries.forEach(entry -> keys.add(entry.identity().key().getEncoded()));
+            return new PrivateKeys(file, keys, Store.chains(entries));
+        }
+        if (!areIn(content)) {
+            String instead = Certificates.areIn(content) ? "it has only certificates" : content.description();
+            throw new PemException(file + " does not hold a private key: " + instead, null);
+        }
+        List<String> candidates = password.candidates();
+        try {
+            List<Content.Block> blocks = content.blocks(LABELS);
+            for (Content.Block block : blocks) {
+                plain(block.bytes(), block.encryption(), candidates).ifPresent(keys::add);
+            }
+            if (blocks.isEmpty()) {
+                plain(content.bytes(), "", candidates).ifPresent(keys::add);
+            }
+        } catch (NoSuchAlgorithmException e) {
+            throw new PemException(
+                    file + " holds a key that is encrypted by a method that Grove does not read;"
+                            + " 'openssl pkcs8 -topk8 -v2 aes256' converts it",
+                    e);
+        } catch (GeneralSecurityException | IllegalArgumentException e) {
+            throw new PemException(file + " holds a private key that is damaged", e);
+        }
+        if (keys.isEmpty()) {
+            throw password.refusal(file, "holds an encrypted key");
+        }
+        return new PrivateKeys(file, keys, List.of());
+    }
+
+    private static Optional<byte[]> plain(byte[] key, String encryption, List<String> passwords)
+            throws GeneralSecurityException {
+        if (encryption.isEmpty() && !isEncrypted(key)) {
+            return Optional.of(new Element(key).encoded());
+        }
+        Optional<byte[]> plain = Optional.empty();
+        for (int i = 0; i < passwords.size() && plain.isEmpty(); i++) {
+            plain = EncryptedKey.decrypt(key, encryption, passwords.get(i));
+        }
+        return plain;
+    }
+
+    /** The first of these certificates whose key is here, with its issuers. */
+    Optional<Identity> identityAmong(List<X509Certificate> certificates) throws PemException {
+        for (X509Certificate certificate : certificates) {
+            Optional<PrivateKey> key = keyOf(certificate.getPublicKey());
+            if (key.isPresent()) {
+                List<X509Certificate> all =
+                        Stream.concat(certificates.stream(), stored.stream()).toList();
+                return Optional.of(Identity.of(certificate, all, key.get()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<PrivateKey> keyOf(PublicKey publicKey) throws PemException {
+        byte[] kind = new Element(publicKey.getEncoded()).part(0).encoded();
+        try {
+            for (byte[] key : keys) {
+                // Java reads PKCS #8 alone, which wraps the bare key of PKCS #1 or SEC 1 together with its kind.
+                byte[] wrapped = Der.sequence(Der.integer(BigInteger.ZERO), kind, Der.octets(key));
+                Optional<PrivateKey> found = decoded(key, publicKey);
+                found = found.isPresent() ? found : decoded(wrapped, publicKey);
+                if (found.isPresent() && isPair(found.get(), publicKey)) {
+                    return found;
+                }
+            }
+            return Optional.empty();
+        } catch (GeneralSecurityException e) {
+            throw new PemException(
+                    file + " can't be used with a certificate for " + publicKey.getAlgorithm() + ": " + e.getMessage(),
+                    e);
+        }
+    }
+
+    private static Optional<PrivateKey> decoded(byte[] pkcs8, PublicKey publicKey) throws GeneralSecurityException {
+        try {
+            KeyFactory factory = KeyFactory.getInstance(publicKey.getAlgorithm());
+            return Optional.of(factory.generatePrivate(new PKCS8EncodedKeySpec(pkcs8)));
+        } catch (InvalidKeySpecException | IllegalArgumentException ofAnotherFormOrKind) {
+            return Optional.empty();
+        }
+    }
+
+    /** Whether the one verifies what the other signs. */
+    private static boolean isPair(PrivateKey privateKey, PublicKey publicKey) throws GeneralSecurityException {
+        Signature signature = Signature.getInstance(
+                switch (publicKey.getAlgorithm()) {
+                    case "RSA", "DSA" -> "SHA256with" + publicKey.getAlgorithm();
+                    case "EC" -> "SHA256withECDSA";
+                    default -> publicKey.getAlgorithm();
+                });
+        byte[] anything = {1};
+        try {
+            signature.initSign(privateKey);
+            signature.update(anything);
+            byte[] signed = signature.sign();
+            signature.initVerify(publicKey);
+            signature.update(anything);
+            return signature.verify(signed);
+        } catch (SignatureException ofAnotherSize) {
+            return false;
+        }
+    }
+}
