@@ -46,7 +46,8 @@ public final class Supervisor implements Parent {
     private static final int KILLED = 137;
     private static final int NOT_FOUND = 127;
 
-    private static volatile @Nullable Supervisor instance;
+    /** Set once, at the start: a process has one parent. */
+    private static final CompletableFuture<Parent> CONNECTED = new CompletableFuture<>();
 
     private final List<String> arguments;
     private final OutputStream requests;
@@ -70,7 +71,7 @@ public final class Supervisor implements Parent {
         try {
             BufferedReader reports = new BufferedReader(new FileReader("/dev/fd/" + numbers[0], US_ASCII));
             Supervisor supervisor = new Supervisor(arguments, new FileOutputStream("/dev/fd/" + numbers[1]));
-            instance = supervisor;
+            CONNECTED.complete(supervisor);
             Thread reader = new Thread(() -> supervisor.read(reports), "grove-supervisor");
             reader.setDaemon(true);
             reader.start();
@@ -80,16 +81,16 @@ public final class Supervisor implements Parent {
     }
 
     static Optional<Parent> connected() {
-        return Optional.ofNullable(instance);
+        return CONNECTED.isDone() ? Optional.of(CONNECTED.join()) : Optional.empty();
     }
 
     /** The process that the user knows as this command. */
     public static ProcessHandle commandProcess() {
         ProcessHandle vm = ProcessHandle.current();
-        return instance == null ? vm : vm.parent().orElse(vm);
+        return CONNECTED.isDone() ? vm.parent().orElse(vm) : vm;
     }
 
-    /** What a VM does at a signal: it runs its shutdown hooks. These may wait for reports, so another thread does it. */
+    /** Runs the shutdown hooks, as a VM does at a signal. They may wait for reports, so another thread does it. */
     private static void exitAt(Signal signal) {
         if (signal.stopsCommand()) {
             new Thread(() -> System.exit(signal.exitCode()), "grove-exit").start();
