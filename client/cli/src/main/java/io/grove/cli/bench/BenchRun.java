@@ -5,6 +5,7 @@ import io.grove.client.ClientConfig;
 import io.grove.client.GroveClient;
 import io.grove.client.MemberAddress;
 import io.grove.client.MemberClient;
+import io.grove.client.internal.MemberRoutes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,6 +20,8 @@ import java.util.stream.IntStream;
 /** Executes a {@link BenchPlan}, in a {@link ClosedLoop}. */
 public final class BenchRun {
     private static final String FOLDER = "/grove-bench";
+
+    private static final Duration ANSWER_MAX = Duration.ofSeconds(2);
 
     private final ClientConfig config;
     private final BenchPlan plan;
@@ -40,8 +43,10 @@ public final class BenchRun {
     public BenchResult run(Consumer<String> progress) throws InterruptedException {
         ClosedLoop loop = new ClosedLoop();
         try {
+            List<MemberAddress> members =
+                    MemberRoutes.of(config.withRequestTimeout(ANSWER_MAX)).addresses();
             operations().forEach(loop::keep);
-            return loop.measure(plan.warmup(), plan.duration(), this::membersCpu, progress);
+            return loop.measure(plan.warmup(), plan.duration(), () -> membersCpu(members), progress);
         } finally {
             loop.end();
             close();
@@ -82,10 +87,10 @@ public final class BenchRun {
     }
 
     /** CPU time of each member that can be asked. */
-    private Map<String, Duration> membersCpu() {
+    private Map<String, Duration> membersCpu(List<MemberAddress> members) {
         Map<String, Duration> cpu = new HashMap<>();
-        for (MemberAddress address : config.members()) {
-            try (MemberClient member = Grove.member(address, Duration.ofSeconds(2), config.tls())) {
+        for (MemberAddress address : members) {
+            try (MemberClient member = Grove.member(address, ANSWER_MAX, config.tls())) {
                 Optional<Duration> time = member.status()
                         .handle((status, failure) -> Optional.ofNullable(status)
                                 .map(known -> known.usage().cpuTime()))
