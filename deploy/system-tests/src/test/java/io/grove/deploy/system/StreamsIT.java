@@ -108,7 +108,8 @@ class StreamsIT {
                 client.blocking().create("/job", "one".getBytes(UTF_8));
             }
             await().atMost(PATIENCE).until(() -> lines("runs").size() == 2);
-            Outcome ended = run("for id in $(\"$@\" sessions list -o value); do \"$@\" sessions kill $id; done");
+            Outcome ended =
+                    run("for id in $(\"$@\" sessions list -o value); do \"$@\" sessions kill $id && echo $id; done");
             assertThat(ended.out()).as(ended.toString()).isNotEmpty();
             assertThat(run("\"$@\" set /job two").exitCode()).isZero();
             await().atMost(PATIENCE).until(() -> lines("runs").size() >= 3);
