@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
             "Brings znodes into the state that a file describes, in YAML or JSON, and prints what it changes:"
                     + " + created, ~ set, - deleted. 'grove tree PATH --output yaml' prints such a file.",
             "All changes take effect in one step. They are refused when another client changes the same znodes"
-                    + " meanwhile."
+                    + " meanwhile. Access control lists that the file names may be set in steps of their own; all others stay as they are."
         })
 final class ApplyCommand extends ClientCommand {
     @Option(
@@ -42,7 +42,8 @@ final class ApplyCommand extends ClientCommand {
     @Option(
             names = "--acl",
             paramLabel = "ACL",
-            description = "Access control list of created znodes. Default: everyone may do everything",
+            description =
+                    "Access control list of created znodes for which the file has none. Default: everyone may do everything",
             converter = Texts.AclText.class)
     private @Nullable Acl acl;
 
@@ -56,20 +57,24 @@ final class ApplyCommand extends ClientCommand {
     int run(GroveClient client) throws Exception {
         Description wanted;
         try {
-            wanted = Description.parse(SavedText.of(InputBytes.read(file, spec())));
+            wanted = Description.parse(SavedText.of(InputBytes.read(file, spec())), isNamedYaml());
         } catch (CharacterCodingException e) {
             throw wrongUsage(file + " is not text in UTF-8");
         } catch (IllegalArgumentException e) {
             throw wrongUsage(file + ": " + e.getMessage());
         }
         Plan plan = Plan.of(wanted, client.blocking(), isPruning, acl);
-        if (!isDryRun && !plan.operations().isEmpty()) {
-            writing.writing(client, isInParts, output()).run(plan.operations());
+        if (!isDryRun) {
+            plan.run(writing.writing(client, isInParts, output()));
         }
         ChangeText.print(plan.changes(), output());
         if (isDryRun) {
             output().remark("nothing was changed: --dry-run");
         }
         return 0;
+    }
+
+    private boolean isNamedYaml() {
+        return file.toString().endsWith(".yaml") || file.toString().endsWith(".yml");
     }
 }

@@ -2,6 +2,7 @@ package io.grove.cli;
 
 import io.grove.api.internal.text.Escapes;
 import io.grove.cli.subtree.Change;
+import io.grove.client.Acl;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -21,20 +22,28 @@ final class ChangeText {
                     .put("change", change.kind().name().toLowerCase(Locale.ROOT))
                     .put("path", change.path());
             if (change.kind() != Change.Kind.CREATE) {
-                fields.put("before", Output.forPrograms(new JsonLine(), change.before()));
+                fields.put("before", state(change, change.before(), change.listBefore()));
             }
             if (change.kind() != Change.Kind.DELETE) {
-                fields.put("after", Output.forPrograms(new JsonLine(), change.after()));
+                fields.put("after", state(change, change.after(), change.listAfter()));
             }
             output.result(fields, change.path(), text(change));
         }
+    }
+
+    private static JsonLine state(Change change, byte @Nullable [] data, @Nullable Acl list) {
+        JsonLine state = change.kind() == Change.Kind.ACL ? new JsonLine() : Output.forPrograms(new JsonLine(), data);
+        return list == null ? state : state.put("acl", list.toString());
     }
 
     private static String text(Change change) {
         String before = text(change.before());
         String after = text(change.after());
         return switch (change.kind()) {
-            case CREATE -> "+ " + change.path() + "  " + shortened(after, 0);
+            case CREATE ->
+                "+ " + change.path() + "  " + shortened(after, 0)
+                        + (change.listAfter() == null ? "" : "  acl " + change.listAfter());
+            case ACL -> "~ " + change.path() + "  acl " + change.listBefore() + " -> " + change.listAfter();
             case DELETE -> "- " + change.path() + "  " + shortened(before, 0);
             case SET -> {
                 int from = firstDifference(before, after) - COMMON_CHARS;

@@ -1,13 +1,16 @@
 package io.grove.cli;
 
 import io.grove.Grove;
+import io.grove.cli.subtree.AccessLists;
 import io.grove.cli.subtree.Change;
 import io.grove.cli.subtree.Subtree;
+import io.grove.client.Acl;
 import io.grove.client.GroveException;
 import io.grove.client.GroveReader;
 import io.grove.client.ReadOptions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -19,8 +22,8 @@ import picocli.CommandLine.Parameters;
         name = "diff",
         mixinStandardHelpOptions = true,
         description = {
-            "Compares the data of a znode and its descendants with those of another one: + is new there, - is missing,"
-                    + " ~ has other data.",
+            "Compares a znode and its descendants with another one: + is new there, - is missing,"
+                    + " ~ has other data or another access control list.",
             "--at-zxid compares an earlier state with the present one, --with-context two ensembles."
         },
         footer = {
@@ -49,22 +52,27 @@ final class DiffCommand extends ReaderCommand {
     int run(GroveReader reader) throws InterruptedException {
         Subtree first = Subtree.read(reader.blocking(), read.path(), read.options());
         List<GroveException> gaps = new ArrayList<>(first.gaps().failures(reader.blocking(), NOT_COMPARED));
+        Map<String, Acl> lists =
+                AccessLists.read(reader.blocking(), first.znodes().values(), read.options());
         if (context == null) {
-            return compare(first, reader, gaps, NOT_COMPARED);
+            return compare(first, lists, reader, gaps, NOT_COMPARED);
         }
         ConnectionOptions there = ownConnection().ofContext(context);
         Reachability.require(there.servers(), there.waiting());
         try (GroveReader elsewhere = Grove.reader(there.configWithoutSession())) {
-            return compare(first, elsewhere, gaps, NOT_COMPARED + " in the context " + context);
+            return compare(first, lists, elsewhere, gaps, NOT_COMPARED + " in the context " + context);
         }
     }
 
-    private int compare(Subtree first, GroveReader reader, List<GroveException> gaps, String consequence)
+    private int compare(
+            Subtree first, Map<String, Acl> lists, GroveReader reader, List<GroveException> gaps, String consequence)
             throws InterruptedException {
         Subtree second =
                 Subtree.read(reader.blocking(), other == null ? read.path() : other, ReadOptions.linearizable());
         gaps.addAll(second.gaps().failures(reader.blocking(), consequence));
-        List<Change> changes = Change.between(first, second);
+        Map<String, Acl> secondLists =
+                AccessLists.read(reader.blocking(), second.znodes().values(), ReadOptions.linearizable());
+        List<Change> changes = Change.between(first, lists, second, secondLists);
         ChangeText.print(changes, output());
         return output().unread(gaps, changes.isEmpty() ? 0 : DIFFERENT);
     }

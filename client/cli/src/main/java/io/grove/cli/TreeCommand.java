@@ -1,15 +1,17 @@
 package io.grove.cli;
 
-import io.grove.cli.subtree.Description;
+import io.grove.cli.subtree.AccessLists;
+import io.grove.cli.subtree.Omissions;
 import io.grove.cli.subtree.Subtree;
+import io.grove.client.Acl;
+import io.grove.client.BlockingReader;
 import io.grove.client.GroveReader;
 import io.grove.client.ScanOptions;
 import io.grove.client.ScannedZnode;
-import java.util.Base64;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -20,8 +22,9 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         description = {
             "Draws a znode and its descendants, as they are at one zxid.",
-            "With --output yaml or json it prints a description for 'grove apply', with all data and without ephemerals"
-                    + " and znodes with a time to live.",
+            "With --output yaml or json it prints a description for 'grove apply', with all data and the access control"
+                    + " lists that are not open. What a description cannot hold, such as ephemerals and quotas, is"
+                    + " named on the standard error.",
             "If you may not read everything, it says so and ends with 1; it then prints no description."
         })
 final class TreeCommand extends ReaderCommand {
@@ -44,18 +47,16 @@ final class TreeCommand extends ReaderCommand {
         }
         Subtree subtree =
                 Subtree.read(reader.blocking(), read.path(), ScanOptions.all().toDepth(depth), read.options());
-        Branch top = branches(subtree);
         if (output().format().hasFields()) {
             // With a part of a description, 'apply --prune' would delete the rest.
             subtree.gaps().outsideTheSystem().refuse(reader.blocking(), "a description has to be complete");
-            JsonLine description = new JsonLine();
-            describe(read.path(), top, description);
-            output().result(description, "", "");
+            describe(subtree, reader.blocking());
             return 0;
         }
         if (output().format() == OutputFormat.VALUE) {
             subtree.znodes().values().forEach(znode -> output().result(new JsonLine(), znode.path(), ""));
         } else {
+            Branch top = branches(subtree);
             output().line(line(read.path(), top));
             draw(top, "");
         }
@@ -99,31 +100,13 @@ final class TreeCommand extends ReaderCommand {
         }
     }
 
-    private static void describe(String name, Branch branch, JsonLine into) {
-        JsonLine content = new JsonLine();
-        byte[] data = branch.znode().data();
-        String text = data == null ? null : Output.text(data);
-        if (data != null && text == null) {
-            content.put(
-                    Description.SELF,
-                    new JsonLine().put(Description.BASE64, Base64.getEncoder().encodeToString(data)));
-        } else if (data != null) {
-            content.put(Description.SELF, text);
-        }
-        branch.children().forEach((child, below) -> {
-            if (Subtree.isLasting(below.znode())) {
-                describe(child, below, content);
-            }
-        });
-        if (isOnly(content.fields(), text)) {
-            into.put(name, text);
-        } else {
-            into.put(name, content);
-        }
-    }
-
-    /** Whether there is nothing but a text, or no data at all. */
-    private static boolean isOnly(Map<String, @Nullable Object> fields, @Nullable String text) {
-        return fields.size() == (text == null ? 0 : 1);
+    private void describe(Subtree subtree, BlockingReader reader) throws InterruptedException {
+        List<ScannedZnode> described = subtree.znodes().values().stream()
+                .filter(znode -> Subtree.isLasting(znode) || znode.path().equals(subtree.top()))
+                .toList();
+        Map<String, Acl> lists = AccessLists.read(reader, described, read.options());
+        List<String> omissions = Omissions.of(subtree, lists, depth, reader);
+        output().result(TreeDescription.of(subtree, lists), "", "");
+        omissions.forEach(output()::incomplete);
     }
 }

@@ -1,6 +1,7 @@
 package io.grove.cli;
 
 import io.grove.api.internal.text.Escapes;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,12 +31,9 @@ final class YamlText {
             .build();
 
     /** Keys that are a text for every parser. */
-    private static final Pattern PLAIN = Pattern.compile("[A-Za-z][A-Za-z0-9]*([_.-][A-Za-z0-9]+)*");
+    private static final Pattern PLAIN = Pattern.compile("[A-Za-z][A-Za-z0-9]*+(?:[_.-][A-Za-z0-9]++)*+");
 
     private static final Pattern NO_TEXT = Pattern.compile("(?i)y|n|yes|no|on|off|true|false|null");
-
-    /** What a block of lines can hold as it is; the text begins with a visible character and has one line end. */
-    private static final Pattern LINES = Pattern.compile("[^\\s][^\\r\\f\\x0B]*\\n[^\\r\\f\\x0B]*[^\\s]\\n?");
 
     private YamlText() {}
 
@@ -50,7 +48,9 @@ final class YamlText {
 
     private static MappingNode mapping(Map<String, @Nullable Object> fields) {
         List<NodeTuple> tuples = new ArrayList<>();
-        fields.forEach((name, value) -> tuples.add(new NodeTuple(key(name), node(value))));
+        for (Map.Entry<String, @Nullable Object> field : fields.entrySet()) {
+            tuples.add(new NodeTuple(key(field.getKey()), node(field.getValue())));
+        }
         return new MappingNode(Tag.MAP, tuples, tuples.isEmpty() ? FlowStyle.FLOW : FlowStyle.BLOCK);
     }
 
@@ -72,11 +72,23 @@ final class YamlText {
             return new SequenceNode(Tag.SEQ, nodes, nodes.isEmpty() ? FlowStyle.FLOW : FlowStyle.BLOCK);
         }
         if (value instanceof String text) {
-            boolean isBlock = LINES.matcher(text).matches()
-                    && text.chars().noneMatch(c -> c != '\n' && c != '\t' && Escapes.TERMINAL.isUnsafe(c));
-            return new ScalarNode(Tag.STR, text, isBlock ? ScalarStyle.LITERAL : ScalarStyle.DOUBLE_QUOTED);
+            return new ScalarNode(Tag.STR, text, isBlock(text) ? ScalarStyle.LITERAL : ScalarStyle.DOUBLE_QUOTED);
         }
-        Tag tag = value instanceof Boolean ? Tag.BOOL : value instanceof Double ? Tag.FLOAT : Tag.INT;
-        return new ScalarNode(tag, value.toString(), ScalarStyle.PLAIN);
+        if (value instanceof Double number) {
+            // YAML 1.1 takes 1.0E7 for a text.
+            BigDecimal exact = BigDecimal.valueOf(number);
+            String digits = exact.setScale(Math.max(1, exact.scale())).toPlainString();
+            return new ScalarNode(Tag.FLOAT, digits, ScalarStyle.PLAIN);
+        }
+        return new ScalarNode(value instanceof Boolean ? Tag.BOOL : Tag.INT, value.toString(), ScalarStyle.PLAIN);
+    }
+
+    /** Whether a block holds the text as it is: several lines, with visible characters at both ends. */
+    private static boolean isBlock(String text) {
+        String lines = text.endsWith("\n") ? text.substring(0, text.length() - 1) : text;
+        return lines.indexOf('\n') >= 0
+                && lines.charAt(0) > ' '
+                && lines.charAt(lines.length() - 1) > ' '
+                && lines.chars().noneMatch(c -> c != '\n' && c != '\t' && Escapes.TERMINAL.isUnsafe(c));
     }
 }

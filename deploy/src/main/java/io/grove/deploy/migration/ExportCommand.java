@@ -6,20 +6,14 @@ import io.grove.cli.OutputFormat;
 import io.grove.deploy.snapshot.SnapshotFileCommand;
 import io.grove.file.PrivateFiles;
 import io.grove.machine.MachineState;
-import io.grove.tree.AclEntry;
-import io.grove.tree.Permission;
-import io.grove.tree.Stat;
 import io.grove.tree.TreeWalk;
-import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Base64;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -32,7 +26,7 @@ import picocli.CommandLine.Option;
         description = {
             "Converts a backup of `grove backup` to another format.",
             "One JSON object per znode and line, data in Base64; or the data folder of a ZooKeeper, without"
-                    + " ephemerals."
+                    + " ephemerals. 'grove import' reads both."
         })
 public final class ExportCommand extends SnapshotFileCommand {
     @Option(
@@ -52,7 +46,10 @@ public final class ExportCommand extends SnapshotFileCommand {
             output = new Output(output.out(), output.err(), OutputFormat.JSON);
         }
         for (TreeWalk walk = state.tree().walk(ZnodePath.ROOT); walk.advance(); ) {
-            output.result(json(walk.path(), walk.znode()), walk.path().value(), "");
+            output.result(
+                    ZnodeLine.write(walk.path(), walk.znode(), state.quotas()),
+                    walk.path().value(),
+                    "");
         }
         return 0;
     }
@@ -81,38 +78,5 @@ public final class ExportCommand extends SnapshotFileCommand {
                         file,
                         text);
         return 0;
-    }
-
-    private static JsonLine json(ZnodePath path, Znode znode) {
-        Stat stat = znode.stat();
-        byte[] data = znode.data();
-        return new JsonLine()
-                .put("path", path.value())
-                .put("kind", znode.kind().name().toLowerCase(Locale.ROOT))
-                .put("data", data == null ? null : Base64.getEncoder().encodeToString(data))
-                .put(
-                        "acl",
-                        znode.acl().entries().stream().map(ExportCommand::json).toList())
-                .put("czxid", stat.czxid())
-                .put("mzxid", stat.mzxid())
-                .put("pzxid", stat.pzxid())
-                .put("ctime_ms", stat.ctimeMs())
-                .put("mtime_ms", stat.mtimeMs())
-                .put("version", stat.version())
-                .put("cversion", stat.cversion())
-                .put("aversion", stat.aversion())
-                .put("ephemeral_owner", stat.ephemeralOwner().value())
-                .put("ttl_ms", stat.ttlMs());
-    }
-
-    private static JsonLine json(AclEntry entry) {
-        List<String> permissions = Stream.of(Permission.values())
-                .filter(entry::allows)
-                .map(permission -> permission.name().toLowerCase(Locale.ROOT))
-                .toList();
-        return new JsonLine()
-                .put("scheme", entry.identity().scheme())
-                .put("id", entry.identity().id())
-                .put("permissions", String.join(",", permissions));
     }
 }

@@ -12,6 +12,7 @@ import io.grove.snapshot.SnapshotSummary;
 import io.grove.snapshot.SnapshotWriter;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.nio.channels.Channels;
@@ -35,19 +36,20 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code grove import}: makes a backup of Grove out of what a ZooKeeper has. */
+/** {@code grove import}: makes a backup of Grove out of what a ZooKeeper has, or out of an export. */
 @Command(
         name = "import",
         mixinStandardHelpOptions = true,
         description = {
             "Makes a backup out of what a ZooKeeper 3.4 to 3.9 has, with which a new ensemble begins.",
-            "Versions, zxids, times, access control lists and quotas are kept; sessions and ephemerals are not."
+            "Versions, zxids, times, access control lists and quotas are kept; sessions and ephemerals are not.",
+            "It also reads what 'grove export' prints, and refuses it if a znode is missing."
         },
         footer = {
             "",
             "What ZooKeeper writes later is missing. A folder may be a copy; that of a running server can change"
                     + " while it is read.",
-            "Exit codes: 1 ZooKeeper's data can't be read or the backup not be written, 2 usage."
+            "Exit codes: 1 FROM can't be read or the backup not be written, 2 usage."
         })
 public final class ImportCommand implements Callable<Integer> {
     private static final int BUFFER_BYTES = 256 << 10;
@@ -60,7 +62,8 @@ public final class ImportCommand implements Callable<Integer> {
             description = {
                 "ZooKeeper's dataDir, or the zoo.cfg that names it; or of servers that run, HOST:PORT,..."
                         + " where they listen for each other: the first port of each server.N of their"
-                        + " configuration, 2888 by convention."
+                        + " configuration, 2888 by convention.",
+                "Or a file with the output of 'grove export', which may be compressed with gzip; - reads the standard input."
             })
     private String from = "";
 
@@ -86,12 +89,10 @@ public final class ImportCommand implements Callable<Integer> {
             throw wrongUsage(file + " exists");
         }
         try {
-            ForeignTree tree = SERVERS.matcher(from).matches() ? ofServers() : ofFolder();
-            long nowMs = new SystemTicker().wallMillis();
-            Remarks remarks = Remarks.about(tree, nowMs);
-            MachineState state = ImportedState.of(tree, nowMs);
+            List<String> remarks = new ArrayList<>();
+            MachineState state = isExport() ? ofExport(remarks) : ofZooKeeper(remarks);
             write(state);
-            remarks.lines().forEach(this::progress);
+            remarks.forEach(this::progress);
             say(SnapshotSummary.of(state));
             return 0;
         } catch (AccessDeniedException e) {
@@ -102,10 +103,39 @@ public final class ImportCommand implements Callable<Integer> {
         }
     }
 
-    private ForeignTree ofServers() throws IOException {
+    /** A pipe can be read only once, and only an export comes through one. */
+    private boolean isExport() throws IOException {
+        Path source = UserPath.of(from);
+        return from.equals("-")
+                || (Files.isRegularFile(source)
+                        ? ExportFile.isOne(source)
+                        : Files.exists(source) && !Files.isDirectory(source));
+    }
+
+    private MachineState ofExport(List<String> remarks) throws IOException {
+        refuseOptionsOfFolders();
+        try (InputStream in = from.equals("-") ? System.in : Files.newInputStream(UserPath.of(from))) {
+            return ExportFile.read(in, remarks::add);
+        } catch (IllegalArgumentException e) {
+            throw new IOException(from + ": " + e.getMessage(), e);
+        }
+    }
+
+    private MachineState ofZooKeeper(List<String> remarks) throws IOException {
+        ForeignTree tree = SERVERS.matcher(from).matches() ? ofServers() : ofFolder();
+        long nowMs = new SystemTicker().wallMillis();
+        remarks.addAll(Remarks.about(tree, nowMs).lines());
+        return ImportedState.of(tree, nowMs);
+    }
+
+    private void refuseOptionsOfFolders() {
         if (logs != null || isSnapshotOnly) {
             throw wrongUsage("--logs and --snapshot-only are for a dataDir");
         }
+    }
+
+    private ForeignTree ofServers() throws IOException {
+        refuseOptionsOfFolders();
         List<InetSocketAddress> servers = new ArrayList<>();
         for (String server : from.split(",", -1)) {
             int colon = server.lastIndexOf(':');

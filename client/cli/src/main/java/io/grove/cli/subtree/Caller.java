@@ -31,7 +31,7 @@ record Caller(List<Identity> identities) {
         return identities.stream().filter(Caller::isProven).findFirst();
     }
 
-    private static boolean isProven(Identity identity) {
+    static boolean isProven(Identity identity) {
         return !Set.of("world", "ip", "super").contains(identity.scheme());
     }
 

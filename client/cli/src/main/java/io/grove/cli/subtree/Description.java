@@ -1,27 +1,31 @@
 package io.grove.cli.subtree;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.grove.cli.document.Documents;
+import io.grove.cli.document.Node;
+import io.grove.cli.document.Node.Field;
+import io.grove.cli.document.Node.Mapping;
+import io.grove.cli.document.Node.Scalar;
+import io.grove.client.Acl;
+import io.grove.client.AclEntry;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Base64;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
-import org.snakeyaml.engine.v2.common.ScalarStyle;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
-import org.snakeyaml.engine.v2.nodes.MappingNode;
-import org.snakeyaml.engine.v2.nodes.Node;
-import org.snakeyaml.engine.v2.nodes.NodeTuple;
-import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
 /**
- * Subtrees as a file in YAML or JSON describes them: a mapping from their paths, in which each znode is a mapping from
- * the names of its children, or its data. The data of a znode with children has the name {@code .}, which no znode has.
+ * Subtrees as a file in YAML or JSON describes them: mappings from their paths, in which each znode is a mapping from
+ * the names of its children, or its data. The name {@code .}, which no znode has, represents the znode itself: its
+ * data, or a mapping with its data and its access control list.
  *
  * <p>All data is text as it was written: {@code 007} and {@code yes} stay what they are.
  */
@@ -29,168 +33,239 @@ public final class Description {
     /** The name of the znode itself among its children. */
     public static final String SELF = ".";
 
+    /** The field of data that is text. */
+    private static final String DATA = "data";
+
     /** The field of data that is not text. */
-    public static final String BASE64 = "data_base64";
+    private static final String BASE64 = "data_base64";
 
-    private static final int FILE_CHARS_MAX = 64 << 20;
+    /** The field of the access control list. */
+    public static final String ACL = "acl";
+
     private static final int PATH_CHARS_MAX = 4096;
-    private static final char NO_BREAK_SPACE = '\u00A0';
 
-    /** A short file can refer to its own parts so often that they fill any memory. */
-    private static final int ZNODES_MAX = 200_000;
+    /** What aliases may add to a file. A short file can refer to its own parts so often that they fill any memory. */
+    private static final int ADDED_ZNODES_MAX = 200_000;
 
-    private static final Set<String> NOTHING = Set.of("", "~", "null", "Null", "NULL");
+    private static final int ADDED_BYTES_MAX = 64 << 20;
+
     private static final Pattern FORBIDDEN =
-            Pattern.compile("(^|/)(\\.{0,2})(/|$)|[\\x00-\\x1f\\x7f-\\x9f\\ud800-\\uf8ff\\ufff0-\\uffff]");
+            Pattern.compile("(^|/)(\\.{0,2})(/|\\z)|[\\x00-\\x1f\\x7f-\\x9f\\ud800-\\uf8ff\\ufff0-\\uffff]");
 
-    private final List<String> tops = new ArrayList<>();
+    private final Set<String> tops = new LinkedHashSet<>();
     private final Map<String, Content> znodes = new LinkedHashMap<>();
+    private final Map<String, Place> dataPlaces = new HashMap<>();
+    private int document;
+    private long znodesLeft;
+    private long bytesLeft;
 
     /**
-     * What a file says about the data of a znode.
+     * What a file says about a znode.
      *
-     * @param isGiven whether it says anything
+     * @param isGiven whether it says anything about the data
      * @param data the data, null for none
+     * @param list the access control list, null if it names none
      */
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
-    record Content(boolean isGiven, byte @Nullable [] data) {
-        static final Content ANY = new Content(false, null);
+    record Content(
+            boolean isGiven,
+            byte @Nullable [] data,
+            @Nullable Acl list) {
+        static final Content ANY = new Content(false, null, null);
     }
 
-    private Description() {}
+    private record Place(int document, int line) {}
 
-    /** Reads a description; throws {@link IllegalArgumentException} with the line of what is wrong. */
-    public static Description parse(String text) {
-        LoadSettings settings =
-                LoadSettings.builder().setCodePointLimit(FILE_CHARS_MAX).build();
-        Description description = new Description();
-        try {
-            Node root = new Compose(settings)
-                    .composeString(text)
-                    .orElseThrow(() -> new IllegalArgumentException("it is empty"));
-            if (!(root instanceof MappingNode mapping)) {
-                throw wrong(root, "a description begins with the path of a znode, such as /app:");
-            }
-            for (NodeTuple tuple : mapping.getValue()) {
-                String path = name(tuple.getKeyNode());
-                if (!path.startsWith("/") || (path.length() > 1 && isForbidden(path.substring(1)))) {
-                    throw wrong(tuple.getKeyNode(), "'" + path + "' is not the path of a znode");
-                }
-                description.tops.add(path);
-                description.add(path, tuple.getValueNode());
-            }
-        } catch (YamlEngineException e) {
-            throw new IllegalArgumentException(
-                    String.valueOf(e.getMessage()).strip().replaceAll("\\s*\\n\\s*", " ") + invisibleCause(text), e);
+    private record Level(String path, Iterator<Field> rest) {}
+
+    private Description(long chars) {
+        znodesLeft = ADDED_ZNODES_MAX + chars / 4;
+        bytesLeft = ADDED_BYTES_MAX + chars * 16;
+    }
+
+    /**
+     * Reads a description; throws {@link IllegalArgumentException} with the line of what is wrong.
+     *
+     * @param isNamedYaml whether the name of the file says that it is YAML
+     */
+    public static Description parse(String text, boolean isNamedYaml) {
+        List<Node> documents = Documents.parse(text, isNamedYaml);
+        if (documents.isEmpty()) {
+            throw new IllegalArgumentException("it is empty");
         }
+        Description description = new Description(text.length());
+        documents.forEach(description::addDocument);
         return description;
     }
 
-    /** Text from web pages has spaces that look like others, and that are none in YAML. */
-    private static String invisibleCause(String text) {
-        long line =
-                text.lines().takeWhile(next -> next.indexOf(NO_BREAK_SPACE) < 0).count();
-        return text.indexOf(NO_BREAK_SPACE) < 0
-                ? ""
-                : "; line " + (line + 1) + " has a no-break space (U+00A0), which YAML does not take for a space";
-    }
-
     /** The paths at the top of the file. */
-    public List<String> tops() {
+    Set<String> tops() {
         return tops;
     }
 
-    /** The znodes by their paths; parents come before their children. */
+    /** The znodes by their paths; ancestors come before their descendants. A copy. */
     Map<String, Content> znodes() {
-        return znodes;
+        Map<String, Content> ordered = new LinkedHashMap<>();
+        for (String path : znodes.keySet()) {
+            Deque<String> chain = new ArrayDeque<>();
+            for (String next = path; !next.isEmpty() && !ordered.containsKey(next); next = Subtree.parent(next)) {
+                chain.push(next);
+            }
+            chain.forEach(next -> ordered.computeIfAbsent(next, znodes::get));
+        }
+        return ordered;
     }
 
-    private void add(String path, Node node) {
-        if (path.length() > PATH_CHARS_MAX) {
-            throw wrong(node, "a path has more than " + PATH_CHARS_MAX + " characters");
+    private void addDocument(Node root) {
+        document++;
+        if (!(root instanceof Mapping mapping)) {
+            throw root.wrong("a description begins with the path of a znode, such as /app:");
         }
-        if (znodes.size() >= ZNODES_MAX) {
-            throw wrong(node, "there are more than " + ZNODES_MAX + " znodes");
+        if (mapping.fields().stream().map(Field::name).toList().containsAll(List.of("path", "kind", "acl", "czxid"))) {
+            throw root.wrong("this is what 'grove export' writes; 'grove import' reads it");
         }
-        if (node instanceof ScalarNode scalar) {
-            put(path, data(scalar), node);
-            return;
+        for (Field field : mapping.fields()) {
+            String path = field.name();
+            if (!path.startsWith("/") || (path.length() > 1 && isForbidden(path.substring(1)))) {
+                throw field.key().wrong("'" + path + "' is not the path of a znode");
+            }
+            tops.add(path);
+            add(path, field);
         }
-        znodes.putIfAbsent(path, Content.ANY);
-        for (NodeTuple tuple : mapping(node).getValue()) {
-            String name = name(tuple.getKeyNode());
+    }
+
+    /** Adds a subtree without recursion, which the deepest tree would not allow. */
+    private void add(String top, Field znode) {
+        Deque<Level> levels = new ArrayDeque<>();
+        levels.push(enter(top, znode));
+        while (!levels.isEmpty()) {
+            Level level = levels.element();
+            if (!level.rest().hasNext()) {
+                levels.pop();
+                continue;
+            }
+            Field field = level.rest().next();
+            String name = field.name();
             if (name.equals(SELF)) {
-                put(path, self(tuple.getValueNode()), tuple.getKeyNode());
+                register(level.path(), field.key());
+                addSelf(level.path(), field);
                 continue;
             }
             if (isForbidden(name)) {
-                throw wrong(tuple.getKeyNode(), "'" + name + "' is not the name of a znode");
+                throw field.key().wrong("'" + name + "' is not the name of a znode");
             }
-            for (int slash = name.indexOf('/'); slash > 0; slash = name.indexOf('/', slash + 1)) {
-                znodes.putIfAbsent(Subtree.join(path, "/" + name.substring(0, slash)), Content.ANY);
-            }
-            add(Subtree.join(path, "/" + name), tuple.getValueNode());
+            registerBetween(level.path(), field);
+            levels.push(enter(Subtree.join(level.path(), "/" + name), field));
         }
     }
 
-    private void put(String path, Content content, Node where) {
-        Content before = znodes.put(path, content);
-        if (before != null && before.isGiven()) {
-            throw wrong(where, path + " is described twice");
+    /** A name with slashes also describes the znodes on its way. */
+    private void registerBetween(String parent, Field field) {
+        String path = Subtree.join(parent, "/" + field.name());
+        Deque<String> missing = new ArrayDeque<>();
+        if (path.length() <= PATH_CHARS_MAX) {
+            for (String above = Subtree.parent(path); !znodes.containsKey(above); above = Subtree.parent(above)) {
+                missing.push(above);
+            }
         }
+        missing.forEach(above -> register(above, field.key()));
+    }
+
+    private Level enter(String path, Field znode) {
+        register(path, znode.key());
+        if (znode.value() instanceof Scalar scalar) {
+            putData(path, scalar.bytes(), znode.key());
+            return new Level(path, Collections.emptyIterator());
+        }
+        return new Level(path, fields(znode.value()).iterator());
+    }
+
+    private void register(String path, Node where) {
+        if (path.length() > PATH_CHARS_MAX) {
+            throw where.wrong("a path has more than " + PATH_CHARS_MAX + " characters");
+        }
+        spend(1, path.length(), where);
+        znodes.putIfAbsent(path, Content.ANY);
+    }
+
+    private void spend(int count, long bytes, Node where) {
+        znodesLeft -= count;
+        bytesLeft -= bytes;
+        if (znodesLeft < 0 || bytesLeft < 0) {
+            throw where.wrong("aliases or long paths expand the file by more than " + ADDED_ZNODES_MAX + " znodes or "
+                    + (ADDED_BYTES_MAX >> 20) + " MiB");
+        }
+    }
+
+    private void addSelf(String path, Field self) {
+        if (self.value() instanceof Scalar scalar) {
+            putData(path, scalar.bytes(), self.key());
+            return;
+        }
+        for (Field field : fields(self.value())) {
+            if (field.name().equals(ACL)) {
+                putList(path, list(field.value()), field.key());
+            } else if (field.name().equals(DATA) && field.value() instanceof Scalar scalar) {
+                putData(path, scalar.bytes(), field.key());
+            } else if (field.name().equals(BASE64) && field.value() instanceof Scalar scalar) {
+                putData(path, scalar.decoded(), field.key());
+            } else {
+                throw field.key()
+                        .wrong("'" + SELF + "' has the data, or the fields " + DATA + " or " + BASE64 + ", and " + ACL);
+            }
+        }
+    }
+
+    /** Several documents may say the same about a znode. */
+    private void putData(String path, byte @Nullable [] data, Node where) {
+        spend(0, data == null ? 0 : data.length, where);
+        Content before = znodes.getOrDefault(path, Content.ANY);
+        Place first = dataPlaces.put(path, new Place(document, where.line()));
+        if (first != null && (first.document() == document || !Arrays.equals(before.data(), data))) {
+            throw where.wrong(path + " is described twice, also on line " + first.line());
+        }
+        znodes.put(path, new Content(true, data, before.list()));
+    }
+
+    private void putList(String path, Acl list, Node where) {
+        Content before = znodes.getOrDefault(path, Content.ANY);
+        if (before.list() != null && !before.list().equals(list)) {
+            throw where.wrong(path + " is described twice, with different access control lists");
+        }
+        znodes.put(path, new Content(before.isGiven(), before.data(), list));
+    }
+
+    /** Reads the short form of a list, or a sequence of entries, whose ids may contain anything. */
+    private Acl list(Node node) {
+        List<AclEntry> entries = new ArrayList<>();
+        for (Node item : node instanceof Node.Sequence sequence ? sequence.items() : List.of(node)) {
+            if (!(item instanceof Scalar scalar)) {
+                throw item.wrong("an entry of " + ACL + " is a text, such as \"world:anyone:r\"");
+            }
+            spend(0, scalar.text().length(), item);
+            try {
+                entries.addAll(
+                        node instanceof Scalar
+                                ? Acl.parse(scalar.text()).entries()
+                                : List.of(AclEntry.parse(scalar.text())));
+            } catch (IllegalArgumentException e) {
+                throw item.wrong(String.valueOf(e.getMessage()));
+            }
+        }
+        if (entries.isEmpty()) {
+            throw node.wrong(ACL + " needs at least one entry");
+        }
+        return new Acl(entries);
     }
 
     private static boolean isForbidden(String name) {
         return FORBIDDEN.matcher(name).find();
     }
 
-    private static Content self(Node node) {
-        if (node instanceof ScalarNode scalar) {
-            return data(scalar);
+    private static List<Field> fields(Node node) {
+        if (node instanceof Mapping mapping) {
+            return mapping.fields();
         }
-        List<NodeTuple> tuples = mapping(node).getValue();
-        if (tuples.size() == 1
-                && name(tuples.get(0).getKeyNode()).equals(BASE64)
-                && tuples.get(0).getValueNode() instanceof ScalarNode scalar) {
-            return new Content(true, decoded(scalar));
-        }
-        throw wrong(node, "'" + SELF + "' has the data, or " + BASE64 + ": with it in Base64");
-    }
-
-    private static Content data(ScalarNode scalar) {
-        if (scalar.getTag().getValue().endsWith(":binary")) {
-            return new Content(true, decoded(scalar));
-        }
-        boolean isNothing = scalar.getScalarStyle() == ScalarStyle.PLAIN && NOTHING.contains(scalar.getValue());
-        return new Content(true, isNothing ? null : scalar.getValue().getBytes(UTF_8));
-    }
-
-    private static byte[] decoded(ScalarNode scalar) {
-        try {
-            return Base64.getMimeDecoder().decode(scalar.getValue());
-        } catch (IllegalArgumentException e) {
-            throw wrong(scalar, "this is not Base64");
-        }
-    }
-
-    private static MappingNode mapping(Node node) {
-        if (node instanceof MappingNode mapping) {
-            return mapping;
-        }
-        throw wrong(node, "a znode is its data, or a mapping from the names of its children; a list is neither");
-    }
-
-    private static String name(Node key) {
-        if (key instanceof ScalarNode scalar) {
-            return scalar.getValue();
-        }
-        throw wrong(key, "the name of a znode is a text");
-    }
-
-    private static IllegalArgumentException wrong(Node where, String what) {
-        return new IllegalArgumentException(where.getStartMark()
-                        .map(mark -> "line " + (mark.getLine() + 1) + ": ")
-                        .orElse("")
-                + what);
+        throw node.wrong("a znode is its data, or a mapping from the names of its children; a list is neither");
     }
 }

@@ -3,12 +3,15 @@ package io.grove.cli.subtree;
 import io.grove.cli.subtree.Change.Kind;
 import io.grove.cli.subtree.Description.Content;
 import io.grove.client.Acl;
+import io.grove.client.AclEntry;
 import io.grove.client.BlockingReader;
 import io.grove.client.CreateOptions;
 import io.grove.client.CreateParents;
 import io.grove.client.DeleteOptions;
 import io.grove.client.GroveException;
+import io.grove.client.GroveException.Facts;
 import io.grove.client.GroveException.Reason;
+import io.grove.client.Identity;
 import io.grove.client.Operation;
 import io.grove.client.ReadOptions;
 import io.grove.client.ScannedZnode;
@@ -16,104 +19,206 @@ import io.grove.client.SetOptions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What brings the tree into a described state. Its operations are refused when another client has changed one of the
- * znodes since the plan was made.
- *
- * @param changes for people
- * @param operations one for each change
+ * znodes since the plan was made. Lists that the description does not name stay as they are.
  */
-public record Plan(List<Change> changes, List<Operation> operations) {
+public final class Plan {
+    private final BlockingReader reader;
+    private final Map<String, Content> wanted;
+    private final @Nullable Acl defaultList;
+
+    /** Ancestors come before their descendants. */
+    private final Map<String, ScannedZnode> present = new LinkedHashMap<>();
+
+    /** The znodes that the operations create, and their ancestors. */
+    private final Set<String> provided = new HashSet<>(Set.of("", "/"));
+
+    private final List<Change> changes = new ArrayList<>();
+    private final List<Operation> operations = new ArrayList<>();
+    private final ListChanges listChanges = new ListChanges();
+
+    private Plan(BlockingReader reader, Map<String, Content> wanted, @Nullable Acl defaultList) {
+        this.reader = reader;
+        this.wanted = wanted;
+        this.defaultList = defaultList;
+    }
 
     /**
      * Compares a description with the tree.
      *
      * @param isPruning whether to delete what the description does not have below its tops. Ephemerals and znodes with
      *     a time to live stay, because they belong to running programs
-     * @param acl access control list of created znodes, null for an open one
+     * @param acl access control list of created znodes for which the description has none, null for an open one
      * @throws GroveException NO_AUTH when the caller may not read a described znode, or one that may have to be deleted
      */
-    public static Plan of(Description wanted, BlockingReader reader, boolean isPruning, @Nullable Acl acl)
+    public static Plan of(Description description, BlockingReader reader, boolean isPruning, @Nullable Acl acl)
             throws InterruptedException {
-        Map<String, ScannedZnode> present = new LinkedHashMap<>();
-        List<Gaps> gaps = new ArrayList<>();
-        for (String top : wanted.tops()) {
-            Subtree subtree = read(reader, top);
-            if (subtree != null) {
-                subtree.znodes().values().forEach(znode -> present.put(znode.path(), znode));
-                gaps.add(subtree.gaps());
-            }
-        }
-        for (Gaps some : gaps) {
-            if (isPruning) {
-                some.outsideTheSystem().refuse(reader, "--prune has to read everything, so nothing was changed");
-            }
-            for (String parent : wanted.znodes().keySet()) {
-                if (some.isAt(parent)) {
-                    requireDescribedChildren(reader, parent, wanted, present.keySet());
-                }
-            }
-        }
-        Plan plan = new Plan(new ArrayList<>(), new ArrayList<>());
-        wanted.znodes().forEach((path, content) -> plan.reach(path, content, present.get(path), acl));
+        Plan plan = new Plan(reader, description.znodes(), acl);
+        plan.read(description.tops(), isPruning);
+        plan.reach();
         if (isPruning) {
-            plan.prune(present, wanted.znodes().keySet());
+            plan.prune();
         }
         return plan;
     }
 
-    /** Returns null if the top does not exist. */
-    private static @Nullable Subtree read(BlockingReader reader, String top) {
-        try {
-            return Subtree.read(reader, top, ReadOptions.linearizable());
-        } catch (GroveException e) {
-            if (e.reason() != Reason.NO_NODE) {
-                throw e;
+    /** What it changes. */
+    public List<Change> changes() {
+        return changes;
+    }
+
+    /** Makes the changes. */
+    public void run(Writing writing) throws InterruptedException {
+        listChanges.around(operations, writing);
+    }
+
+    private void read(Set<String> tops, boolean isPruning) throws InterruptedException {
+        List<Subtree> subtrees = new ArrayList<>();
+        for (String top :
+                tops.stream().sorted(Comparator.comparing(String::length)).toList()) {
+            try {
+                if (!present.containsKey(top)) {
+                    Subtree subtree = Subtree.read(reader, top, ReadOptions.linearizable());
+                    subtree.znodes().values().forEach(znode -> present.put(znode.path(), znode));
+                    subtrees.add(subtree);
+                }
+            } catch (GroveException e) {
+                if (e.reason() != Reason.NO_NODE) {
+                    throw e;
+                }
             }
-            return null;
+        }
+        for (Subtree subtree : subtrees) {
+            if (isPruning) {
+                subtree.gaps()
+                        .outsideTheSystem()
+                        .refuse(reader, "--prune has to read everything, so nothing was changed");
+            }
+            for (ScannedZnode parent : subtree.znodes().values()) {
+                if (subtree.gaps().isAt(parent.path()) && wanted.containsKey(parent.path())) {
+                    requireDescribedChildren(parent.path());
+                }
+            }
         }
     }
 
     /** A described child that exists but was not read would be planned as a new one. */
-    private static void requireDescribedChildren(
-            BlockingReader reader, String parent, Description wanted, Set<String> present) throws InterruptedException {
+    private void requireDescribedChildren(String parent) throws InterruptedException {
         for (String name : reader.children(parent)) {
             String path = Subtree.join(parent, "/" + name);
-            if (wanted.znodes().containsKey(path) && !present.contains(path)) {
-                throw new GroveException(
-                        Reason.NO_AUTH,
-                        "you may not read " + path + ", which the file describes; nothing was changed",
-                        GroveException.Facts.ofPath(path));
+            if (wanted.containsKey(path) && !present.containsKey(path)) {
+                throw refused(path, "you may not read " + path + ", which the file describes");
             }
         }
     }
 
-    private void reach(String path, Content content, @Nullable ScannedZnode present, @Nullable Acl acl) {
-        if (present == null) {
-            CreateOptions options = CreateOptions.persistent().withParents(CreateParents.PERSISTENT);
-            changes.add(new Change(Kind.CREATE, path, null, content.data()));
-            operations.add(Operation.create(path, content.data(), acl == null ? options : options.withAcl(acl)));
-        } else if (content.isGiven() && !Arrays.equals(present.data(), content.data())) {
-            changes.add(new Change(Kind.SET, path, present.data(), content.data()));
-            operations.add(Operation.set(path, content.data(), new SetOptions(version(present), mzxid(present))));
+    private void reach() throws InterruptedException {
+        List<ScannedZnode> listed = present.values().stream()
+                .filter(znode -> wanted.getOrDefault(znode.path(), Content.ANY).list() != null)
+                .toList();
+        Map<String, Acl> lists = AccessLists.read(reader, listed, ReadOptions.linearizable());
+        List<Identity> identities = listed.isEmpty() ? List.of() : reader.whoAmI();
+        for (Map.Entry<String, Content> entry : wanted.entrySet()) {
+            String path = entry.getKey();
+            Content content = entry.getValue();
+            ScannedZnode znode = present.get(path);
+            if (znode == null) {
+                create(path, content);
+                continue;
+            }
+            if (content.isGiven() && !Arrays.equals(znode.data(), content.data())) {
+                changes.add(new Change(Kind.SET, path, znode.data(), content.data()));
+                operations.add(Operation.set(path, content.data(), new SetOptions(version(znode), mzxid(znode))));
+            }
+            if (content.list() != null) {
+                reachList(znode, lists.get(path), resolved(content.list(), identities));
+            }
         }
     }
 
-    private void prune(Map<String, ScannedZnode> present, Set<String> wanted) {
-        Set<String> kept = new HashSet<>();
+    private void create(String path, Content content) throws InterruptedException {
+        Acl own = content.list();
+        String parent = Subtree.parent(path);
+        // Ancestors that are created along with a znode would get its list.
+        if (own != null && !provided.contains(parent) && !present.containsKey(parent) && isMissing(parent)) {
+            create(parent, Content.ANY);
+        }
+        Acl list = own == null || (AccessLists.isHidden(own) && defaultList != null) ? defaultList : own;
+        if (own != null && list != null && AccessLists.isHidden(list)) {
+            throw hidden(path, ", or give the list with --acl");
+        }
+        CreateOptions options = CreateOptions.persistent().withParents(CreateParents.PERSISTENT);
+        changes.add(new Change(Kind.CREATE, path, null, content.data(), null, own == null ? null : list));
+        operations.add(Operation.create(path, content.data(), list == null ? options : options.withAcl(list)));
+        String above = path;
+        while (provided.add(above)) {
+            above = Subtree.parent(above);
+        }
+    }
+
+    private boolean isMissing(String path) throws InterruptedException {
+        try {
+            return !reader.exists(path, ReadOptions.linearizable()).exists();
+        } catch (GroveException e) {
+            if (e.reason() != Reason.NO_AUTH) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    private void reachList(ScannedZnode znode, @Nullable Acl before, Acl after) {
+        if (before == null) {
+            throw AccessLists.changed(znode.path());
+        }
+        if (!AccessLists.areAlike(before, after)) {
+            if (AccessLists.isHidden(after)) {
+                throw hidden(znode.path(), "");
+            }
+            changes.add(Change.ofList(znode.path(), before, after));
+            listChanges.add(znode.path(), znode.stat().aversion(), before, after);
+        }
+    }
+
+    /** The list as the ensemble would store it: with the proven identities of the caller in the place of auth. */
+    private static Acl resolved(Acl list, List<Identity> identities) {
+        List<Identity> proven = identities.stream().filter(Caller::isProven).toList();
+        return new Acl(list.entries().stream()
+                .flatMap(entry -> entry.identity().scheme().equals(Identity.CALLER.scheme()) && !proven.isEmpty()
+                        ? proven.stream().map(identity -> new AclEntry(identity, entry.permissions()))
+                        : Stream.of(entry))
+                .toList());
+    }
+
+    private static GroveException hidden(String path, String alternative) {
+        return refused(
+                path,
+                "the access control list of " + path + " in the file lacks the hashes of passwords: run 'grove tree'"
+                        + " with ADMIN on the original" + alternative);
+    }
+
+    private static GroveException refused(String path, String why) {
+        return new GroveException(Reason.NO_AUTH, why + "; nothing was changed", Facts.ofPath(path));
+    }
+
+    private void prune() {
+        Set<String> kept = new HashSet<>(provided);
         List<ScannedZnode> childrenFirst = new ArrayList<>(present.values());
         Collections.reverse(childrenFirst);
         for (ScannedZnode znode : childrenFirst) {
             String path = znode.path();
-            if (wanted.contains(path) || kept.contains(path) || !Subtree.isLasting(znode)) {
+            if (wanted.containsKey(path) || kept.contains(path) || !Subtree.isLasting(znode)) {
                 kept.add(Subtree.parent(path));
             } else {
                 changes.add(new Change(Kind.DELETE, path, znode.data(), null));

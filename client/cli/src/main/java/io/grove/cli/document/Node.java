@@ -1,0 +1,78 @@
+package io.grove.cli.document;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Base64;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** A value of a document. The aliases of YAML share nodes, so a walk can take far more steps than the text has. */
+public sealed interface Node {
+    /** The line on which the value begins, from 1. */
+    int line();
+
+    /** The exception that says what is wrong with this value. */
+    default DocumentException wrong(String what) {
+        return new DocumentException(line(), what);
+    }
+
+    /** What the text of a scalar represents. */
+    enum Kind {
+        /** Itself. Numbers and booleans are texts, too. */
+        TEXT,
+        /** Null. */
+        NOTHING,
+        /** Bytes, in Base64. */
+        BINARY,
+        /** The merge key of YAML; as a value it is a text. */
+        MERGE
+    }
+
+    /** A single value, with its text as it was written. */
+    record Scalar(int line, String text, Kind kind) implements Node {
+        private static final Pattern WHITE_SPACE = Pattern.compile("\\s");
+
+        /** Refuses half of a surrogate pair, which an escape can express and UTF-8 cannot. */
+        public Scalar {
+            for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
+                if (Character.getType(text.codePointAt(i)) == Character.SURROGATE) {
+                    throw new DocumentException(
+                            line, "\\u" + Integer.toHexString(text.charAt(i)) + " is half of a surrogate pair");
+                }
+            }
+        }
+
+        /** The bytes that it represents; null for null. */
+        public byte @Nullable [] bytes() {
+            return switch (kind) {
+                case NOTHING -> null;
+                case BINARY -> decoded();
+                case TEXT, MERGE -> text.getBytes(UTF_8);
+            };
+        }
+
+        /** Its text, read as Base64. */
+        public byte[] decoded() {
+            try {
+                return Base64.getDecoder().decode(WHITE_SPACE.matcher(text).replaceAll(""));
+            } catch (IllegalArgumentException e) {
+                throw wrong("this is not Base64");
+            }
+        }
+    }
+
+    /** A list. */
+    record Sequence(int line, List<Node> items) implements Node {}
+
+    /** An object of JSON, or a mapping of YAML with its merge keys resolved. In YAML a name can occur twice. */
+    record Mapping(int line, List<Field> fields) implements Node {}
+
+    /** A name and its value. */
+    record Field(Scalar key, Node value) {
+        /** The text of its key. */
+        public String name() {
+            return key.text();
+        }
+    }
+}

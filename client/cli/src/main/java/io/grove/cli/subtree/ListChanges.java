@@ -1,0 +1,87 @@
+package io.grove.cli.subtree;
+
+import io.grove.client.Acl;
+import io.grove.client.AclEntry;
+import io.grove.client.AclOptions;
+import io.grove.client.GroveException;
+import io.grove.client.Operation;
+import io.grove.client.Permission;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Sets access control lists of existing znodes around a commit, which cannot set them itself. A list is set before the
+ * commit, so that a new secret is never stored under the old list. One that opens a znode is set after it, so that the
+ * old secret is never shown.
+ */
+final class ListChanges {
+    private final List<Entry> entries = new ArrayList<>();
+
+    private record Entry(String path, long aversion, Acl before, Acl after) {}
+
+    void add(String path, long aversion, Acl before, Acl after) {
+        entries.add(new Entry(path, aversion, before, after));
+    }
+
+    /** Commits the operations and sets the lists. */
+    void around(List<Operation> operations, Writing writing) throws InterruptedException {
+        Map<String, Set<Permission>> needed = entries.isEmpty() ? Map.of() : needed(operations);
+        Caller caller =
+                new Caller(entries.isEmpty() ? List.of() : writing.grove().whoAmI());
+        Map<String, Acl> afterwards = new LinkedHashMap<>();
+        int done = 0;
+        try {
+            for (Entry entry : entries) {
+                if (Caller.isReadWithoutProof(entry.after()) && !Caller.isReadWithoutProof(entry.before())) {
+                    afterwards.put(entry.path(), entry.after());
+                    continue;
+                }
+                Acl first = allowing(needed.getOrDefault(entry.path(), Set.of()), entry.after(), caller);
+                writing.grove().setAcl(entry.path(), first, AclOptions.ifAversion(entry.aversion()));
+                done++;
+                if (!first.equals(entry.after())) {
+                    afterwards.put(entry.path(), entry.after());
+                }
+            }
+            if (!operations.isEmpty()) {
+                writing.run(operations);
+            }
+        } catch (GroveException e) {
+            throw done == 0 ? e : Commits.with(e, "; only access control lists were set before: " + done);
+        }
+        try {
+            InterimLists.set(writing.grove(), afterwards);
+        } catch (GroveException e) {
+            throw Commits.with(e, "; all changes but those of access control lists were made");
+        }
+    }
+
+    private static Map<String, Set<Permission>> needed(List<Operation> operations) {
+        Map<String, Set<Permission>> needed = new HashMap<>();
+        for (Operation operation : operations) {
+            boolean isSet = operation instanceof Operation.Set;
+            needed.computeIfAbsent(
+                            isSet ? operation.path() : Subtree.parent(operation.path()),
+                            path -> EnumSet.noneOf(Permission.class))
+                    .addAll(isSet ? Set.of(Permission.WRITE) : Set.of(Permission.CREATE, Permission.DELETE));
+        }
+        return needed;
+    }
+
+    /** The list, with an entry for the caller if it forbids what the commit needs. */
+    private static Acl allowing(Set<Permission> needed, Acl list, Caller caller) {
+        if (caller.may(needed, list)) {
+            return list;
+        }
+        Set<Permission> permissions = EnumSet.of(Permission.ADMIN);
+        permissions.addAll(needed);
+        List<AclEntry> all = new ArrayList<>(list.entries());
+        all.add(new AclEntry(caller.narrowest(list), permissions));
+        return new Acl(all);
+    }
+}

@@ -1,0 +1,75 @@
+package io.grove.cli.subtree;
+
+import io.grove.client.Acl;
+import io.grove.client.BlockingReader;
+import io.grove.client.CreateOptions;
+import io.grove.client.NodeKind;
+import io.grove.client.Operation;
+import io.grove.client.ScannedZnode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/** Says what the description of a subtree cannot hold. */
+public final class Omissions {
+    private final List<ScannedZnode> znodes;
+    private final List<String> sentences = new ArrayList<>();
+
+    private Omissions(Subtree subtree) {
+        znodes = subtree.znodes().values().stream()
+                .filter(znode -> !Subtree.isOfTheSystem(znode.path()))
+                .toList();
+    }
+
+    /**
+     * One sentence for each kind of omission.
+     *
+     * @param lists the lists of the znodes that still exist
+     * @param depth the number of levels that were read
+     */
+    public static List<String> of(Subtree subtree, Map<String, Acl> lists, int depth, BlockingReader reader)
+            throws InterruptedException {
+        Omissions omissions = new Omissions(subtree);
+        omissions.add("the description lacks ephemerals", ofKind(NodeKind.EPHEMERAL));
+        omissions.add("the description lacks znodes with a time to live, and what is below them", ofKind(NodeKind.TTL));
+        omissions.add("the description has containers as persistent znodes", ofKind(NodeKind.CONTAINER));
+        omissions.add(
+                "the description lacks znodes that were deleted meanwhile",
+                znode -> Subtree.isLasting(znode) && !lists.containsKey(znode.path()));
+        omissions.add(
+                "without ADMIN, the description lacks the hashes of passwords in access control lists",
+                znode -> AccessLists.isHidden(lists.getOrDefault(znode.path(), Acl.open())));
+        omissions.add(
+                "because of --depth, the description lacks the children of znodes",
+                znode -> znode.stat().numChildren() > 0 && level(znode.path()) - level(subtree.top()) == depth);
+        Map<String, Long> counters = Counters.afterNames(omissions.znodes.stream()
+                .filter(Subtree::isLasting)
+                .map(znode -> Operation.create(znode.path(), null, CreateOptions.persistent()))
+                .toList());
+        omissions.add(
+                "the description lacks the next sequence numbers of parents, which continue after their highest child",
+                znode -> Counters.of(znode.stat()) > counters.getOrDefault(znode.path(), Long.MAX_VALUE));
+        omissions.add("the description lacks quotas", Quotas.pathsBelow(reader, subtree.top()));
+        return omissions.sentences;
+    }
+
+    private static Predicate<ScannedZnode> ofKind(NodeKind kind) {
+        return znode -> znode.stat().kind() == kind;
+    }
+
+    private static long level(String path) {
+        return path.equals("/") ? 0 : path.chars().filter(c -> c == '/').count();
+    }
+
+    private void add(String what, Predicate<ScannedZnode> isAffected) {
+        add(what, znodes.stream().filter(isAffected).map(ScannedZnode::path).toList());
+    }
+
+    private void add(String what, List<String> paths) {
+        if (!paths.isEmpty()) {
+            sentences.add(
+                    what + ": " + paths.get(0) + (paths.size() == 1 ? "" : " and " + (paths.size() - 1) + " more"));
+        }
+    }
+}
