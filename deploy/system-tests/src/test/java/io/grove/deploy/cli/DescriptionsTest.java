@@ -103,7 +103,7 @@ class DescriptionsTest {
         owner.ok(
                 "rm", owner.ok("create", "-s", "/lacks/queue/n-", "-o", "value").strip());
         owner.ok("create", "/lacks/brief", "--ttl=60m");
-        owner.ok("create", "/lacks/box", "--mode=container");
+        owner.ok("create", "/lacks/box", "-c");
         owner.ok("quota", "set", "/lacks/box", "--count=9");
 
         Outcome outcome = owner.run("tree", "/lacks", "-o", "json");
