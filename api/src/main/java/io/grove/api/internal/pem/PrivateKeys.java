@@ -10,6 +10,7 @@ import java.security.PublicKey;
 import java.security.Signature;
 import java.security.SignatureException;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.RSAKey;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
@@ -137,6 +138,9 @@ final class PrivateKeys {
 
     /** Whether the one verifies what the other signs. */
     private static boolean isPair(PrivateKey privateKey, PublicKey publicKey) throws GeneralSecurityException {
+        if (publicKey.getAlgorithm().equals("RSASSA-PSS")) {
+            return ((RSAKey) privateKey).getModulus().equals(((RSAKey) publicKey).getModulus());
+        }
         Signature signature = Signature.getInstance(
                 switch (publicKey.getAlgorithm()) {
                     case "RSA", "DSA" -> "SHA256with" + publicKey.getAlgorithm();
@@ -144,10 +148,10 @@ final class PrivateKeys {
                     default -> publicKey.getAlgorithm();
                 });
         byte[] anything = {1};
+        signature.initSign(privateKey);
+        signature.update(anything);
+        byte[] signed = signature.sign(); // Fails for a curve that Java does not have.
         try {
-            signature.initSign(privateKey);
-            signature.update(anything);
-            byte[] signed = signature.sign();
             signature.initVerify(publicKey);
             signature.update(anything);
             return signature.verify(signed);

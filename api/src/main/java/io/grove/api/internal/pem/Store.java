@@ -86,7 +86,8 @@ final class Store {
             throw unreadable(e);
         }
         if (found.isEmpty()) {
-            throw problem("without a private key that has a certificate: is it the trust store?");
+            throw problem("without a private key that Java reads: is it the trust store? Otherwise"
+                    + " 'openssl pkcs12 -nodes' converts it to PEM");
         }
         return found;
     }
@@ -116,8 +117,9 @@ final class Store {
         }
         throw password.file() == null
                 ? password.refusal(content.file(), what())
-                : problem("whose key '" + alias + "' has another password than the store: 'keytool -keypasswd'"
-                        + " makes them equal");
+                : problem("whose key '" + alias + "' the password in " + password.file()
+                        + " does not open: if the key has a"
+                        + " password of its own, 'keytool -keypasswd' changes it to that of the store");
     }
 
     /** Certificates that are not encrypted need no password, which would only verify the file. */

@@ -25,4 +25,11 @@ class SavedTextTest {
         assertThatThrownBy(() -> SavedText.of("grüß".getBytes(StandardCharsets.ISO_8859_1)))
                 .isInstanceOf(CharacterCodingException.class);
     }
+
+    @Test
+    void aLineInLatin1DoesNotChangeTheOthers() {
+        byte[] mixed = "# M\u00fcller\r\ndataDir=/gr\u00c3\u00bcn\n".getBytes(StandardCharsets.ISO_8859_1);
+
+        assertThat(SavedText.orLatin1(mixed)).isEqualTo("# Müller\ndataDir=/grün");
+    }
 }

@@ -6,16 +6,19 @@ import static org.awaitility.Awaitility.await;
 
 import io.grove.client.BlockingGrove;
 import io.grove.client.ClientConfig;
+import io.grove.client.ClientTls;
 import io.grove.client.recipe.LastingClient;
 import io.grove.test.GroveTest;
 import io.grove.test.TestMember;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.ConcurrentModificationException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -29,6 +32,8 @@ import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -73,6 +78,27 @@ class GroveAutoConfigurationTest {
                 .run("--grove.servers=" + member.address(), "--spring.main.banner-mode=off");
         instances.add(instance);
         return instance;
+    }
+
+    @Test
+    void theSettingsNameAKeyStore() {
+        Map<String, String> settings = Map.of(
+                "grove.servers",
+                "a:1",
+                "grove.tls.ca",
+                "ca",
+                "grove.tls.cert",
+                "p12",
+                "grove.tls.key-password-file",
+                "pw");
+        GroveProperties bound = new Binder(new MapConfigurationPropertySource(settings))
+                .bind("grove", GroveProperties.class)
+                .get();
+
+        assertThat(new GroveAutoConfiguration().groveClientConfig(bound).tls())
+                .isEqualTo(ClientTls.trusting(Path.of("ca"))
+                        .showing(Path.of("p12"))
+                        .withKeyPasswordFile(Path.of("pw")));
     }
 
     @AfterEach

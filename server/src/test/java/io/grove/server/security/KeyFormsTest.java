@@ -1,0 +1,112 @@
+package io.grove.server.security;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.grove.server.testing.KeyForms;
+import io.grove.server.testing.TestAuthority;
+import io.netty.pkitesting.X509Bundle;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Stores, encrypted keys and bundles. */
+class KeyFormsTest {
+    private static final String SECRET = "open sesame";
+
+    @TempDir
+    Path folder;
+
+    private TestAuthority authority;
+    private X509Bundle issued;
+    private TlsFiles pem;
+    private Path password;
+    private Path wrong;
+
+    @BeforeEach
+    void write() throws Exception {
+        authority = TestAuthority.of("ca");
+        issued = authority.issue("CN=m1");
+        pem = authority.write(folder, "m1", issued);
+        password =
+                Files.writeString(folder.resolve("password"), "\uFEFF" + SECRET + " \r\n", StandardCharsets.UTF_16LE);
+        wrong = Files.writeString(folder.resolve("wrong"), "barley\n");
+    }
+
+    private Path file(byte[] content) throws Exception {
+        return Files.write(Files.createTempFile(folder, "form", ""), content);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"PKCS12", "JKS"})
+    void readsStoresAndNamesWhatIsWrongWithThem(String type) throws Exception {
+        Path keys = file(KeyForms.keyStore(type, SECRET, Map.of("m1", issued)));
+        Path trust = file(KeyForms.trustStore(type, SECRET, pem.read().trusted().get(0)));
+        Path cut = file(Arrays.copyOf(Files.readAllBytes(keys), 200));
+
+        TlsMaterial read = new TlsFiles(keys, keys, trust, password, password).read();
+
+        assertThat(read.chain()).first().isEqualTo(issued.getCertificate());
+        assertThat(read.trusted()).isEqualTo(pem.read().trusted());
+        assertRefused(new TlsFiles(keys, keys, null), "needs a password: set client.tls.key.password.file");
+        assertRefused(new TlsFiles(keys, keys, null, wrong, null), "the password in " + wrong + " is wrong");
+        assertRefused(new TlsFiles(trust, trust, null, password, null), "is it the trust store?");
+        assertRefused(new TlsFiles(cut, cut, null, password, null), "cut off");
+    }
+
+    @Test
+    void storesNeedNoPasswordWhereJavaNeedsNone() throws Exception {
+        Path keys = file(KeyForms.keyStore("PKCS12", "", Map.of("m1", issued)));
+        Path trust = file(KeyForms.trustStore("JKS", SECRET, issued.getCertificate()));
+
+        assertThat(new TlsFiles(keys, keys, trust).read().trusted()).containsExactly(issued.getCertificate());
+    }
+
+    @Test
+    void aCertificateChoosesAmongSeveralKeys() throws Exception {
+        Path keys = file(KeyForms.keyStore("JKS", SECRET, Map.of("a", authority.issue("CN=a"), "b", issued)));
+
+        assertRefused(new TlsFiles(keys, keys, null, password, null), "has several keys, [a, b]");
+        assertThat(new TlsFiles(pem.certificate(), keys, null, password, null)
+                        .read()
+                        .key())
+                .isEqualTo(pem.read().key());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"PBEWithHmacSHA256AndAES_256", "PBEWithHmacSHA1AndAES_128", "PBEWithSHA1AndDESede"})
+    void readsEncryptedKeys(String method) throws Exception {
+        Path key = file(KeyForms.encrypted(issued, method, SECRET));
+
+        assertThat(new TlsFiles(pem.certificate(), key, pem.trust(), password, null).read())
+                .isEqualTo(pem.read());
+        assertRefused(new TlsFiles(pem.certificate(), key, null), "holds an encrypted key, which needs a password");
+        assertRefused(new TlsFiles(pem.certificate(), key, null, wrong, null), "is wrong");
+    }
+
+    @Test
+    void sortsABundleAndLeavesOutStrangers() throws Exception {
+        String text = issued.getPrivateKeyPEM()
+                + Files.readString(pem.trust())
+                + TestAuthority.of("other").issue("CN=stranger").getCertificatePEM()
+                + issued.getCertificatePathPEM();
+        Path bundle = file(text.getBytes(StandardCharsets.UTF_16LE));
+
+        assertThat(new TlsFiles(bundle, bundle, null).read().chain())
+                .containsExactly(issued.getCertificate(), pem.read().trusted().get(0));
+    }
+
+    private static void assertRefused(TlsFiles files, String message) {
+        assertThatThrownBy(files::read)
+                .isInstanceOf(TlsFilesException.class)
+                .hasMessageContaining(message)
+                .hasMessageNotContainingAny(SECRET, "barley");
+    }
+}
