@@ -64,7 +64,7 @@ final class WatchedProgram {
             names = "--resume",
             paramLabel = "FILE",
             description =
-                    "With --exec: remembers the last handled event in this file, and continues after it at the next start.")
+                    "With --exec: remembers the last handled event in this file; the next start continues after it.")
     private @Nullable Path resume;
 
     boolean isGiven() {
