@@ -41,6 +41,18 @@ record Caller(List<Identity> identities) {
                 .anyMatch(entry -> entry.permissions().contains(Permission.READ) && !isProven(entry.identity()));
     }
 
+    /** The list as the ensemble stores it, with the proven identities instead of {@link Identity#CALLER}. */
+    Acl stored(Acl list) {
+        return new Acl(list.entries().stream()
+                .flatMap(entry -> entry.identity().equals(Identity.CALLER)
+                        ? identities.stream()
+                                .filter(Caller::isProven)
+                                .map(own -> new AclEntry(own, entry.permissions()))
+                        : Stream.of(entry))
+                .distinct()
+                .toList());
+    }
+
     /** Whether a list has entries of others whose hashes the ensemble hides, because the caller lacks ADMIN. */
     boolean missesEntriesOf(Acl list) {
         return list.entries().stream()

@@ -32,11 +32,11 @@ public record Copy(String to, List<Operation> creations, Map<String, Long> count
 
     /** Creates the subtree, and returns the zxid. */
     public long write(Writing writing) throws InterruptedException {
-        return write(writing, List.of());
+        return write(writing, List.of(), () -> {});
     }
 
     /** The same, with deletions that take effect in the last commit, and only if the copy is then whole. */
-    long write(Writing writing, List<Operation> deletions) throws InterruptedException {
+    long write(Writing writing, List<Operation> deletions, Writing.Condition afterSkips) throws InterruptedException {
         BlockingGrove grove = writing.grove();
         Map<String, Operation> missing = new LinkedHashMap<>();
         creations.forEach(creation -> missing.put(creation.path(), creation));
@@ -45,7 +45,7 @@ public record Copy(String to, List<Operation> creations, Map<String, Long> count
         if (finalList(grove, to).isPresent()) {
             TreeCopy begun = TreeCopy.read(grove, to);
             for (ScannedZnode znode : begun.znodes()) {
-                requireSame(znode, begun.list(znode), missing.remove(znode.path()));
+                requireSame(znode, begun, missing.remove(znode.path()));
                 if (!deletions.isEmpty()) {
                     operations.add(
                             Operation.checkMzxid(znode.path(), znode.stat().mzxid()));
@@ -56,15 +56,15 @@ public record Copy(String to, List<Operation> creations, Map<String, Long> count
         }
         operations.addAll(missing.values());
         operations.addAll(deletions);
-        long zxid = writing.run(operations, counters, Optional.of(to));
+        long zxid = writing.run(operations, counters, Optional.of(to), afterSkips);
         InterimLists.set(grove, finalLists);
         return operations.isEmpty() ? grove.sync() : zxid;
     }
 
-    private void requireSame(ScannedZnode znode, Acl list, @Nullable Operation wanted) {
+    private void requireSame(ScannedZnode znode, TreeCopy begun, @Nullable Operation wanted) {
         if (!(wanted instanceof Operation.Create create
                 && Arrays.equals(create.data(), znode.data())
-                && InterimLists.listOf(create).equals(list))) {
+                && begun.caller().stored(InterimLists.listOf(create)).equals(begun.list(znode)))) {
             throw new GroveException(
                     Reason.NODE_EXISTS,
                     to + " is an unfinished copy, and " + znode.path() + " differs from the source; nothing was"

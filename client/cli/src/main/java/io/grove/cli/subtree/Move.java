@@ -51,7 +51,7 @@ public record Move(int moved, long zxid, List<String> losses) {
         Map<String, Acl> opened = new LinkedHashMap<>();
         try {
             allowDeletions(grove, source, opened);
-            long zxid = source.at(to, parents).write(writing, deletions);
+            long zxid = source.at(to, parents).write(writing, deletions, () -> source.requireUnchanged(grove));
             return new Move(deletions.size(), zxid, source.lossesAt(to));
         } catch (GroveException e) {
             InterimLists.set(grove, opened);

@@ -81,10 +81,28 @@ public final class TreeCopy {
         }
         if (got.acl().stat().aversion() != znode.stat().aversion()
                 || got.acl().stat().czxid() != znode.stat().czxid()) {
-            throw new GroveException(
-                    Reason.BAD_VERSION, znode.path() + " has changed meanwhile: try again", Facts.ofPath(znode.path()));
+            throw changed(znode);
         }
         return got.acl().acl();
+    }
+
+    /** Refuses changes of lists and counters since the read, which the conditions of a commit do not notice. */
+    void requireUnchanged(BlockingReader reader) throws InterruptedException {
+        TreeCopy now = read(reader, from.top());
+        for (Map.Entry<String, ScannedZnode> entry : now.from.znodes().entrySet()) {
+            ScannedZnode znode = entry.getValue();
+            ScannedZnode before = from.znodes().get(entry.getKey());
+            if (before == null
+                    || before.stat().cversion() != znode.stat().cversion()
+                    || !list(before).equals(now.list(znode))) {
+                throw changed(znode);
+            }
+        }
+    }
+
+    private static GroveException changed(ScannedZnode znode) {
+        return new GroveException(
+                Reason.BAD_VERSION, znode.path() + " has changed meanwhile: try again", Facts.ofPath(znode.path()));
     }
 
     Collection<ScannedZnode> znodes() {

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Writes a part of the tree, in one commit if possible. Two things need more steps: parents whose lists forbid their
@@ -40,17 +41,25 @@ public record Writing(BlockingGrove grove, Limits limits, Consumer<String> progr
      */
     public record Limits(boolean isInParts, long skipsMax, boolean mayRestart) {}
 
+    /** A condition that no operation can express. */
+    interface Condition {
+        /** Throws {@link GroveException} unless it holds. */
+        void require() throws InterruptedException;
+    }
+
     /** Commits operations, and returns the zxid. Parents continue after the sequence numbers of their new children. */
     public long run(List<Operation> operations) throws InterruptedException {
-        return run(operations, Counters.afterNames(operations), Optional.empty());
+        return run(operations, Counters.afterNames(operations), Optional.empty(), () -> {});
     }
 
     /**
      * The same with given counters.
      *
      * @param top a new znode that has the mark of an interim list until all steps are done
+     * @param afterSkips is required after skips in commits of their own, which may take minutes
      */
-    long run(List<Operation> given, Map<String, Long> wanted, Optional<String> top) throws InterruptedException {
+    long run(List<Operation> given, Map<String, Long> wanted, Optional<String> top, Condition afterSkips)
+            throws InterruptedException {
         Caller caller = new Caller(grove.whoAmI());
         List<Operation> operations = withAncestors(given, caller, top.isPresent());
         Counters counters = Counters.toReach(wanted, operations, grove).within(limits, incomplete);
@@ -70,29 +79,30 @@ public record Writing(BlockingGrove grove, Limits limits, Consumer<String> progr
             }
         }
         InterimLists lists = InterimLists.of(counters.among(operations, 1), caller, marked);
-        return inSteps(lists, counters, top);
+        return inSteps(lists, counters, top, afterSkips);
     }
 
-    private long inSteps(InterimLists lists, Counters counters, Optional<String> top) throws InterruptedException {
-        Commits.rehearse(grove, lists.operations(), limits.isInParts());
+    private long inSteps(InterimLists lists, Counters counters, Optional<String> top, Condition afterSkips)
+            throws InterruptedException {
         List<Operation> operations = lists.operations().stream()
                 .filter(operation -> !isSkip(operation, counters))
                 .toList();
-        Set<String> early = early(operations, counters);
+        Commits.rehearse(grove, operations, limits.isInParts());
+        Set<String> early = early(operations, counters, top);
+        boolean isMove = top.isPresent() && operations.stream().anyMatch(Operation.Delete.class::isInstance);
         List<Operation> first = new ArrayList<>();
         List<Operation> rest = new ArrayList<>();
         for (Operation operation : operations) {
-            if (operation instanceof Operation.Create create && early.contains(create.path())) {
-                first.add(operation);
-                // The rest of a copy may delete the originals.
-                top.ifPresent(path -> rest.add(Operation.check(create.path(), 0)));
-            } else {
-                rest.add(operation);
+            boolean isEarly = operation instanceof Operation.Create && early.contains(operation.path());
+            (isEarly ? first : rest).add(operation);
+            if (isEarly && isMove && (operation.path() + "/").startsWith(top.get() + "/")) {
+                rest.add(Operation.check(operation.path(), 0));
             }
         }
+        long zxid = first.isEmpty() ? 0 : Commits.run(grove, first, true);
         try {
-            long zxid = first.isEmpty() ? 0 : Commits.run(grove, first, true);
             counters.advance(grove, progress);
+            afterSkips.require();
             zxid = rest.isEmpty() ? zxid : Commits.run(grove, rest, limits.isInParts());
             finish(lists, top);
             return zxid;
@@ -106,10 +116,11 @@ public record Writing(BlockingGrove grove, Limits limits, Consumer<String> progr
                 && counters.skips().containsKey(Subtree.parent(operation.path()));
     }
 
-    /** The parents that skip, and their ancestors. One that the ensemble would delete while empty gets a child. */
-    private static Set<String> early(List<Operation> operations, Counters counters) {
+    /** The top, the parents that skip, and their ancestors. One that the ensemble would delete while empty gets a child. */
+    private static Set<String> early(List<Operation> operations, Counters counters, Optional<String> top) {
         Set<String> early = new HashSet<>();
-        for (String parent : counters.skips().keySet()) {
+        for (String parent :
+                Stream.concat(top.stream(), counters.skips().keySet().stream()).toList()) {
             for (String path = parent; !path.isEmpty(); path = Subtree.parent(path)) {
                 early.add(path);
             }

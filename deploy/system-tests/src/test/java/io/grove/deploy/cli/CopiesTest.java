@@ -1,6 +1,7 @@
 package io.grove.deploy.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grove.Grove;
 import io.grove.cli.subtree.Move;
@@ -181,7 +182,7 @@ class CopiesTest {
             ann.ok("acl", "set", from + "/closed", "auth::ra");
             String before = ann.ok("scan", from, "--data").replace(from, to);
 
-            boolean isDone = moves(from, to, steps);
+            boolean isDone = moves(from, to, endingAfter(steps));
             assertThat(stranger.run("get", to + "/closed").exitCode()).isEqualTo(1);
             assertThat(client.blocking().exists(from + "/closed/password")
                             ^ client.blocking().exists(to + "/closed/password"))
@@ -206,18 +207,41 @@ class CopiesTest {
     void anUnfinishedCopyOfSomethingElseIsNotTouched() throws Exception {
         queue("/first/jobs", CreateOptions.persistent(), 1_001, 1);
         ann.ok("create", "/second", "2");
-        assertThat(moves("/first", "/begun", 2)).isFalse();
+        assertThat(moves("/first", "/begun", endingAfter(2))).isFalse();
 
         assertThat(ann.run("mv", "/second", "/begun").err()).contains("NODE_EXISTS", "unfinished copy");
         assertThat(client.blocking().exists("/second")).isTrue();
     }
 
-    /** Moves with a client that makes only this number of writes, and returns whether they were enough. */
-    private static boolean moves(String from, String to, int writes) throws InterruptedException {
+    @Test
+    void numbersThatAreUsedDuringALongMoveAreNotRepeated() throws Exception {
+        queue("/live", CreateOptions.persistent(), 1_001, 0);
+        AtomicInteger writes = new AtomicInteger();
+        Runnable oneJob = () -> {
+            if (writes.incrementAndGet() == 3) {
+                ann.ok("rm", "/live/job-%010d".formatted(next("/live")));
+            }
+        };
+
+        assertThatThrownBy(() -> moves("/live", "/live2", oneJob)).hasMessageContaining("same command continues");
+        ann.ok("mv", "/live", "/live2");
+        assertThat(next("/live2")).isEqualTo(1_002);
+    }
+
+    private static Runnable endingAfter(int writes) {
         AtomicInteger left = new AtomicInteger(writes);
-        InvocationHandler dying = (proxy, method, arguments) -> {
-            if (Set.of("commit", "setAcl").contains(method.getName()) && left.getAndDecrement() <= 0) {
+        return () -> {
+            if (left.getAndDecrement() <= 0) {
                 throw new CancellationException();
+            }
+        };
+    }
+
+    /** Moves with an action before each write, and returns whether the action let the move end. */
+    private static boolean moves(String from, String to, Runnable beforeWrite) throws InterruptedException {
+        InvocationHandler dying = (proxy, method, arguments) -> {
+            if (Set.of("commit", "setAcl").contains(method.getName())) {
+                beforeWrite.run();
             }
             return method.getName().equals("blocking")
                     ? InvocationHandler.invokeDefault(proxy, method)
