@@ -7,7 +7,6 @@ import (
 	"encoding/base64"
 	"log/slog"
 	"net"
-	"os"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -49,21 +48,22 @@ type Config struct {
 }
 
 // TLSFiles returns a function for [Config] that reads files in PEM format: the certificates of the authorities that
-// sign those of members and, unless they are empty, the certificate and the key of the client.
+// sign those of members and, unless they are empty, the certificate and the key of the client. Certificates may also
+// be in DER.
 func TLSFiles(authorities, certificate, key string) func() (*tls.Config, error) {
 	return func() (*tls.Config, error) {
-		pem, err := os.ReadFile(authorities)
+		pem, err := readCertificates(authorities)
 		if err != nil {
-			return nil, failure(ErrTLS, "%v", err)
+			return nil, err
 		}
 		config := &tls.Config{RootCAs: x509.NewCertPool(), MinVersion: tls.VersionTLS12}
 		if !config.RootCAs.AppendCertsFromPEM(pem) {
 			return nil, failure(ErrTLS, "%s has no certificate in PEM format", authorities)
 		}
 		if certificate != "" || key != "" {
-			own, err := tls.LoadX509KeyPair(certificate, key)
+			own, err := readKeyPair(certificate, key)
 			if err != nil {
-				return nil, failure(ErrTLS, "%v", err)
+				return nil, err
 			}
 			config.Certificates = []tls.Certificate{own}
 		}

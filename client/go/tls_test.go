@@ -1,6 +1,8 @@
 package grove_test
 
 import (
+	"encoding/pem"
+	"os"
 	"path/filepath"
 	"testing"
 	"time"
@@ -20,6 +22,20 @@ func TestTLS(t *testing.T) {
 	_, exists, err := client.Exists(ctx, "/")
 	equal(t, must(exists, err)(t), true)
 	check(client.Close())
+
+	authority, _ := pem.Decode(must(os.ReadFile(file("ca.crt")))(t))
+	check(os.WriteFile(file("ca.der"), authority.Bytes, 0o600))
+	wide := []byte{0xff, 0xfe} // As PowerShell saves text.
+	for _, name := range []string{"client.key", "client.crt"} {
+		for _, letter := range must(os.ReadFile(file(name)))(t) {
+			wide = append(wide, letter, 0)
+		}
+	}
+	check(os.WriteFile(file("both.pem"), wide, 0o600))
+	config.TLS = grove.TLSFiles(file("ca.der"), file("both.pem"), file("both.pem"))
+	check(must(grove.Open(ctx, config))(t).Close())
+	_, err = grove.TLSFiles(file("ca.der"), file("both.pem"), file("ca.der"))()
+	fails(t, err, grove.ErrTLS)
 
 	config.TLS = grove.TLSFiles(file("none"), "", "")
 	_, err = grove.Open(ctx, config)

@@ -1,5 +1,7 @@
 from __future__ import annotations
 
+import ssl
+
 import pytest
 
 import grove
@@ -13,3 +15,11 @@ async def test_connects_only_to_members_that_it_trusts() -> None:
             assert await client.exists("/")
         with pytest.raises(grove.TlsError):
             await secure.client(tls=grove.Tls(certificate, certificate, key)).open()
+
+        der, both = secure.folder / "ca.der", secure.folder / "both.pem"
+        der.write_bytes(ssl.PEM_cert_to_DER_cert(ca.read_text()))
+        both.write_text(key.read_text() + certificate.read_text(), encoding="utf-16", newline="\r\n")
+        async with secure.client(tls=grove.Tls(der, both, both)) as client:
+            assert await client.exists("/")
+        with pytest.raises(grove.TlsError, match="openssl pkey"):
+            grove.Tls(der, both, der)

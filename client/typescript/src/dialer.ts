@@ -1,12 +1,13 @@
-import { readFileSync, type PathLike } from "node:fs";
+import type { PathLike } from "node:fs";
 import { connect, isIP, type Socket } from "node:net";
 import { connect as connectSecurely, createSecureContext, type SecureContext } from "node:tls";
 
 import type { Address } from "./address.js";
 import { TlsError } from "./errors.js";
 import { refused } from "./model.js";
+import { readCertificates, readKey } from "./pem.js";
 
-/** Secures the connections, with files in PEM format, which are read again for each connection. */
+/** Secures the connections, with files in PEM (certificates also in DER), which are read again for each connection. */
 export interface TlsOptions {
   /** The certificates of the authorities that sign those of members. */
   readonly ca: PathLike;
@@ -51,8 +52,12 @@ export class Dialer {
   }
 
   #read(): SecureContext {
-    const [ca, cert, key] = this.#files.map((name) => (name === undefined ? undefined : readFileSync(name)));
-    return createSecureContext({ ca, cert, key });
+    const [ca, cert, key] = this.#files;
+    return createSecureContext({
+      ca: ca === undefined ? undefined : readCertificates(ca),
+      cert: cert === undefined ? undefined : readCertificates(cert),
+      key: key === undefined ? undefined : readKey(key),
+    });
   }
 }
 

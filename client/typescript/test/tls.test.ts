@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
-import { generateKeyPairSync } from "node:crypto";
-import { writeFileSync } from "node:fs";
+import { generateKeyPairSync, X509Certificate } from "node:crypto";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
@@ -23,4 +23,12 @@ void test("connects only to members that it trusts", async () => {
   const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
   writeFileSync(file("other.key"), privateKey.export({ type: "pkcs8", format: "pem" }));
   await refuses({ ...tls, key: file("other.key") }, /the key is not the certificate's/);
+
+  writeFileSync(file("ca.der"), new X509Certificate(readFileSync(tls.ca)).raw);
+  const both = "\uFEFF" + readFileSync(tls.key, "utf8") + readFileSync(tls.certificate, "utf8");
+  writeFileSync(file("both.pem"), both, "utf16le");
+  const saved = { ca: file("ca.der"), certificate: file("both.pem"), key: file("both.pem") };
+  await using other = await Client.connect(secure.servers, { tls: saved, sessionTimeoutMs: SESSION_TIMEOUT_MS });
+  assert.ok(await other.exists("/"));
+  await refuses({ ...saved, key: saved.ca }, /ca.der has no unencrypted private key.*openssl pkey/);
 });

@@ -12,7 +12,7 @@ from types import TracebackType
 
 import grpc
 
-from grove import errors
+from grove import _pem, errors
 from grove._calls import Calls
 from grove._members import Members, is_address
 from grove._session import Session
@@ -23,7 +23,7 @@ from grove.recipes import Election, Group, Lock
 
 @dataclass(frozen=True, slots=True)
 class Tls:
-    """Secures the connections, with files in PEM format, which are read again for each connection.
+    """Secures the connections, with files in PEM (certificates also in DER), which are read again for each connection.
 
     `ca` has the certificates of the authorities that sign those of members. `certificate` and `key` are the client's
     own, if the ensemble asks for one.
@@ -34,15 +34,16 @@ class Tls:
     key: str | Path | None = None
 
     def __post_init__(self) -> None:
-        """Refuse a certificate without a key, and a missing file."""
+        """Refuse a certificate without a key, and a file that is missing or in another form."""
         if (self.certificate is None) != (self.key is None):
             raise ValueError("a client's certificate and its key are given together or not at all")
         self.credentials()
 
     def credentials(self) -> grpc.ChannelCredentials:
         """Read the files."""
-        own = [Path(file).read_bytes() if file else None for file in (self.key, self.certificate)]
-        return grpc.ssl_channel_credentials(Path(self.ca).read_bytes(), *own)
+        key = _pem.key(self.key) if self.key else None
+        chain = _pem.certificates(self.certificate) if self.certificate else None
+        return grpc.ssl_channel_credentials(_pem.certificates(self.ca), key, chain)
 
 
 class Client(Calls):
@@ -138,7 +139,8 @@ class Client(Calls):
 
     def _dial(self, member: str) -> Stream:
         if self._tls:
-            with contextlib.suppress(OSError):  # A file that is being renewed: the last ones still apply.
+            # A file that is being renewed: the last ones still apply.
+            with contextlib.suppress(OSError, errors.TlsError):
                 self._credentials = self._tls.credentials()
         return Stream(member, self._credentials, self._metadata)
 

@@ -1,0 +1,40 @@
+"""Files with certificates and keys, in the forms in which people save them."""
+
+from __future__ import annotations
+
+import re
+import ssl
+from pathlib import Path
+
+from grove.errors import TlsError
+
+# A sequence with a long length whose first part is a sequence, too.
+_DER_CERTIFICATE = re.compile(rb"\x30(\x81.|\x82..)\x30", re.DOTALL)
+_PLAIN_KEY = re.compile(rb"-BEGIN (RSA |EC )?PRIVATE KEY-+\s+(?!\s|Proc-Type)")
+_STORES = "a key store with 'openssl pkcs12 -nodes', after 'keytool -importkeystore' for JKS"
+
+
+def certificates(file: str | Path) -> bytes:
+    """Read certificates from PEM or DER, and return them in PEM."""
+    content = Path(file).read_bytes()
+    text = _ascii(content)
+    if b"CERTIFICATE-----" in text:
+        return text
+    if _DER_CERTIFICATE.match(content):
+        return ssl.DER_cert_to_PEM_cert(content).encode()
+    advice = f"convert PKCS #7 with 'openssl pkcs7 -print_certs', and {_STORES}"
+    raise TlsError(f"{file} has no certificate in PEM or DER: {advice}", "TLS_FAILED")
+
+
+def key(file: str | Path) -> bytes:
+    """Read a private key in PEM."""
+    text = _ascii(Path(file).read_bytes())
+    if _PLAIN_KEY.search(text):
+        return text
+    advice = f"convert DER or an encrypted key with 'openssl pkey', and {_STORES}"
+    raise TlsError(f"{file} has no unencrypted private key in PEM: {advice}", "TLS_FAILED")
+
+
+def _ascii(content: bytes) -> bytes:
+    """Drop byte order marks and the zeros of UTF-16: PEM itself is ASCII."""
+    return re.sub(rb"[\x00\x80-\xff]", b"", content)

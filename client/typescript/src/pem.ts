@@ -1,0 +1,32 @@
+import { X509Certificate } from "node:crypto";
+import { readFileSync, type PathLike } from "node:fs";
+
+const PLAIN_KEY = /-BEGIN (RSA |EC )?PRIVATE KEY-+\s+(?!\s|Proc-Type)/;
+const STORES = "a key store with 'openssl pkcs12 -nodes', after 'keytool -importkeystore' for JKS";
+
+/** Reads certificates from PEM or DER, and returns them in PEM. @internal */
+export function readCertificates(file: PathLike): string {
+  const content = readFileSync(file);
+  const text = ascii(content);
+  try {
+    return text.includes("CERTIFICATE-----") ? text : new X509Certificate(content).toString();
+  } catch (cause) {
+    const advice = `convert PKCS #7 with 'openssl pkcs7 -print_certs', and ${STORES}`;
+    throw new Error(`${String(file)} has no certificate in PEM or DER: ${advice}`, { cause });
+  }
+}
+
+/** Reads a private key in PEM. @internal */
+export function readKey(file: PathLike): string {
+  const text = ascii(readFileSync(file));
+  if (!PLAIN_KEY.test(text)) {
+    const advice = `convert DER or an encrypted key with 'openssl pkey', and ${STORES}`;
+    throw new Error(`${String(file)} has no unencrypted private key in PEM: ${advice}`);
+  }
+  return text;
+}
+
+/** Drops byte order marks and the zeros of UTF-16: PEM itself is ASCII. */
+function ascii(content: Buffer): string {
+  return Buffer.from(content.filter((byte) => byte > 0 && byte < 0x80)).toString();
+}
