@@ -20,7 +20,8 @@ import picocli.CommandLine.Option;
             "Brings znodes into the state that a file describes, in YAML or JSON, and prints what it changes:"
                     + " + created, ~ set, - deleted. 'grove tree PATH --output yaml' prints such a file.",
             "All changes take effect in one step. They are refused when another client changes the same znodes"
-                    + " meanwhile. Access control lists that the file names may be set in steps of their own; all others stay as they are."
+                    + " meanwhile. Access control lists that the file names may be set in steps of their own; all"
+                    + " others stay as they are."
         })
 final class ApplyCommand extends ClientCommand {
     @Option(
@@ -42,8 +43,8 @@ final class ApplyCommand extends ClientCommand {
     @Option(
             names = "--acl",
             paramLabel = "ACL",
-            description =
-                    "Access control list of created znodes for which the file has none. Default: everyone may do everything",
+            description = "Access control list of created znodes for which the file has none. Default: everyone"
+                    + " may do everything",
             converter = Texts.AclText.class)
     private @Nullable Acl acl;
 

@@ -11,6 +11,7 @@ import io.grove.server.time.SystemTicker;
 import io.grove.snapshot.SnapshotSummary;
 import io.grove.snapshot.SnapshotWriter;
 import java.io.BufferedOutputStream;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -63,7 +64,8 @@ public final class ImportCommand implements Callable<Integer> {
                 "ZooKeeper's dataDir, or the zoo.cfg that names it; or of servers that run, HOST:PORT,..."
                         + " where they listen for each other: the first port of each server.N of their"
                         + " configuration, 2888 by convention.",
-                "Or a file with the output of 'grove export', which may be compressed with gzip; - reads the standard input."
+                "Or a file with the output of 'grove export', which may be compressed with gzip; - reads the"
+                        + " standard input."
             })
     private String from = "";
 
@@ -114,7 +116,10 @@ public final class ImportCommand implements Callable<Integer> {
 
     private MachineState ofExport(List<String> remarks) throws IOException {
         refuseOptionsOfFolders();
-        try (InputStream in = from.equals("-") ? System.in : Files.newInputStream(UserPath.of(from))) {
+        // The streams of Files cannot say how much a pipe holds, which buffers ask.
+        try (InputStream in = from.equals("-")
+                ? System.in
+                : new FileInputStream(UserPath.of(from).toFile())) {
             return ExportFile.read(in, remarks::add);
         } catch (IllegalArgumentException e) {
             throw new IOException(from + ": " + e.getMessage(), e);

@@ -46,7 +46,7 @@ public final class Documents {
         }
     }
 
-    /** Reads what a program has written, one document at a time; throws {@link DocumentException} if it is malformed. */
+    /** Reads the output of a program, one document at a time; throws {@link DocumentException} if it is malformed. */
     public static void read(BufferedReader text, Consumer<Node> consumer) throws IOException {
         text.mark(1);
         boolean isJson = text.read() == '{';

@@ -70,10 +70,11 @@ public final class AccessLists {
 
     /** Whether a list lacks hashes of passwords. The ensemble shows them to administrators of a znode only. */
     static boolean isHidden(Acl list) {
-        return list.entries().stream()
-                .map(AclEntry::identity)
-                .anyMatch(identity ->
-                        identity.scheme().equals(DIGEST) && identity.id().endsWith(HIDDEN_HASH));
+        return list.entries().stream().anyMatch(AccessLists::isHidden);
+    }
+
+    static boolean isHidden(AclEntry entry) {
+        return entry.identity().scheme().equals(DIGEST) && entry.identity().id().endsWith(HIDDEN_HASH);
     }
 
     /** Whether two lists have the same entries in any order, as far as both show them. */

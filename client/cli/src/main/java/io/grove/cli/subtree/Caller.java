@@ -56,23 +56,19 @@ record Caller(List<Identity> identities) {
     /** Whether a list has entries of others whose hashes the ensemble hides, because the caller lacks ADMIN. */
     boolean missesEntriesOf(Acl list) {
         return list.entries().stream()
-                .anyMatch(entry -> isHidden(entry) && own(entry, list).isEmpty());
+                .anyMatch(
+                        entry -> AccessLists.isHidden(entry) && own(entry, list).isEmpty());
     }
 
     /** The list with the caller in each hidden entry. A caller without a proven identity leaves them out. */
     Acl withoutHidden(Acl list) {
         return new Acl(list.entries().stream()
-                .flatMap(entry -> isHidden(entry)
+                .flatMap(entry -> AccessLists.isHidden(entry)
                         ? own(entry, list).or(this::proven).stream()
                                 .map(identity -> new AclEntry(identity, entry.permissions()))
                         : Stream.of(entry))
                 .distinct()
                 .toList());
-    }
-
-    private static boolean isHidden(AclEntry entry) {
-        return entry.identity().scheme().equals("digest")
-                && entry.identity().id().endsWith(":x");
     }
 
     /** The caller's identity with the user of a hidden entry. If such an entry gives ADMIN, its password differs. */

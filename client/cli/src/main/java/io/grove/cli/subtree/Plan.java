@@ -37,6 +37,7 @@ public final class Plan {
     private final BlockingReader reader;
     private final Map<String, Content> wanted;
     private final @Nullable Acl defaultList;
+    private final Caller caller;
 
     /** Ancestors come before their descendants. */
     private final Map<String, ScannedZnode> present = new LinkedHashMap<>();
@@ -48,10 +49,12 @@ public final class Plan {
     private final List<Operation> operations = new ArrayList<>();
     private final ListChanges listChanges = new ListChanges();
 
-    private Plan(BlockingReader reader, Map<String, Content> wanted, @Nullable Acl defaultList) {
+    private Plan(BlockingReader reader, Map<String, Content> wanted, @Nullable Acl defaultList)
+            throws InterruptedException {
         this.reader = reader;
         this.wanted = wanted;
         this.defaultList = defaultList;
+        this.caller = new Caller(reader.whoAmI());
     }
 
     /**
@@ -128,7 +131,6 @@ public final class Plan {
                 .filter(znode -> wanted.getOrDefault(znode.path(), Content.ANY).list() != null)
                 .toList();
         Map<String, Acl> lists = AccessLists.read(reader, listed, ReadOptions.linearizable());
-        List<Identity> identities = listed.isEmpty() ? List.of() : reader.whoAmI();
         for (Map.Entry<String, Content> entry : wanted.entrySet()) {
             String path = entry.getKey();
             Content content = entry.getValue();
@@ -142,13 +144,14 @@ public final class Plan {
                 operations.add(Operation.set(path, content.data(), new SetOptions(version(znode), mzxid(znode))));
             }
             if (content.list() != null) {
-                reachList(znode, lists.get(path), resolved(content.list(), identities));
+                reachList(znode, lists.get(path), resolved(content.list()));
             }
         }
     }
 
     private void create(String path, Content content) throws InterruptedException {
-        Acl own = content.list();
+        Acl given = content.list();
+        Acl own = given == null || caller.missesEntriesOf(given) ? given : caller.withoutHidden(given);
         String parent = Subtree.parent(path);
         // Ancestors that are created along with a znode would get its list.
         if (own != null && !provided.contains(parent) && !present.containsKey(parent) && isMissing(parent)) {
@@ -192,8 +195,9 @@ public final class Plan {
     }
 
     /** The list as the ensemble would store it: with the proven identities of the caller in the place of auth. */
-    private static Acl resolved(Acl list, List<Identity> identities) {
-        List<Identity> proven = identities.stream().filter(Caller::isProven).toList();
+    private Acl resolved(Acl list) {
+        List<Identity> proven =
+                caller.identities().stream().filter(Caller::isProven).toList();
         return new Acl(list.entries().stream()
                 .flatMap(entry -> entry.identity().scheme().equals(Identity.CALLER.scheme()) && !proven.isEmpty()
                         ? proven.stream().map(identity -> new AclEntry(identity, entry.permissions()))

@@ -6,17 +6,10 @@ import io.grove.client.CreateMode;
 import io.grove.client.CreateOptions;
 import io.grove.client.CreateParents;
 import io.grove.client.GroveException;
-import io.grove.client.GroveException.Facts;
-import io.grove.client.GroveException.Reason;
 import io.grove.client.IfExists;
 import io.grove.client.NodeKind;
 import io.grove.client.Operation;
-import io.grove.client.Page;
-import io.grove.client.QuotaUsage;
-import io.grove.client.QuotasOptions;
-import io.grove.client.Read;
 import io.grove.client.ReadOptions;
-import io.grove.client.ReadResult;
 import io.grove.client.ScannedZnode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,11 +24,9 @@ import java.util.function.Predicate;
 
 /** A subtree with its access control lists, as the source of a copy: the copy of a secret is as secret. */
 public final class TreeCopy {
-    private static final int READS_AT_ONCE = 100;
-
     private final Subtree from;
     private final Caller caller;
-    private final List<String> quotas = new ArrayList<>();
+    private final List<String> quotas;
 
     /** By path, as the ensemble shows them. */
     private final Map<String, Acl> lists = new LinkedHashMap<>();
@@ -49,41 +40,19 @@ public final class TreeCopy {
         this.from = from;
         from.gaps().refuse(reader, "nothing was changed");
         caller = new Caller(reader.whoAmI());
-        List<ScannedZnode> znodes = List.copyOf(znodes());
-        for (int begin = 0; begin < znodes.size(); begin += READS_AT_ONCE) {
-            List<ScannedZnode> some = znodes.subList(begin, Math.min(znodes.size(), begin + READS_AT_ONCE));
-            List<ReadResult> results = reader.batchRead(
-                            some.stream().map(znode -> Read.acl(znode.path())).toList(), ReadOptions.linearizable())
-                    .results();
-            for (int i = 0; i < some.size(); i++) {
-                lists.put(some.get(i).path(), listIn(results.get(i), some.get(i)));
+        Map<String, Acl> found = AccessLists.read(reader, znodes(), ReadOptions.linearizable());
+        for (ScannedZnode znode : znodes()) {
+            Acl list = found.get(znode.path());
+            if (list == null) {
+                throw AccessLists.changed(znode.path());
             }
+            lists.put(znode.path(), list);
         }
-        QuotasOptions options = new QuotasOptions(from.top(), 0, "", ReadOptions.session());
-        Page<QuotaUsage> page;
-        do {
-            page = reader.quotas(options);
-            page.items().forEach(usage -> quotas.add(usage.path()));
-            options = options.after(page.nextPageToken());
-        } while (page.hasNextPage());
+        quotas = Quotas.pathsBelow(reader, from.top());
     }
 
     static TreeCopy read(BlockingReader reader, String top) throws InterruptedException {
         return new TreeCopy(Subtree.read(reader, top, ReadOptions.linearizable()), reader);
-    }
-
-    private static Acl listIn(ReadResult result, ScannedZnode znode) {
-        if (result instanceof ReadResult.Failed failed) {
-            throw failed.why();
-        }
-        if (!(result instanceof ReadResult.GotAcl got)) {
-            throw new IllegalStateException("the answer to a read of a list is " + result);
-        }
-        if (got.acl().stat().aversion() != znode.stat().aversion()
-                || got.acl().stat().czxid() != znode.stat().czxid()) {
-            throw changed(znode);
-        }
-        return got.acl().acl();
     }
 
     /** Refuses changes of lists and counters since the read, which the conditions of a commit do not notice. */
@@ -95,14 +64,9 @@ public final class TreeCopy {
             if (before == null
                     || before.stat().cversion() != znode.stat().cversion()
                     || !list(before).equals(now.list(znode))) {
-                throw changed(znode);
+                throw AccessLists.changed(znode.path());
             }
         }
-    }
-
-    private static GroveException changed(ScannedZnode znode) {
-        return new GroveException(
-                Reason.BAD_VERSION, znode.path() + " has changed meanwhile: try again", Facts.ofPath(znode.path()));
     }
 
     Collection<ScannedZnode> znodes() {

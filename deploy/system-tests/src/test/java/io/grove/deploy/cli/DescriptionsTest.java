@@ -51,6 +51,7 @@ class DescriptionsTest {
     void listsTravelWithTheDescription() throws Exception {
         owner.ok("create", "-p", "/lists/fixed/child", "1");
         owner.ok("create", "/lists/secret", "2", "--acl=auth::rwcda");
+        owner.ok("create", "/lists/sealed", "3", "--acl=auth::r");
         owner.ok("acl", "set", "/lists/fixed", "world:anyone:r");
 
         for (String format : List.of("yaml", "json")) {

@@ -87,7 +87,8 @@ class FormatsIT {
                 grove quota set /limited --count=9
                 grove backup first
                 grove export first | tee lines | gzip | grove import - second
-                grove export second | cmp - lines
+                grove import <(grove export second) third
+                grove export third | cmp - lines
                 cat lines
                 """);
 
