@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Moves a znode and all its descendants to another path, which must not exist, in one step: others see it at"
                     + " one of the two paths. Refused when another client changes it meanwhile.",
-            "Access control lists and sequence numbers are kept; a parent that has to skip many numbers appears earlier.",
+            "Access control lists and sequence numbers are kept; a parent that skips many numbers appears earlier.",
             "Versions, zxids and times to live restart. Quotas and watches stay with the old path. After an"
                     + " interruption, the same command continues."
         })

@@ -50,7 +50,7 @@ public final class Description {
     private static final int ADDED_BYTES_MAX = 64 << 20;
 
     private static final Pattern FORBIDDEN =
-            Pattern.compile("(^|/)(\\.{0,2})(/|\\z)|[\\x00-\\x1f\\x7f-\\x9f\\ud800-\\uf8ff\\ufff0-\\uffff]");
+            Pattern.compile("(^|/)(\\.{0,2})(/|\\z)|[\\x00-\\x1f\\x7f-\\x9f\\ud800-\\uf8ff\\ufff0-\\x{10ffff}]");
 
     private final Set<String> tops = new LinkedHashSet<>();
     private final Map<String, Content> znodes = new LinkedHashMap<>();
@@ -258,7 +258,7 @@ public final class Description {
         return new Acl(entries);
     }
 
-    private static boolean isForbidden(String name) {
+    static boolean isForbidden(String name) {
         return FORBIDDEN.matcher(name).find();
     }
 

@@ -153,7 +153,7 @@ public final class FolderRead {
                 losses.add(
                         "files of Git, editors and file systems are left out without --all",
                         List.of(shown.resolve(name).toString()));
-            } else if (Subtree.isName(name.toString())) {
+            } else if (!Description.isForbidden(name.toString())) {
                 add(file, shown.resolve(name), Subtree.join(to, "/" + name), afterFile);
             } else {
                 throw new IOException("no znode can have the name of " + shown.resolve(name) + ": it is not UTF-8, or"

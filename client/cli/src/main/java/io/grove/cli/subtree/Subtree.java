@@ -46,11 +46,6 @@ public record Subtree(String top, Map<String, ScannedZnode> znodes, Gaps gaps) {
         return end.isEmpty() ? top : top.equals("/") ? end : top + end;
     }
 
-    /** Whether a znode can have the name of this file. */
-    static boolean isName(String name) {
-        return name.chars().noneMatch(c -> Character.isISOControl(c) || (c >= 0xd800 && c <= 0xf8ff) || c >= 0xfff0);
-    }
-
     /** The path of its parent; that of the root is empty. */
     static String parent(String path) {
         int slash = path.lastIndexOf('/');

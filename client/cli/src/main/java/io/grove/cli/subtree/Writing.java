@@ -116,7 +116,7 @@ public record Writing(BlockingGrove grove, Limits limits, Consumer<String> progr
                 && counters.skips().containsKey(Subtree.parent(operation.path()));
     }
 
-    /** The top, the parents that skip, and their ancestors. One that the ensemble would delete while empty gets a child. */
+    /** The top, the parents that skip, and their ancestors. One that would expire while empty gets a child. */
     private static Set<String> early(List<Operation> operations, Counters counters, Optional<String> top) {
         Set<String> early = new HashSet<>();
         for (String parent :

@@ -124,12 +124,14 @@ class FolderReadTest {
     @Test
     void missingContentAndImpossibleNamesAreRefused() throws Exception {
         write("one/line\nbreak", "");
+        write("emoji/\uD83D\uDE00", "");
         write("two/a", "");
         link("two/b", "gone");
 
         assertThatIOException()
                 .isThrownBy(() -> FolderRead.of(folder.resolve("one"), "/t", USUAL))
                 .withMessageContainingAll("no znode can have the name", "break");
+        assertThatIOException().isThrownBy(() -> FolderRead.of(folder.resolve("emoji"), "/t", USUAL));
         assertThatIOException()
                 .isThrownBy(() -> FolderRead.of(folder.resolve("two"), "/t", USUAL))
                 .withMessageContaining("b is a link to gone");
