@@ -59,12 +59,15 @@ class CertificateWatchTest {
     }
 
     private static String objection(TlsFiles files) throws Exception {
-        return AS_MEMBER.objection(files.read(), Instant.now()).orElse("");
+        return AS_MEMBER
+                .objection(files.read(), Instant.ofEpochMilli(new SystemTicker().wallMillis()))
+                .orElse("");
     }
 
     @Test
     void namesWhatOtherMembersWouldRefuse() throws Exception {
-        Instant yesterday = Instant.now().minus(Duration.ofDays(1));
+        Instant yesterday =
+                Instant.ofEpochMilli(new SystemTicker().wallMillis()).minus(Duration.ofDays(1));
 
         assertThat(objection(write(named("a")))).isEmpty();
         assertThat(objection(write(named("a").addExtendedKeyUsageServerAuth()))).contains("without clientAuth");
