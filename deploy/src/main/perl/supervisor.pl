@@ -135,6 +135,7 @@ sub read_requests {
     undef $from_vm if defined $length && $length == 0;
     while ((my $end = index $unread, "\n") >= 0) {
         my ($verb, @words) = split ' ', substr $unread, 0, $end + 1, '';
+        tell_vm('answer', 0) if $verb eq 'ping';
         tell_vm('answer', find_program(decoded(@words))) if $verb eq 'find';
         tell_vm('answer', start_program(@words)) if $verb eq 'start';
         send_signal(@words) if $verb eq 'send';
@@ -202,6 +203,8 @@ sub reap {
         my $is_program = $program && $pid == $program;
         if (WIFSTOPPED($status)) {
             $is_program_stopped = 1 if $is_program;
+            # Without the VM the session would expire, and nothing would end the job.
+            kill 'CONT', $vm if $pid == $vm;
             next;
         }
         my $signal = $status & 127;

@@ -54,6 +54,9 @@ final class ElectCommand extends HoldingCommand {
             if (elected.isEmpty()) {
                 return OptionalInt.of(notHeld(signals, "another candidate leads"));
             }
+            if (missesTurn(client)) {
+                return OptionalInt.empty();
+            }
             hasLed = true;
             try (Leadership leadership = elected.get()) {
                 output().remark("elected");

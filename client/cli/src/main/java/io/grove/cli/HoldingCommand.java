@@ -174,6 +174,22 @@ abstract class HoldingCommand extends ConnectedCommand {
         return TAKEN;
     }
 
+    /**
+     * A command that is stopped for as long as its session lasts gives up its turn, or it would block all others. This
+     * closes the client then, and returns true when the command is continued.
+     */
+    final boolean missesTurn(GroveClient client) {
+        CompletableFuture<?> runs = Supervisor.commandRuns();
+        boolean isMissed = runs.thenApply(answer -> false)
+                .completeOnTimeout(true, sessionTimeout.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+        if (isMissed) {
+            client.close();
+            runs.join();
+        }
+        return isMissed;
+    }
+
     /** Runs the program until all its processes have ended: its exit code, or empty when what it relies on was lost. */
     final OptionalInt run(GroveClient client, Holding holding, SignalRelay signals) throws InterruptedException {
         if (signals.stopped().isDone()) {

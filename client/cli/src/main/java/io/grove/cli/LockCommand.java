@@ -99,6 +99,9 @@ final class LockCommand extends HoldingCommand {
             if (held.isEmpty()) {
                 return OptionalInt.of(notHeld(signals, "the lock is held by another client"));
             }
+            if (missesTurn(client)) {
+                return OptionalInt.empty();
+            }
             try (Held lock = held.get()) {
                 OptionalInt code = run(client, new Holding(lock.fencingToken(), lock.ended()), signals);
                 if (code.isEmpty()) {

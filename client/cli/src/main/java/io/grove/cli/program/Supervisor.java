@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * of the command's arguments, whose bytes this VM may have lost.
  *
  * <pre>
+ * ping                                  answer 0
  * find WORD                             answer 0|126|127
  * start -|WORD COUNT WORD...            answer PID|0       the input, COUNT variables, the program and its arguments
  *                                       ended CODE
@@ -47,7 +48,7 @@ public final class Supervisor implements Parent {
     private static final int NOT_FOUND = 127;
 
     /** Set once, at the start: a process has one parent. */
-    private static final CompletableFuture<Parent> CONNECTED = new CompletableFuture<>();
+    private static final CompletableFuture<Supervisor> CONNECTED = new CompletableFuture<>();
 
     private final List<String> arguments;
     private final OutputStream requests;
@@ -88,6 +89,13 @@ public final class Supervisor implements Parent {
     public static ProcessHandle commandProcess() {
         ProcessHandle vm = ProcessHandle.current();
         return CONNECTED.isDone() ? vm.parent().orElse(vm) : vm;
+    }
+
+    /** Completes when the process of this command runs. SIGSTOP stops that process, but not this VM. */
+    public static CompletableFuture<?> commandRuns() {
+        return CONNECTED.isDone()
+                ? CONNECTED.thenApplyAsync(supervisor -> supervisor.ask("ping", answer -> {}))
+                : CompletableFuture.completedFuture(null);
     }
 
     /** Runs the shutdown hooks, as a VM does at a signal. They may wait for reports, so another thread does it. */

@@ -252,19 +252,33 @@ class InvisibleWrapperIT {
     }
 
     @Test
-    void aStoppedCommandThatWaitsDoesNotBlockOthers() throws Exception {
+    void aJobNeverRunsBesideAStoppedVm() throws Exception {
         String script = """
-                set -m; places() { "$GROVE" ls /l -o value | grep -c .; }
-                "$GROVE" lock /l -- perl listener & holder=$!
+                "$GROVE" lock /m -- perl listener & holder=$!
                 until [ -s seen ]; do sleep 0.05; done
-                "$GROVE" lock /l --session-timeout 2s -- echo stopped & waiter=$!
-                until [ "$(places)" = 2 ]; do :; done
-                kill -TSTP $waiter; until grep -q '^State:.T' /proc/$waiter/status; do sleep 0.05; done
-                kill $holder; "$GROVE" lock /l -- echo other
+                kill -STOP $(grep -hs "^[0-9]* (java) . $holder " /proc/[0-9]*/stat | cut -d ' ' -f 1) && echo stopped
+                kill $holder; wait $holder; echo $?
+                """;
+
+        assertThat(printedBy(script)).isEqualTo("stopped\n9\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lock TSTP", "lock STOP", "elect STOP"})
+    void aStoppedCommandThatWaitsDoesNotBlockOthers(String commandAndSignal) throws Exception {
+        String script = """
+                set -m; places() { "$GROVE" ls /l$1$2 -o value | grep -c .; }
+                "$GROVE" $1 /l$1$2 -- perl listener & holder=$!
+                until [ -s seen ]; do sleep 0.05; done
+                "$GROVE" $1 /l$1$2 --session-timeout 4s -- echo continued & waiter=$!
+                until [ "$(places $1 $2)" = 2 ]; do :; done
+                kill -$2 $waiter; until grep -q '^State:.T' /proc/$waiter/status; do sleep 0.05; done
+                kill $holder; "$GROVE" $1 /l$1$2 -- echo other
                 kill -CONT $waiter; wait -f $waiter
                 """;
 
-        assertThat(printedBy(script).lines()).contains("other");
+        assertThat(printedBy("set -- " + commandAndSignal + "\n" + script).lines())
+                .containsSubsequence("other", "continued");
     }
 
     @Test
