@@ -41,7 +41,7 @@ final class Wrappers {
         // The PATH of the user's environment may lack the wrapper.
         String name = wrapper.get(0);
         String file = Executables.find(name).map(Path::toString).orElse(name);
-        return Stream.of(List.of(file), wrapper.subList(1, wrapper.size()), words)
+        return Stream.of(List.of(file), wrapper.subList(1, wrapper.size()), List.of("--"), words)
                 .flatMap(List::stream)
                 .toList();
     }

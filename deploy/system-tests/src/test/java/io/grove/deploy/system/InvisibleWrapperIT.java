@@ -231,6 +231,12 @@ class InvisibleWrapperIT {
     }
 
     @Test
+    void theNameOfAProgramMayLookLikeAnOption() throws Exception {
+        assertThat(printedBy("echo 'echo runs' >./-x; chmod +x ./-x; PATH=$PWD:$PATH \"$GROVE\" lock /n -- -x"))
+                .isEqualTo("runs\n");
+    }
+
+    @Test
     void ctrlZStopsTheCommandWithItsProgram() throws Exception {
         Files.writeString(folder.resolve("job"), "echo $PPID >seen; read -r line; echo \"$line\" >>seen; exit 5\n");
         Process terminal = bash("exec script -qec 'bash --norc -i +o history' /dev/null");
