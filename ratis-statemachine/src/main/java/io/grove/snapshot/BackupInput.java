@@ -44,13 +44,21 @@ public final class BackupInput {
      * @throws FormatException here or from the stream, for damaged gzip and for other compressions and archives
      */
     public static InputStream open(Path file) throws IOException {
-        InputStream raw = isStandardInput(file) ? System.in : Files.newInputStream(file);
+        InputStream raw = isStandardInput(file) ? standardInput() : Files.newInputStream(file);
         try {
             return unpacked(raw);
         } catch (IOException e) {
             raw.close();
             throw e;
         }
+    }
+
+    /** Stays open: if the caller has closed the descriptor, the VM has taken it for a file that it needs. */
+    private static InputStream standardInput() {
+        return new FilterInputStream(System.in) {
+            @Override
+            public void close() {}
+        };
     }
 
     static InputStream unpacked(InputStream raw) throws IOException {

@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -50,9 +52,34 @@ record BackupPlace(Path path) {
         if (!isStream()) {
             return new NewFile(path).obstacle();
         }
-        return isTerminal()
-                ? Optional.of("a backup is not written to a terminal: name a file, or redirect the output")
+        if (isTerminal()) {
+            return Optional.of("a backup is not written to a terminal: name a file, or redirect the output");
+        }
+        Path place = isStandardOutput() ? Path.of("/dev/fd/1") : path;
+        if (!isStandardOutput() && DESCRIPTOR.matcher(path.toString()).matches() && !isOpenForWriting(path)) {
+            return Optional.of(path + " is not open for writing; sudo, for one, closes descriptors: use - and a pipe");
+        }
+        return isAlsoForErrors(place)
+                ? Optional.of("the standard error goes to the same place and would damage the backup: leave out 2>&1")
                 : Optional.empty();
+    }
+
+    /** A descriptor that the caller did not give may be one of the VM's own, and its name would open that jar anew. */
+    private static boolean isOpenForWriting(Path descriptor) {
+        try {
+            return Files.getPosixFilePermissions(descriptor, LinkOption.NOFOLLOW_LINKS)
+                    .contains(PosixFilePermission.OWNER_WRITE);
+        } catch (IOException notOpen) {
+            return false;
+        }
+    }
+
+    private static boolean isAlsoForErrors(Path place) {
+        try {
+            return Files.isSameFile(place, Path.of("/dev/fd/2")) && !Files.isSameFile(place, Path.of("/dev/null"));
+        } catch (IOException cannotTell) {
+            return false;
+        }
     }
 
     private boolean isTerminal() {

@@ -75,6 +75,18 @@ class CopiesIT {
     }
 
     @Test
+    void descriptorsThatCannotCarryABackupAreRefused() throws Exception {
+        Outcome outcome = bash("""
+                touch read
+                grove backup /dev/fd/7 7< read || echo "$? $(wc -c < read)"
+                grove backup - > mixed 2>&1 || echo "$? $(wc -l < mixed)"
+                grove snapshot verify - <&- || echo $?
+                """);
+
+        assertThat(outcome.out()).as("%s", outcome).isEqualTo("2 0\n2 1\n1\n");
+    }
+
+    @Test
     void aMountedFolderIsCopiedAndComesBackPrivate() throws Exception {
         Outcome outcome = bash("""
                 mkdir -p v/..2026_01/sub
