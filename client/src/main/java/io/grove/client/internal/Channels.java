@@ -133,10 +133,10 @@ final class Channels {
 
     private static SslContext read(ClientTls tls) {
         try {
-            Password ofTrust = new Password(
+            Password ofTrust = Password.read(
                     tls.trustPasswordFile(), "give --tls-ca-password-file, or in Java withTrustPasswordFile");
-            Password ofKey =
-                    new Password(tls.keyPasswordFile(), "give --tls-key-password-file, or in Java withKeyPasswordFile");
+            Password ofKey = Password.read(
+                    tls.keyPasswordFile(), "give --tls-key-password-file, or in Java withKeyPasswordFile");
             // Netty puts the chain into a store. One in PKCS #12 would refuse authorities that are signed twice.
             SslContextBuilder builder = SslContextBuilder.forClient()
                     .keyStoreType("JKS")

@@ -45,7 +45,7 @@ public record TlsFiles(
         }
     }
 
-    private static Password password(@Nullable Path file, String kind) {
-        return new Password(file, "set client.tls." + kind + ".password.file or peer.tls." + kind + ".password.file");
+    private static Password password(@Nullable Path file, String kind) throws PemException {
+        return Password.read(file, "set client.tls." + kind + ".password.file or peer.tls." + kind + ".password.file");
     }
 }

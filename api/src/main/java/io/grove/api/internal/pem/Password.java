@@ -5,19 +5,40 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Where the password of a key store or of an encrypted key is.
- *
- * @param file has the password in its first line; null for none
- * @param remedy tells users what to do when a password is needed and there is no file
- */
-public record Password(@Nullable Path file, String remedy) {
+/** The password of a key store or of an encrypted key. Its file is read once, because it may be a pipe. */
+public final class Password {
+    private final @Nullable Path file;
+    private final String text;
+    private final String remedy;
+
+    private Password(@Nullable Path file, String text, String remedy) {
+        this.file = file;
+        this.text = text;
+        this.remedy = remedy;
+    }
+
+    /** No password. The remedy tells users what to do when one is needed. */
+    public static Password none(String remedy) {
+        return new Password(null, "", remedy);
+    }
+
+    /** The password in the first line of a file; {@link #none} without a file. */
+    public static Password read(@Nullable Path file, String remedy) throws PemException {
+        return file == null
+                ? none(remedy)
+                : new Password(file, Content.read(file).text(), remedy);
+    }
+
+    @Nullable
+    Path file() {
+        return file;
+    }
+
     /**
      * What the password may be. Shells and editors add spaces and the end of a line, and some tools take these as part
      * of the password. The empty one is last: it opens what has no password.
      */
-    List<String> candidates() throws PemException {
-        String text = file == null ? "" : Content.read(file).text();
+    List<String> candidates() {
         String line = text.lines().findFirst().orElse("");
         return Stream.of(line, text.strip(), text, "").distinct().toList();
     }

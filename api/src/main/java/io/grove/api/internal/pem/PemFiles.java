@@ -16,7 +16,6 @@ public final class PemFiles {
     /** The certificates in a file, in their order; of a store, those that Java trusts. There is at least one. */
     public static List<X509Certificate> certificates(Path file, Password password) throws PemException {
         Content content = Content.read(file);
-        password.candidates(); // A wrong path is reported now, not when the file gets a password.
         Optional<Store> store = Store.of(content, password);
         return store.isPresent() ? store.get().trusted() : Certificates.in(content);
     }

@@ -46,10 +46,10 @@ public record CertificateFile(Path file, X509Certificate certificate, String con
         if (files.isEmpty()) {
             throw new CertsException(Reason.NOT_FOUND, path + " has no files *" + ENDING);
         }
+        Password password = Pem.password(passwordFile);
         List<CertificateFile> found = new ArrayList<>();
         for (Path file : files) {
-            List<X509Certificate> certificates =
-                    Pem.certificates(file, new Password(passwordFile, "give --password-file"));
+            List<X509Certificate> certificates = Pem.certificates(file, password);
             String problem = problemOfKey(file, certificates);
             for (X509Certificate certificate : certificates) {
                 found.add(new CertificateFile(file, certificate, problem.isEmpty() ? age(certificate, now) : problem));

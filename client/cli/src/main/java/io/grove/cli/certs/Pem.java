@@ -12,12 +12,13 @@ import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Certificates and keys in the text form that members, clients and other tools read. */
 final class Pem {
     private static final int LINE = 64;
     private static final String OTHER_KEY = " does not hold the key of the certificate beside it";
-    private static final Password NONE = new Password(null, "'openssl pkey' and 'openssl pkcs12 -nodes' remove it");
+    private static final Password NONE = Password.none("'openssl pkey' and 'openssl pkcs12 -nodes' remove it");
 
     private Pem() {}
 
@@ -47,7 +48,16 @@ final class Pem {
         return certificates(file, NONE);
     }
 
-    /** The same for a file that may be a store. */
+    /** The password in a file; none for null. */
+    static Password password(@Nullable Path file) throws CertsException {
+        try {
+            return Password.read(file, "give --password-file");
+        } catch (PemException e) {
+            throw refusal(e);
+        }
+    }
+
+    /** The certificates in a file that may be a store. */
     static List<X509Certificate> certificates(Path file, Password password) throws CertsException {
         try {
             return PemFiles.certificates(file, password);

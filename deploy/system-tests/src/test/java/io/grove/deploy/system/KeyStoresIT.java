@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,6 +64,19 @@ class KeyStoresIT {
         } finally {
             member.destroyForcibly().waitFor();
         }
+    }
+
+    @Test
+    void aPasswordMayComeFromAPipe() throws Exception {
+        Path keys = folder.resolve("keys.p12");
+        writeStores("CN=first", keys, folder.resolve("trust.jks"));
+        ProcessBuilder builder = Distribution.launcher()
+                .command(List.of("certs", "show", keys.toString(), "--password-file=/dev/stdin"));
+        builder.command().addAll(0, List.of("sh", "-c", "echo secret | \"$@\"", "sh"));
+
+        Distribution.Outcome outcome = Distribution.run(builder);
+
+        assertThat(outcome.out()).as(outcome.err()).contains("CN=first");
     }
 
     /** Of a new authority each time. */
