@@ -11,6 +11,7 @@ import io.grove.client.ReadOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,8 +23,8 @@ import picocli.CommandLine.Parameters;
         name = "diff",
         mixinStandardHelpOptions = true,
         description = {
-            "Compares a znode and its descendants with another one: + is new there, - is missing,"
-                    + " ~ has other data or another access control list.",
+            "Compares the data of a znode and its descendants with those of another one: + is new there, - is missing,"
+                    + " ~ has other data.",
             "--at-zxid compares an earlier state with the present one, --with-context two ensembles."
         },
         footer = {
@@ -47,6 +48,12 @@ final class DiffCommand extends ReaderCommand {
             paramLabel = "NAME",
             description = "Looks for OTHER in the ensemble of this context.")
     private @Nullable String context;
+
+    @Option(
+            names = "--acls",
+            description =
+                    "Other access control lists are differences, too. Default: only the standard error names them")
+    private boolean withLists;
 
     @Override
     int run(GroveReader reader) throws InterruptedException {
@@ -72,8 +79,14 @@ final class DiffCommand extends ReaderCommand {
         gaps.addAll(second.gaps().failures(reader.blocking(), consequence));
         Map<String, Acl> secondLists =
                 AccessLists.read(reader.blocking(), second.znodes().values(), ReadOptions.linearizable());
-        List<Change> changes = Change.between(first, lists, second, secondLists);
+        Map<Boolean, List<Change>> counted = Change.between(first, lists, second, secondLists).stream()
+                .collect(Collectors.partitioningBy(change -> withLists || change.kind() != Change.Kind.ACL));
+        List<Change> changes = counted.getOrDefault(true, List.of());
         ChangeText.print(changes, output());
+        counted.getOrDefault(false, List.of()).stream()
+                .findFirst()
+                .ifPresent(change -> output().incomplete(
+                                "access control lists differ, first at " + change.path() + "; --acls compares them"));
         return output().unread(gaps, changes.isEmpty() ? 0 : DIFFERENT);
     }
 }

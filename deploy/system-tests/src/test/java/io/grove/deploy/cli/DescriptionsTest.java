@@ -58,7 +58,7 @@ class DescriptionsTest {
             String file = saved(owner.ok("tree", "/lists", "-o", format).replace("/lists", "/" + format));
             owner.ok("apply", "-f", file);
 
-            assertThat(owner.ok("diff", "/lists", "/" + format)).isEmpty();
+            assertThat(owner.ok("diff", "--acls", "/lists", "/" + format)).isEmpty();
             assertThat(stranger.run("get", "/" + format + "/secret").err()).contains("NO_AUTH");
             assertThat(owner.ok("apply", "-f", file)).isEmpty();
         }
@@ -74,7 +74,23 @@ class DescriptionsTest {
         assertThat(owner.ok("acl", "get", "/change/after")).matches("digest:ann:\\S+:ra\\s");
         assertThat(owner.ok("apply", "-f", file)).isEmpty();
         assertThat(owner.ok("apply", "-f", saved("/change/after: 2"))).isEmpty();
-        assertThat(owner.run("diff", "/change/before", "/change/after").out()).contains(" -> digest:ann:");
+        assertThat(owner.run("diff", "--acls", "/change/before", "/change/after")
+                        .out())
+                .contains(" -> digest:ann:");
+    }
+
+    @Test
+    void otherListsAreDifferencesOnlyOnRequest() {
+        owner.ok("create", "/public", "1");
+        owner.ok("create", "/private", "1", "--acl=auth::r");
+
+        Outcome usual = owner.run("diff", "/public", "/private");
+
+        assertThat(usual.exitCode()).isZero();
+        assertThat(usual.out()).isEmpty();
+        assertThat(usual.err()).contains("/private", "--acls");
+        assertThat(owner.run("diff", "--acls", "/public", "/private").exitCode())
+                .isEqualTo(8);
     }
 
     @Test
