@@ -29,7 +29,6 @@ import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.parser.Parser;
 import org.snakeyaml.engine.v2.parser.ParserImpl;
-import org.snakeyaml.engine.v2.scanner.StreamReader;
 
 /** Reads the documents of a YAML stream, with aliases, merge keys and the standard tags. */
 final class YamlDocuments {
@@ -49,12 +48,12 @@ final class YamlDocuments {
     private final Nesting nesting = new Nesting();
     private long mergedFields;
 
-    private YamlDocuments(Reader text) {
+    private YamlDocuments(YamlInput text) {
         LoadSettings settings = LoadSettings.builder()
                 .setBufferSize(BUFFER_CHARS)
                 .setCodePointLimit(Integer.MAX_VALUE)
                 .build();
-        parser = new ParserImpl(settings, new StreamReader(settings, text));
+        parser = new ParserImpl(settings, new TabScanner(settings, text));
     }
 
     /** Passes each document that is not empty to the consumer; throws {@link DocumentException} for a malformed one. */

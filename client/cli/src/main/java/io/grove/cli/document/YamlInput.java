@@ -2,6 +2,8 @@ package io.grove.cli.document;
 
 import java.io.IOException;
 import java.io.Reader;
+import java.util.HashSet;
+import java.util.Set;
 import org.snakeyaml.engine.v2.scanner.StreamReader;
 
 /** The characters for the scanner of YAML. It names the line of a character that YAML forbids. Not thread-safe. */
@@ -13,6 +15,12 @@ final class YamlInput extends Reader {
     private int line = 1;
     private boolean isAtLineStart = true;
     private int lineOfNoBreakSpace;
+
+    /** By the index of their code points. */
+    private final Set<Integer> indentingTabs = new HashSet<>();
+
+    private int codePoints;
+    private boolean isInIndentation = true;
 
     YamlInput(Reader text) {
         this.text = text;
@@ -53,7 +61,23 @@ final class YamlInput extends Reader {
         boolean isMark = isAtLineStart && c == BYTE_ORDER_MARK;
         isAtLineStart = c == '\n';
         line += isAtLineStart ? 1 : 0;
+        if (!isMark && !Character.isLowSurrogate(c)) {
+            noteIndentation(c);
+        }
         return !isMark;
+    }
+
+    private void noteIndentation(char c) {
+        if (isInIndentation && c == '\t') {
+            indentingTabs.add(codePoints);
+        }
+        isInIndentation = c == '\n' || c == '\r' || (isInIndentation && c == ' ');
+        codePoints++;
+    }
+
+    /** Whether the code point with this index is a tab that has only spaces before it on its line. */
+    boolean isIndentingTab(int index) {
+        return indentingTabs.contains(index);
     }
 
     /** An addition to an error message: text from web pages has spaces that look like others. */

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.util.List;
-import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -14,11 +13,13 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class DescriptionTest {
     /** Pairs of a file and the znodes that it gives data or a list. */
-    private static final List<String> READ = List.of(
+    static final List<String> READ = List.of(
             "{\n\t\"/a\": {\n\t\t\"b\":\t\"\\/\\ud83d\\ude80\"\n\t}\n}", "/a/b=/🚀",
             "{\"/a\": 1.10, \"/b\": -0, \"/c\": 1E3, \"/d\": true, \"/e\": null}", "/a=1.10 /b=-0 /c=1E3 /d=true /e",
             "{\"/a\": 12345678901234567890123}\n{\"/b\": {\"<<\": \"x\"}}", "/a=12345678901234567890123 /b/<<=x",
             "{\"/a\": {\"\u2028\": \"\u007f\uffff\"}}", "/a/\u2028=\u007f\uffff",
+            "/a:\t# one\n  b:\t \t1\t2\t\n  c: '\t'\t# two\n  d:\t|\n    \tx\n/e: {f:\t3,\tg: 4}\t",
+                    "/a/b=1\t2 /a/c=\t /a/d=\tx\n /e/f=3 /e/g=4",
             "{/a: {b: 007}}", "/a/b=007",
             "{\"/a\": {\"b\": \"http://c\",}} # flow style", "/a/b=http://c",
             "/a: &a {x: 1, y: 2}\n/b: {y: 3, <<: *a}", "/a/x=1 /a/y=2 /b/x=1 /b/y=3",
@@ -34,7 +35,7 @@ class DescriptionTest {
             "/a: {.: {data_base64: aGk=, acl: ['x509:CN=a:r,O=b:c:r']}}", "/a=hi[x509:CN=a:r,O=b:c:r]");
 
     /** Pairs of a file and a part of its refusal. */
-    private static final List<String> REFUSED = List.of(
+    static final List<String> REFUSED = List.of(
             "{\"/a\": {\n\"b\": {},\n\"b\": {}}}", "line 3: the name 'b' occurs twice",
             "{\"/a\": {\n\"b\": 1 // one\n}}", "JSON has no comments",
             "// one\n{\"/a\": 1}", "JSON has no comments",
@@ -49,6 +50,7 @@ class DescriptionTest {
             "/a: {!x b: 1}", "the tag !x",
             "/a: !!python/none ''", "the tag !!python/none",
             "/a: !!binary a?b=", "not Base64",
+            "\uFEFF/a: # 🚀\r  b: '1'\r  \tc: 2", "line 3: invalid YAML: found character '\\t(TAB)'",
             "/a: {<<: x}", "takes a mapping",
             "/a: {<<: {}, <<: {}}", "<< occurs twice",
             "/a: 1\n---\n/a: 2", "line 3: /a is described twice, also on line 1",
@@ -128,22 +130,5 @@ class DescriptionTest {
         return IntStream.range(0, 60)
                 .mapToObj(i -> "/n" + i + ": &p" + i + " " + level.replace("*p", i == 0 ? "*p" : "*p" + (i - 1)) + "\n")
                 .collect(Collectors.joining());
-    }
-
-    @Test
-    void aDamagedFileIsReadOrRefusedWithALine() {
-        Random random = new Random(1);
-        for (int i = 0; i < 1_000; i++) {
-            StringBuilder text = new StringBuilder(READ.get(2 * random.nextInt(READ.size() / 2)));
-            for (int changes = random.nextInt(3); changes >= 0; changes--) {
-                String characters = "{}[]:,\"'\\&*!|>?%#-<\n\t uU0";
-                text.setCharAt(random.nextInt(text.length()), characters.charAt(random.nextInt(characters.length())));
-            }
-            try {
-                read(text.toString());
-            } catch (IllegalArgumentException e) {
-                assertThat(e.getMessage()).as("%s", text).matches("(?s)line \\d+: .*|it is empty");
-            }
-        }
     }
 }

@@ -1,0 +1,65 @@
+package io.grove.cli.document;
+
+import java.util.function.Supplier;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.exceptions.ScannerException;
+import org.snakeyaml.engine.v2.scanner.Scanner;
+import org.snakeyaml.engine.v2.scanner.ScannerImpl;
+import org.snakeyaml.engine.v2.scanner.StreamReader;
+import org.snakeyaml.engine.v2.tokens.Token;
+
+/** Passes over tabs between the tokens of a line, which YAML allows and the library refuses. Not thread-safe. */
+final class TabScanner implements Scanner {
+    /** The scanner says this only between two tokens, where it can continue. */
+    private static final String BETWEEN_TOKENS = "while scanning for the next token";
+
+    private final YamlInput input;
+    private final StreamReader reader;
+    private final Scanner scanner;
+
+    TabScanner(LoadSettings settings, YamlInput input) {
+        this.input = input;
+        reader = new StreamReader(settings, input);
+        scanner = new ScannerImpl(settings, reader);
+    }
+
+    private <T> T pastTabs(Supplier<T> step) {
+        while (true) {
+            try {
+                return step.get();
+            } catch (ScannerException e) {
+                if (!BETWEEN_TOKENS.equals(e.getContext())
+                        || reader.peek() != '\t'
+                        || input.isIndentingTab(reader.getIndex())) {
+                    throw e;
+                }
+                reader.forward();
+            }
+        }
+    }
+
+    @Override
+    public boolean checkToken(Token.ID... choices) {
+        return pastTabs(() -> scanner.checkToken(choices));
+    }
+
+    @Override
+    public Token peekToken() {
+        return pastTabs(scanner::peekToken);
+    }
+
+    @Override
+    public boolean hasNext() {
+        return pastTabs(scanner::hasNext);
+    }
+
+    @Override
+    public Token next() {
+        return pastTabs(scanner::next);
+    }
+
+    @Override
+    public void resetDocumentIndex() {
+        scanner.resetDocumentIndex();
+    }
+}
