@@ -66,7 +66,7 @@ final class ApplyCommand extends ClientCommand {
         }
         Plan plan = Plan.of(wanted, client.blocking(), isPruning, acl);
         if (!isDryRun) {
-            plan.run(writing.writing(client, isInParts, output()));
+            plan.run(writing.ofFiles(client, isInParts, output()));
         }
         ChangeText.print(plan.changes(), output());
         if (isDryRun) {

@@ -6,6 +6,7 @@ import io.grove.cli.subtree.FileTree;
 import io.grove.cli.subtree.FolderRead;
 import io.grove.cli.subtree.Subtree;
 import io.grove.cli.subtree.TreeCopy;
+import io.grove.cli.subtree.Writing;
 import io.grove.client.Acl;
 import io.grove.client.CreateOptions;
 import io.grove.client.CreateParents;
@@ -71,11 +72,8 @@ final class CpCommand extends ClientCommand {
             description = "From files: leaves out files and folders with such a name, as in '*.tmp'. Repeatable.")
     private List<String> excluded = new ArrayList<>();
 
-    @Option(names = "--all", description = "From files: also copies .git, lost+found and the leftovers of editors.")
-    private boolean withLeftovers;
-
     @Mixin
-    private final WritingOptions writing = new WritingOptions();
+    private final WritingOptions.WithZnodes writing = new WritingOptions.WithZnodes();
 
     @Override
     int run(GroveClient client) throws Exception {
@@ -87,8 +85,8 @@ final class CpCommand extends ClientCommand {
         if (from.equals(FILE) || to.equals(FILE)) {
             throw wrongUsage("the name after " + FILE + " is missing");
         }
-        if (!isFromFile && (acl != null || withLeftovers || !excluded.isEmpty())) {
-            throw wrongUsage("--acl, --all and --exclude are for a copy from " + FILE + "NAME");
+        if (!isFromFile && (acl != null || !excluded.isEmpty())) {
+            throw wrongUsage("--acl and --exclude are for a copy from " + FILE + "NAME");
         }
         try {
             (isToFile ? toFiles(client) : isFromFile ? fromFiles(client) : betweenZnodes(client))
@@ -116,24 +114,22 @@ final class CpCommand extends ClientCommand {
                 UserPath.of(from.substring(FILE.length())),
                 to,
                 new FolderRead.Choice(
-                        excluded.stream().map(this::glob).toList(),
-                        withLeftovers,
-                        acl == null ? options : options.withAcl(acl)));
+                        excluded.stream().map(this::glob).toList(), acl == null ? options : options.withAcl(acl)));
         if (read.operations().size() > 1) {
             requireRecursive(from);
         }
-        write(Copy.of(to, read.operations()), client);
+        write(Copy.of(to, read.operations()), writing.ofFiles(client, isInParts, output()));
         return read.losses();
     }
 
     private List<String> betweenZnodes(GroveClient client) throws InterruptedException {
         TreeCopy source = new TreeCopy(source(client), client.blocking());
-        write(source.at(to, parents()), client);
+        write(source.at(to, parents()), writing.ofZnodes(client, isInParts, output()));
         return source.lossesAt(to);
     }
 
-    private void write(Copy copy, GroveClient client) throws InterruptedException {
-        print(copy.creations().size(), Optional.of(copy.write(writing.writing(client, isInParts, output()))));
+    private void write(Copy copy, Writing how) throws InterruptedException {
+        print(copy.creations().size(), Optional.of(copy.write(how)));
     }
 
     private CreateParents parents() {

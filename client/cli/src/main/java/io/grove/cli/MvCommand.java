@@ -32,7 +32,7 @@ final class MvCommand extends ClientCommand {
     private boolean withParents;
 
     @Mixin
-    private final WritingOptions writing = new WritingOptions();
+    private final WritingOptions.WithZnodes writing = new WritingOptions.WithZnodes();
 
     @Override
     int run(GroveClient client) throws Exception {
@@ -42,7 +42,7 @@ final class MvCommand extends ClientCommand {
         Move move;
         try {
             move = Move.run(
-                    writing.writing(client, false, output()),
+                    writing.ofZnodes(client, false, output()),
                     from,
                     to,
                     withParents ? CreateParents.PERSISTENT : CreateParents.NO);

@@ -5,24 +5,33 @@ import io.grove.client.GroveClient;
 import picocli.CommandLine.Option;
 
 /** The options of the commands that create whole subtrees. */
-final class WritingOptions {
+class WritingOptions {
     @Option(
             names = "--skip-max",
             paramLabel = "N",
-            description = "A new parent continues the sequence numbers of its children by skipping the used ones. More"
-                    + " than this number in all is refused. Default: 1000000")
+            description = "A new parent continues the sequence numbers of its children by skipping the used ones, up"
+                    + " to this number in all. Default: 1000000")
     private long skipsMax = 1_000_000;
 
-    @Option(
-            names = "--restart-numbers",
-            description = "Lets sequence numbers beyond --skip-max restart. A queue can then lose its order, or jam.")
-    private boolean mayRestart;
+    /** For files. Only names hint at their sequence numbers, and may end with other numbers, so none is refused. */
+    Writing ofFiles(GroveClient client, boolean isInParts, Output output) {
+        return writing(client, new Writing.Limits(isInParts, skipsMax, true), output);
+    }
 
-    Writing writing(GroveClient client, boolean isInParts, Output output) {
-        return new Writing(
-                client.blocking(),
-                new Writing.Limits(isInParts, skipsMax, mayRestart),
-                output::remark,
-                output::incomplete);
+    private static Writing writing(GroveClient client, Writing.Limits limits, Output output) {
+        return new Writing(client.blocking(), limits, output::remark, output::incomplete);
+    }
+
+    /** Those of the commands whose source may be znodes, which know their sequence numbers. */
+    static final class WithZnodes extends WritingOptions {
+        @Option(
+                names = "--restart-numbers",
+                description = "Lets sequence numbers of znodes beyond --skip-max restart, instead of a refusal. A"
+                        + " queue can then lose its order, or jam.")
+        private boolean mayRestart;
+
+        Writing ofZnodes(GroveClient client, boolean isInParts, Output output) {
+            return writing(client, new Writing.Limits(isInParts, super.skipsMax, mayRestart), output);
+        }
     }
 }

@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -62,6 +63,18 @@ public final class AccessLists {
             }
         }
         return lists;
+    }
+
+    /** The present list of a znode; empty if it does not exist, or the caller may not see the list. */
+    static Optional<Acl> of(BlockingReader reader, String path) throws InterruptedException {
+        try {
+            return Optional.of(reader.getAcl(path, ReadOptions.linearizable()).acl());
+        } catch (GroveException e) {
+            if (e.reason() != Reason.NO_NODE && e.reason() != Reason.NO_AUTH) {
+                throw e;
+            }
+            return Optional.empty();
+        }
     }
 
     static GroveException changed(String path) {

@@ -6,7 +6,6 @@ import io.grove.client.GroveException;
 import io.grove.client.GroveException.Facts;
 import io.grove.client.GroveException.Reason;
 import io.grove.client.Operation;
-import io.grove.client.ReadOptions;
 import io.grove.client.ScannedZnode;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -98,14 +97,6 @@ public record Copy(String to, List<Operation> creations, Map<String, Long> count
 
     /** Empty unless the znode exists and has an interim list. */
     private static Optional<Acl> finalList(BlockingGrove grove, String path) throws InterruptedException {
-        try {
-            return InterimLists.finalOf(
-                    grove.getAcl(path, ReadOptions.linearizable()).acl());
-        } catch (GroveException e) {
-            if (e.reason() != Reason.NO_NODE && e.reason() != Reason.NO_AUTH) {
-                throw e;
-            }
-            return Optional.empty();
-        }
+        return AccessLists.of(grove, path).flatMap(InterimLists::finalOf);
     }
 }

@@ -8,6 +8,7 @@ import io.grove.client.GroveException;
 import io.grove.client.GroveException.Facts;
 import io.grove.client.GroveException.Reason;
 import io.grove.client.Operation;
+import io.grove.client.Permission;
 import io.grove.client.ReadOptions;
 import io.grove.client.Stat;
 import java.util.ArrayList;
@@ -83,6 +84,20 @@ record Counters(Map<String, Long> skips) {
         return new Counters(skips);
     }
 
+    /** Without the existing parents in which the caller may not delete a child. Those are reported. */
+    Counters permitted(Caller caller, BlockingReader reader, Consumer<String> incomplete) throws InterruptedException {
+        Map<String, Long> permitted = new LinkedHashMap<>(skips);
+        for (String parent : skips.keySet()) {
+            if (AccessLists.of(reader, parent)
+                    .filter(list -> !caller.may(Set.of(Permission.DELETE), list))
+                    .isPresent()) {
+                permitted.remove(parent);
+                incomplete.accept("without DELETE on " + parent + ", its sequence numbers stay behind the new names");
+            }
+        }
+        return new Counters(permitted);
+    }
+
     /** The counters that the limit allows, the cheapest first. The others are refused, or reported if so requested. */
     Counters within(Writing.Limits limits, Consumer<String> incomplete) {
         Map<String, Long> allowed = new LinkedHashMap<>();
@@ -93,8 +108,9 @@ record Counters(Map<String, Long> skips) {
                 left -= skip.getValue();
                 allowed.put(skip.getKey(), skip.getValue());
             } else if (limits.mayRestart()) {
-                incomplete.accept("the sequence numbers below " + skip.getKey() + " restart: new children can sort"
-                        + " before older ones, or fail with NODE_EXISTS");
+                incomplete.accept("the sequence numbers below " + skip.getKey() + " restart. If it is a queue, new"
+                        + " children can sort before older ones, or fail with NODE_EXISTS; a new copy with --skip-max "
+                        + total() + " continues them");
             } else {
                 throw new GroveException(
                         Reason.TOO_LARGE,

@@ -21,7 +21,6 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,9 +38,6 @@ public final class FolderRead {
     /** The link to the present version of a volume of Kubernetes. */
     private static final String VERSION = "..data";
 
-    private static final Pattern LEFTOVER =
-            Pattern.compile("\\.git|lost\\+found|\\.DS_Store|.+~|\\..+\\.sw[a-p]|#.+#|\\.#.+");
-
     private final Choice choice;
     private final List<Operation> operations = new ArrayList<>();
     private final Losses losses = new Losses();
@@ -58,10 +54,9 @@ public final class FolderRead {
      * What is read, and what it becomes.
      *
      * @param excluded names that are left out without a remark
-     * @param withLeftovers whether the files of Git, editors and file systems are read, too
      * @param options of the top znode; the others get the same list
      */
-    public record Choice(List<PathMatcher> excluded, boolean withLeftovers, CreateOptions options) {}
+    public record Choice(List<PathMatcher> excluded, CreateOptions options) {}
 
     private FolderRead(Choice choice) {
         this.choice = choice;
@@ -149,11 +144,7 @@ public final class FolderRead {
             if (choice.excluded().stream().anyMatch(pattern -> pattern.matches(name))) {
                 continue;
             }
-            if (!choice.withLeftovers() && LEFTOVER.matcher(name.toString()).matches()) {
-                losses.add(
-                        "files of Git, editors and file systems are left out without --all",
-                        List.of(shown.resolve(name).toString()));
-            } else if (!Description.isForbidden(name.toString())) {
+            if (!Description.isForbidden(name.toString())) {
                 add(file, shown.resolve(name), Subtree.join(to, "/" + name), afterFile);
             } else {
                 throw new IOException("no znode can have the name of " + shown.resolve(name) + ": it is not UTF-8, or"

@@ -132,7 +132,6 @@ public final class TreeCopy {
                 }
             }
         });
-        Counters.afterNames(operations).forEach((parent, next) -> counters.merge(parent, next, Math::max));
         return new Copy(to, operations, counters);
     }
 

@@ -62,7 +62,10 @@ public record Writing(BlockingGrove grove, Limits limits, Consumer<String> progr
             throws InterruptedException {
         Caller caller = new Caller(grove.whoAmI());
         List<Operation> operations = withAncestors(given, caller, top.isPresent());
-        Counters counters = Counters.toReach(wanted, operations, grove).within(limits, incomplete);
+        Counters needed = Counters.toReach(wanted, operations, grove);
+        // A copy creates all of its parents, with lists that allow the skips.
+        Counters counters =
+                (top.isPresent() ? needed : needed.permitted(caller, grove, incomplete)).within(limits, incomplete);
         Set<String> marked = top.map(Set::of).orElse(Set.of());
         if (counters.total() <= SKIPS_IN_THE_COMMIT_MAX) {
             List<Operation> all = counters.among(operations, SKIPS_IN_THE_COMMIT_MAX);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Folders as people have them. */
 class FolderReadTest {
     private static final CreateOptions OPEN = CreateOptions.persistent().withAcl(Acl.open());
-    private static final FolderRead.Choice USUAL = new FolderRead.Choice(List.of(), false, OPEN);
+    private static final FolderRead.Choice USUAL = new FolderRead.Choice(List.of(), OPEN);
 
     @TempDir
     private Path folder;
@@ -104,21 +104,20 @@ class FolderReadTest {
     }
 
     @Test
-    void whatIsLeftOutIsNamed() throws Exception {
+    void onlySpecialFilesAndExcludedNamesAreLeftOut() throws Exception {
         for (String name : List.of(".git/HEAD", "lost+found/1", "a~", ".a.swp", ".env")) {
             write(name, "");
         }
-        link(".#a", "ann@host.4711");
         try (ServerSocketChannel socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             socket.bind(UnixDomainSocketAddress.of(folder.resolve("s")));
         }
 
         FolderRead read = FolderRead.of(folder, "/t", USUAL);
-        assertThat(znodes(read)).containsExactly("/t", "/t/.env=");
-        assertThat(read.losses().toString()).contains(".git", "lost+found", "a~", ".a.swp", ".#a", "sockets");
-
-        var all = new FolderRead.Choice(List.of(name -> name.toString().startsWith(".")), true, OPEN);
-        assertThat(znodes(FolderRead.of(folder, "/t", all))).contains("/t/a~=", "/t/lost+found/1=");
+        assertThat(znodes(read)).contains("/t/.git/HEAD=", "/t/lost+found/1=", "/t/a~=", "/t/.a.swp=", "/t/.env=");
+        assertThat(read.losses()).singleElement().asString().contains("sockets");
+        var visible = new FolderRead.Choice(List.of(name -> name.toString().startsWith(".")), OPEN);
+        assertThat(znodes(FolderRead.of(folder, "/t", visible)))
+                .containsExactly("/t", "/t/a~=", "/t/lost+found", "/t/lost+found/1=");
     }
 
     @Test
@@ -140,7 +139,7 @@ class FolderReadTest {
     @Test
     void aPrivateFileThatBecomesOpenIsNamed() throws Exception {
         Path key = Files.setPosixFilePermissions(write("key", "1"), PosixFilePermissions.fromString("rw-------"));
-        var withoutList = new FolderRead.Choice(List.of(), false, CreateOptions.persistent());
+        var withoutList = new FolderRead.Choice(List.of(), CreateOptions.persistent());
 
         assertThat(FolderRead.of(key, "/t", withoutList).losses().toString()).contains("--acl", "key");
     }

@@ -98,7 +98,7 @@ class CopiesTest {
 
         ann.ok("cp", "-r", "/q2", "/q3");
 
-        assertThat(ann.ok("diff", "/q2", "/q3")).isEmpty();
+        assertThat(ann.ok("diff", "--acls", "/q2", "/q3")).isEmpty();
         assertThat(List.of(next("/q3/few"), next("/q3/empty"), next("/q3/many")))
                 .containsExactly(5, 7, 2_502);
         assertThat(list("/q3")).isEqualTo(list("/q2"));
@@ -127,6 +127,30 @@ class CopiesTest {
         ann.ok("cp", "-r", "file:" + folder.resolve("q"), "/named2");
 
         assertThat(List.of(next("/named"), next("/named2"))).containsExactly(1_601, 1_601);
+    }
+
+    @Test
+    void aNameMayEndWithALargeNumberThatIsNoSequenceNumber() throws Exception {
+        Path file = Files.writeString(folder.resolve("d"), "/phones: {0612345678: ann}");
+        Outcome applied = ann.run("apply", "--file=" + file);
+        assertThat(applied.exitCode()).isZero();
+        assertThat(applied.err()).contains("numbers below /phones restart", "--skip-max");
+
+        ann.ok("cp", "-r", "/phones", "file:" + folder.resolve("p"));
+        ann.ok("cp", "-r", "file:" + folder.resolve("p"), "/phones2");
+        assertThat(ann.run("mv", "/phones2", "/phones3").err()).isEmpty();
+        assertThat(ann.ok("diff", "--acls", "/phones", "/phones3")).isEmpty();
+    }
+
+    @Test
+    void aNumberedChildNeedsNoRightToDelete() throws Exception {
+        ann.ok("create", "/inbox", "--acl=world:anyone:rc");
+        Path file = Files.writeString(folder.resolve("d"), "/inbox: {m-0000000007: x}");
+
+        Outcome applied = ann.run("apply", "--file=" + file);
+
+        assertThat(applied.exitCode()).isZero();
+        assertThat(applied.err()).contains("without DELETE on /inbox");
     }
 
     @Test
