@@ -12,6 +12,8 @@ import io.grove.client.GroveException;
 import io.grove.client.WatchEvent;
 import io.grove.client.WatchOptions;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -117,10 +119,10 @@ final class WatchedProgram {
         try (znodes;
                 LastingWatch watch = command.watch(client, new Target(path, target.mode(), resumed), runner)) {
             if (isInitial) {
-                runner.runInitial(path);
+                runner.runInitial(path, Math.min(now, from.zxid()));
             }
             if (from.zxid() > now) {
-                // The file is of another ensemble, or of a later state than that of a restored backup.
+                // The file is empty, of another ensemble, or of a later state than that of a restored backup.
                 runner.changed(new WatchEvent(WatchEvent.Type.RESYNC, path, now));
             }
             if (!runner.done().isDone()) {
@@ -160,7 +162,10 @@ final class WatchedProgram {
             }
             return now;
         } catch (IOException e) {
-            throw command.wrongUsage("can't read or write " + resume + ": " + e.getMessage());
+            String why = e instanceof NoSuchFileException
+                    ? "its folder does not exist"
+                    : e.getMessage() + (e instanceof AccessDeniedException ? ": permission denied" : "");
+            throw command.wrongUsage("can't read or write " + resume + ": " + why);
         }
     }
 

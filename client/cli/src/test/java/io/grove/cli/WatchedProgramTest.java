@@ -176,8 +176,29 @@ class WatchedProgramTest {
     }
 
     @Test
-    void theFileStaysBeforeAFailedRunUntilEverythingIsReadAgain() throws Exception {
-        ChangeRunner runner = runner(script("eval \"$(cat)\""), Duration.ZERO, resume, new Position(4, 0));
+    void withoutRetriesTheFileStaysBeforeAFailedRunOnlyUntilOneSucceeds() {
+        ChangeRunner runner = evaluating(new RunTimes(Duration.ZERO, Duration.ZERO, 0, Duration.ofMillis(1)));
+        runner.changed(event(5, "exit 1"));
+        runner.changed(event(6, "true"));
+        runner.changed(event(7, "exit 1"));
+
+        assertPositionStays(Optional.of(new Position(6, 1)));
+    }
+
+    @Test
+    void anEmptyFileIsAheadOfEveryEnsembleAndALinkStaysOne() throws Exception {
+        ResumeFile linked = new ResumeFile(Files.createSymbolicLink(folder.resolve("link"), resume.path()));
+        Files.createFile(resume.path());
+        assertThat(linked.read()).map(Position::zxid).contains(Long.MAX_VALUE);
+
+        linked.write(new Position(5, 1));
+
+        assertThat(resume.read()).contains(new Position(5, 1));
+    }
+
+    @Test
+    void withRetriesTheFileStaysBeforeAFailedRunUntilEverythingIsReadAgain() throws Exception {
+        ChangeRunner runner = evaluating(new RunTimes(Duration.ZERO, Duration.ZERO, 1, Duration.ofMillis(1)));
         runner.changed(event(5, "true"));
         runner.changed(event(6, "exit 141"));
         runner.changed(event(7, "echo seven >> \"$1\""));
@@ -185,7 +206,7 @@ class WatchedProgramTest {
 
         assertThat(runs()).containsExactly("seven");
         assertThat(remarks)
-                .containsExactly(
+                .endsWith(
                         "sh ended with exit code 141 at DATA_CHANGED of /a",
                         resume.path() + " stays before this event, so the next start repeats it");
         assertPositionStays(Optional.of(new Position(5, 1)));

@@ -124,9 +124,9 @@ public final class ChangeRunner implements WatchListener {
     }
 
     /** Runs the program for the state at the start, and waits for its end. */
-    public void runInitial(String path) {
+    public void runInitial(String path, long zxid) {
         try {
-            run("INITIAL", path, handledBefore.zxid(), RunInput.current(path, reader));
+            run("INITIAL", path, zxid, RunInput.current(path, reader));
         } catch (GroveException e) {
             done.completeExceptionally(e);
         }
@@ -210,14 +210,16 @@ public final class ChangeRunner implements WatchListener {
     private void run(Change change) {
         WatchEvent event = change.event();
         boolean hasSucceeded = run(event.type().name(), event.path(), event.zxid(), change.input());
-        boolean coversEarlier = !times.settle().isZero() || event.type() == WatchEvent.Type.RESYNC;
+        // Without retries, an exit code may mean "nothing to do", and a start must not repeat all runs since then.
+        boolean insists = times.retries() > 0 && times.settle().isZero();
+        boolean coversEarlier = !insists || event.type() == WatchEvent.Type.RESYNC;
         boolean wasBehind;
         synchronized (this) {
             wasBehind = isBehind;
             isBehind = !hasSucceeded || (wasBehind && !coversEarlier);
             handled(change.position());
         }
-        if (!hasSucceeded && !wasBehind && file != null && !done.isDone()) {
+        if (insists && !hasSucceeded && !wasBehind && file != null && !done.isDone()) {
             remarks.accept(file.path() + " stays before this event, so the next start repeats it");
         }
     }

@@ -10,8 +10,8 @@ import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 
 /**
- * A file that says up to which event a program was run, so that a later command continues there. A crash leaves the old
- * content or the new one.
+ * A file that says up to which event a program was run, so that a later command continues there. A crash of the
+ * process leaves the old content or the new one; that of the machine may also leave the file empty.
  *
  * @param path the file
  */
@@ -23,6 +23,9 @@ public record ResumeFile(Path path) {
      * @param events how many events of this zxid were handled; one command can cause several
      */
     public record Position(long zxid, int events) {
+        /** That of an empty file. No ensemble has reached it, so the watch begins with RESYNC. */
+        static final Position UNKNOWN = new Position(Long.MAX_VALUE, 0);
+
         /** The zxid after which a watch has to begin; it delivers the handled events of the last zxid again. */
         public long watchedFrom() {
             return events == 0 ? zxid : zxid - 1;
@@ -62,16 +65,20 @@ public record ResumeFile(Path path) {
             return Optional.empty();
         }
         String[] words = Files.readString(path, UTF_8).strip().split("\\s+", -1);
+        if (words[0].isEmpty()) {
+            return Optional.of(Position.UNKNOWN);
+        }
         if (words.length > 2 || !words[0].matches("\\d{1,18}") || !(words.length < 2 || words[1].matches("\\d{1,9}"))) {
             throw new IOException("it does not have the form of such a file");
         }
         return Optional.of(new Position(Long.parseLong(words[0]), words.length < 2 ? 0 : Integer.parseInt(words[1])));
     }
 
-    /** Replaces the content. */
+    /** Replaces the content. A link to a file elsewhere stays one. */
     public void write(Position position) throws IOException {
-        Path next = path.resolveSibling(path.getFileName() + ".new");
+        Path file = Files.exists(path) ? path.toRealPath() : path;
+        Path next = file.resolveSibling(file.getFileName() + ".new");
         Files.writeString(next, position.zxid() + " " + position.events() + "\n", UTF_8);
-        Files.move(next, path, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+        Files.move(next, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
     }
 }
