@@ -37,7 +37,8 @@ record TimeText(Instant now, Map<String, String> environment) {
     private static final List<Pattern> DATES_WITH_NAMES = List.of(
             Pattern.compile("(?<day>\\d\\d?) " + MONTH + " (?<year>\\d{4})\\b(?<rest>.*)"),
             Pattern.compile(MONTH + " (?<day>\\d\\d?),? (?<year>\\d{4})\\b(?<rest>.*)"),
-            Pattern.compile(MONTH + " (?<day>\\d\\d?) (?<rest>.*) (?<year>\\d{4})"));
+            Pattern.compile(MONTH + " (?<day>\\d\\d?) (?<rest>.*) (?<year>\\d{4})"),
+            Pattern.compile("(?<day>\\d\\d?) " + MONTH + " (?<rest>.*) (?<year>\\d{4})"));
 
     private static final Pattern CLOCK = Pattern.compile(
             "(\\d\\d?)(?=:| ?[ap]m\\b)(?::(\\d\\d)(?::(\\d\\d)(?:[.,](\\d{1,9}))?)?)?(?: ?([ap]m)\\b)?(.*)");
@@ -52,9 +53,8 @@ record TimeText(Instant now, Map<String, String> environment) {
         }
         try {
             Instant time = read(given.strip());
-            // Requests carry milliseconds, and this throws if they overflow.
-            long unused = time.toEpochMilli();
-            return time;
+            // Requests carry milliseconds since 1970, in which 0 means no limit. This throws if they overflow.
+            return time.toEpochMilli() > 0 ? time : Instant.ofEpochMilli(1);
         } catch (DateTimeException | ArithmeticException e) {
             throw new IllegalArgumentException("there is no such date, time or offset", e);
         }
@@ -115,6 +115,9 @@ record TimeText(Instant now, Map<String, String> environment) {
         if (months.matches()) {
             long count = number(months.group(1)) * (months.group(2).equals("year") ? 12L : 1L);
             return now.atOffset(ZoneOffset.UTC).minusMonths(count).toInstant();
+        }
+        if (duration.matches(".*\\b(" + MONTHS + ").*")) {
+            throw new IllegalArgumentException("a date needs its day and its year");
         }
         if (!duration.matches("[\\d.p].*")) {
             throw new IllegalArgumentException("it is neither a date, a time of day nor a duration");

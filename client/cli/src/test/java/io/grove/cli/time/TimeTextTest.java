@@ -34,6 +34,7 @@ class TimeTextTest {
             "2026-01-31 17:00 Asia/Tokyo",
             "Sat 2026-01-31 09:00:00 CET",
             "Sat Jan 31 09:00:00 AM CET 2026",
+            "Sat 31 Jan 09:00:00 CET 2026",
             "Sat, 31 Jan 2026 08:00:00 GMT",
             "January 31, 2026 9am",
             "today 09:00",
@@ -73,6 +74,12 @@ class TimeTextTest {
     }
 
     @Test
+    void aTimeUpTo1970IsTheEarliestLimitThatARequestCanCarry() {
+        assertThat(List.of("1900-01-01", "1970-01-01", "@0", "100 years ago"))
+                .allSatisfy(text -> assertThat(read("Europe/Paris", text)).isEqualTo(Instant.ofEpochMilli(1)));
+    }
+
+    @Test
     void theVariableMeansWhatItMeansToTheShell() {
         Map.of("UTC+2", "14:00", "", "12:00", "CET-1CEST", "10:00", ":Europe/Paris", "10:00", "<+0530>-5:30", "06:30")
                 .forEach((zone, utc) ->
@@ -87,6 +94,7 @@ class TimeTextTest {
     void whatIsAmbiguousIsNamed() {
         assertRefused("", "01/02/2026", "order of day and month");
         assertRefused("", "1.2.26 10:00", "order of day and month");
+        assertRefused("", "Jan 31 09:00:00", "its year");
         assertRefused("", "20260131", "needs a unit");
         assertRefused("", "09:00 IST", "ambiguous");
         assertRefused("", "2026-02-30", "no such date");
