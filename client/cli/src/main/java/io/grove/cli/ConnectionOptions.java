@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -160,6 +161,9 @@ public final class ConnectionOptions {
             Stream.of("GROVE_SERVERS", "GROVE_CONTEXT")
                     .filter(name -> context == null && variables.containsKey(name))
                     .forEach(name -> doubts.add(name + " is empty, so the default servers are used"));
+            if ("".equals(context)) {
+                doubts.add("--context is empty, so the default servers are used");
+            }
         }
         String credential = Connection.withoutQuotes(variables.getOrDefault("GROVE_AUTH", ""));
         if (credentials == null && credentialsFile == null && !credential.equals(credential.stripTrailing())) {
@@ -170,13 +174,18 @@ public final class ConnectionOptions {
 
     /** Only beside text: with another format, programs parse the standard error, too. */
     private void warn(String what) {
-        boolean isText = command != null
-                && command.mixins().values().stream()
-                        .anyMatch(mixin -> mixin.userObject() instanceof OutputOptions output
-                                && (output.format() == OutputFormat.TEXT || output.format() == OutputFormat.VALUE));
-        if (isText) {
-            Output.say(command.commandLine().getErr(), "grove: warning: " + what);
-        }
+        outputOptions()
+                .filter(options -> !options.format().hasFields())
+                .ifPresent(options -> options.output().remark("grove: warning: " + what));
+    }
+
+    private Optional<OutputOptions> outputOptions() {
+        return Stream.ofNullable(command)
+                .flatMap(spec -> spec.mixins().values().stream())
+                .map(CommandSpec::userObject)
+                .filter(OutputOptions.class::isInstance)
+                .map(OutputOptions.class::cast)
+                .findFirst();
     }
 
     private ParameterException wrongUsage(String message) {
@@ -302,7 +311,10 @@ public final class ConnectionOptions {
     private List<Credential> credentialsIn(Path file) {
         if (credentialsRead == null) {
             try {
-                credentialsRead = CredentialsFile.read(file, this::warn);
+                credentialsRead = CredentialsFile.read(
+                        file,
+                        what -> outputOptions()
+                                .ifPresent(options -> options.output().incomplete(what)));
             } catch (IllegalArgumentException e) {
                 throw wrongUsage(String.valueOf(e.getMessage()));
             }

@@ -37,7 +37,7 @@ class ContextCommandTest {
 
     private ClientConfig config(String... flags) {
         Connected command = new Connected(environment());
-        new CommandLine(command).parseArgs(flags);
+        new CommandLine(command).setErr(new PrintWriter(err)).parseArgs(flags);
         return command.options.clientConfig();
     }
 
@@ -47,9 +47,29 @@ class ContextCommandTest {
         @Mixin
         private final ConnectionOptions options;
 
+        @Mixin
+        @SuppressWarnings("UnusedVariable") // The options of the connection find it.
+        private final OutputOptions output = new OutputOptions();
+
         private Connected(Map<String, String> environment) {
             options = new ConnectionOptions(environment);
         }
+    }
+
+    @Test
+    void anEmptyNameDoesNotLeadToTheDefaultServersSilently() {
+        config("--context", "");
+
+        assertThat(err.toString()).contains("--context is empty");
+    }
+
+    @Test
+    void anIgnoredPartOfAPasswordIsNamedInJsonToo() throws Exception {
+        Path file = Files.writeString(folder.resolve("auth"), "digest:ann:pw \n");
+
+        config("--json", "--auth-file", file.toString());
+
+        assertThat(err.toString()).startsWith("{").contains("the space at the end is ignored");
     }
 
     @Test

@@ -155,7 +155,7 @@ class TextStaysTextTest {
 
     @Test
     void aFileWithCredentialsMayBeginWithAMark(@TempDir Path folder) throws Exception {
-        Path file = Files.writeString(folder.resolve("auth"), "\uFEFFdigest:jörg: pass \r\n\r\n");
+        Path file = Files.writeString(folder.resolve("auth"), "\uFEFF'digest:jörg: pass '\r\n\r\n");
         ConnectionOptions options = new ConnectionOptions(Map.of("GROVE_AUTH_FILE", file.toString()));
         new CommandLine(options).parseArgs();
 
