@@ -1,5 +1,6 @@
 package io.grove.cli;
 
+import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.channels.SelectableChannel;
@@ -20,7 +21,8 @@ final class OutputPipe {
         try {
             // To open a pipe with a name would block.
             return Files.readSymbolicLink(OUTPUT).toString().startsWith("pipe:") && isInError();
-        } catch (IOException e) {
+        } catch (IOException | NoClassDefFoundError e) {
+            // A Java that jlink has made may lack the module jdk.net.
             return false;
         }
     }
@@ -29,7 +31,7 @@ final class OutputPipe {
     private static boolean isInError() throws IOException {
         try (FileOutputStream pipe = new FileOutputStream(OUTPUT.toFile(), true);
                 Selector selector = Selector.open()) {
-            SelectableChannel channel = Channels.readWriteSelectableChannel(pipe.getFD(), new NoCloser());
+            SelectableChannel channel = NoCloser.channelOf(pipe.getFD());
             // The end for writing never has data, so only an error makes it ready.
             channel.configureBlocking(false).register(selector, SelectionKey.OP_READ);
             return selector.selectNow() > 0;
@@ -38,6 +40,11 @@ final class OutputPipe {
 
     /** The stream owns the descriptor. */
     private static final class NoCloser implements Channels.SelectableChannelCloser {
+        /** Within this class, so that the outer one can be loaded without the module. */
+        static SelectableChannel channelOf(FileDescriptor descriptor) {
+            return Channels.readWriteSelectableChannel(descriptor, new NoCloser());
+        }
+
         @Override
         public void implCloseChannel(SelectableChannel channel) {}
 

@@ -10,6 +10,7 @@ import org.jline.reader.EndOfFileException;
 import org.jline.reader.LineReader;
 import org.jline.reader.LineReaderBuilder;
 import org.jline.reader.UserInterruptException;
+import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 import org.jline.terminal.impl.DumbTerminal;
@@ -68,6 +69,10 @@ final class ShellCommand extends ConnectedCommand {
     private static Terminal terminal() throws IOException {
         Terminal terminal = TerminalBuilder.builder().dumb(true).build();
         if (!(terminal instanceof DumbTerminal)) {
+            if (terminal.getWidth() == 0) {
+                // As on a serial line and in some containers. The editor would show nothing of what is typed.
+                terminal.setSize(new Size(80, 24));
+            }
             return terminal;
         }
         terminal.close();
