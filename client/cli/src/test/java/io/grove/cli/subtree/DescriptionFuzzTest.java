@@ -1,0 +1,33 @@
+package io.grove.cli.subtree;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.code_intelligence.jazzer.junit.FuzzTest;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Any text as a description in JSON or YAML: refused with a line, or read as znodes with valid paths. */
+class DescriptionFuzzTest {
+    static List<byte[]> seeds() {
+        return Stream.concat(DescriptionTest.READ.stream(), DescriptionTest.REFUSED.stream())
+                .map(text -> text.getBytes(UTF_8))
+                .toList();
+    }
+
+    @MethodSource("seeds")
+    @FuzzTest
+    void isRefusedWithALineOrHasValidPaths(byte[] text) {
+        Description description;
+        try {
+            description = Description.parse(new String(text, UTF_8), false);
+        } catch (IllegalArgumentException refused) {
+            assertThat(refused.getMessage()).matches("(?s)line \\d+: .*|it is empty");
+            return;
+        }
+        assertThat(description.znodes().keySet())
+                .containsAll(description.tops())
+                .allMatch(path -> path.equals("/") || !Description.isForbidden(path.substring(1)));
+    }
+}
