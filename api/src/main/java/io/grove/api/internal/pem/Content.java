@@ -69,9 +69,8 @@ final class Content {
         return bytes;
     }
 
-    /** Without zeros, so that ASCII is also read from UTF-16 without a byte order mark. */
     String text() {
-        return SavedText.orLatin1(bytes).replace("\0", "");
+        return SavedText.orLatin1(bytes);
     }
 
     /** The blocks whose label matches, also when their lines end with the escapes of JSON. */

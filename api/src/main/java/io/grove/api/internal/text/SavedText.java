@@ -48,13 +48,15 @@ public final class SavedText {
 
     /**
      * The same for a file of another program, which may also be in ISO-8859-1, as Java's properties are. Each line that
-     * is not UTF-8 is read so: an old comment does not change the meaning of another line.
+     * is not UTF-8 is read so: an old comment does not change the meaning of another line. Zeros are left out, so
+     * that ASCII is also read from UTF-16 without a byte order mark.
      */
     public static String orLatin1(byte[] bytes) {
         try {
-            return of(bytes);
+            return of(bytes).replace("\0", "");
         } catch (IOException notAllOfIt) {
             return new String(bytes, StandardCharsets.ISO_8859_1)
+                    .replace("\0", "")
                     .lines()
                     .map(SavedText::decodedIfUtf8)
                     .collect(Collectors.joining("\n"));

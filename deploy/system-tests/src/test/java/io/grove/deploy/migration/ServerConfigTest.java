@@ -16,7 +16,7 @@ class ServerConfigTest {
     Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"ISO-8859-1", "UTF-8", "UTF-16"})
+    @ValueSource(strings = {"ISO-8859-1", "UTF-8", "UTF-16", "UTF-16LE", "UTF-16BE", "X-UTF-32LE-BOM"})
     void readsPropertiesInAnyEncoding(String encoding) throws Exception {
         String text = "# Müller\r\ndataDir : /var/\\\r\n  z\\u006b \r\n";
         Path file = Files.writeString(folder.resolve("zoo.cfg"), text, Charset.forName(encoding));
