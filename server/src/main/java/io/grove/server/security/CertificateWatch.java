@@ -5,6 +5,7 @@ import io.grove.server.time.Ticker;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -111,6 +112,7 @@ public final class CertificateWatch implements AutoCloseable {
         void use(TlsMaterial material) throws TlsFilesException {
             Optional<String> objection = fitness.objection(material, now());
             if (objection.isPresent() && hasBetterThan(material)) {
+                useAuthoritiesOf(material);
                 throw new TlsFilesException(files.certificate() + " would be refused: " + objection.get());
             }
             user.use(material);
@@ -120,6 +122,15 @@ public final class CertificateWatch implements AutoCloseable {
                     "event=certificate_unfit file={}: connections will be refused, replace the file; {}",
                     files.certificate(),
                     why));
+        }
+
+        /** A certificate that is refused must not delay the revocation of an authority. */
+        private void useAuthoritiesOf(TlsMaterial refused) throws TlsFilesException {
+            TlsMaterial old = Objects.requireNonNull(present);
+            TlsMaterial kept = new TlsMaterial(old.chain(), old.key(), refused.trusted());
+            if (!kept.equals(old) && fitness.objection(kept, now()).isEmpty()) {
+                use(kept);
+            }
         }
 
         /** A change of the authorities alone always applies, because it may revoke one. */

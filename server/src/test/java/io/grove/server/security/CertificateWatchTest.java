@@ -107,6 +107,29 @@ class CertificateWatchTest {
         }
     }
 
+    @Test
+    void anAuthorityIsRevokedWhileARenewalIsRefused() throws Exception {
+        TlsFiles files = write(named("fit"));
+        Files.writeString(
+                files.trust(), authority.getCertificatePEM() + authority().getCertificatePEM());
+        Semaphore judged = new Semaphore(0);
+        try (CertificateWatch watch = new CertificateWatch(new SystemTicker())) {
+            watch.add(
+                    files,
+                    NEVER_MS,
+                    AS_MEMBER,
+                    next -> used.add(subject(next) + " " + next.trusted().size()));
+            watch.add(files, NEVER_MS, (material, now) -> Optional.empty(), material -> judged.release());
+            watch.start();
+
+            write(named("worse").addExtendedKeyUsageServerAuth());
+            watch.reload();
+            judged.acquire(2);
+
+            assertThat(used).containsExactly("CN=fit 2", "CN=fit 1");
+        }
+    }
+
     private static String subject(TlsMaterial material) {
         return material.chain().get(0).getSubjectX500Principal().getName();
     }
