@@ -1,7 +1,7 @@
 package io.grove.cli;
 
-import io.grove.cli.context.Connection;
 import io.grove.api.internal.text.SavedText;
+import io.grove.cli.context.Connection;
 import io.grove.client.Credential;
 import java.io.IOException;
 import java.io.InputStream;

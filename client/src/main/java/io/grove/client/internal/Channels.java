@@ -95,8 +95,7 @@ final class Channels {
      * The present files, null for plain text. They are read only when they have changed: this is called on threads that
      * all clients share, also when a thousand of them connect again.
      */
-    @Nullable
-    SslContext present() {
+    @Nullable SslContext present() {
         Secured last = lastGood;
         if (tls == null || last == null) {
             return null;

@@ -29,8 +29,7 @@ public final class Password {
                 : new Password(file, Content.read(file).text(), remedy);
     }
 
-    @Nullable
-    Path file() {
+    @Nullable Path file() {
         return file;
     }
 

@@ -25,15 +25,13 @@ final class Nesting {
     }
 
     /** Ends the innermost collection; returns the document if that is complete. */
-    @Nullable
-    Node end() {
+    @Nullable Node end() {
         Open last = open.pop();
         return add(last.finisher().apply(last.parts()));
     }
 
     /** Adds a value; returns it if it is the whole document. */
-    @Nullable
-    Node add(Node node) {
+    @Nullable Node add(Node node) {
         if (open.isEmpty()) {
             return node;
         }
