@@ -1,4 +1,15 @@
-# The name of the release is the name of everything: members are called NAME-0, NAME-1 and so on.
+# For the condition of a chart that has this one as a dependency: false leaves Grove out.
+enabled: true
+
+# The ensemble's NAME begins the name of everything, and never changes: members are called NAME-0, NAME-1 and so on. It
+# is the name of the release; as a dependency it is RELEASE-grove, or RELEASE-ALIAS. This makes it RELEASE-THIS.
+nameOverride: ""
+# The whole NAME. "{{ .Release.Name }}" in it stands for the name of the release.
+fullnameOverride: ""
+# Further labels of all objects and pods.
+commonLabels: {}
+# Further annotations of all objects and pods.
+commonAnnotations: {}
 
 # Members of the ensemble: 1, 3 or 5. README.md says how to change it while the ensemble runs.
 replicas: 3

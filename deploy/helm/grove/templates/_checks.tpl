@@ -1,7 +1,7 @@
 {{/* Refuses values that would fail later, each with a sentence that says what to do. Types are up to values.schema.json. */}}
 {{- define "grove.checkValues" -}}
 {{- $v := .Values -}}
-{{- $name := .Release.Name -}}
+{{- $name := include "grove.fullname" . -}}
 {{- if not (regexMatch "^[a-z]([-a-z0-9]*[a-z0-9])?$" $name) -}}
   {{- fail (printf "The release can't be called %s: members get its name as their host name. Use lower-case letters, digits and '-', beginning with a letter." $name) -}}
 {{- end -}}
@@ -62,7 +62,7 @@
 
 {{/* Keys that this chart does not have, such as those of another chart, and missing ones. */}}
 {{- define "grove.checkKeys" -}}
-{{- $known := list "replicas" "changeMembers" "image" "cluster" "settings" "heap" "memory" "cpu" "javaOptions" "storage" "spread" "nodeSelector" "tolerations" "priorityClassName" "podLabels" "podAnnotations" "service" "zookeeper" "networkPolicy" "tls" "superuser" "backup" "restore" "monitoring" "checkCluster" -}}
+{{- $known := list "enabled" "nameOverride" "fullnameOverride" "commonLabels" "commonAnnotations" "replicas" "changeMembers" "image" "cluster" "settings" "heap" "memory" "cpu" "javaOptions" "storage" "spread" "nodeSelector" "tolerations" "priorityClassName" "podLabels" "podAnnotations" "service" "zookeeper" "networkPolicy" "tls" "superuser" "backup" "restore" "monitoring" "checkCluster" -}}
 {{- $elsewhere := dict "replicaCount" "replicas" "persistence" "storage" "resources" "memory and cpu" "heapSize" "heap" "jvmFlags" "javaOptions" "auth" "superuser and tls" "metrics" "monitoring" "disasterRecovery" "backup" "topologySpreadConstraints" "spread" "affinity" "spread" "podAntiAffinityPreset" "spread" "clusterName" "cluster" "extraEnvVars" "settings" "env" "settings" "configuration" "settings" "config" "settings" -}}
 {{- range $key, $_ := .Values -}}
   {{- if not (or (has $key $known) (eq $key "global")) -}}

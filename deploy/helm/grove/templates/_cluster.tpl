@@ -5,7 +5,7 @@ show no cluster to the chart: then these checks find nothing to refuse.
 {{- define "grove.checkCluster" -}}
 {{- if .Values.checkCluster -}}
 {{- include "grove.checkReferences" . -}}
-{{- $set := lookup "apps/v1" "StatefulSet" .Release.Namespace .Release.Name -}}
+{{- $set := lookup "apps/v1" "StatefulSet" .Release.Namespace (include "grove.fullname" .) -}}
 {{- if $set -}}
   {{- include "grove.checkStorage" (list . $set) -}}
   {{- if not (and .Values.changeMembers .Release.IsUpgrade) -}}
@@ -70,7 +70,7 @@ show no cluster to the chart: then these checks find nothing to refuse.
 
 {{- define "grove.checkStorage" -}}
 {{- $storage := (index . 0).Values.storage -}}
-{{- $name := (index . 0).Release.Name -}}
+{{- $name := include "grove.fullname" (index . 0) -}}
 {{- $claim := (index (index . 1).spec.volumeClaimTemplates 0).spec -}}
 {{- if ne $claim.resources.requests.storage $storage.size -}}
   {{- fail (printf "storage.size is %s, but the volumes were made with %s, and Kubernetes does not let a StatefulSet change that. Leave the value, and enlarge the claims data-%s-0 and so on by hand if the storage class allows it." $storage.size $claim.resources.requests.storage $name) -}}
@@ -83,7 +83,7 @@ show no cluster to the chart: then these checks find nothing to refuse.
 {{/* A pod may only go when its member has left: such a member has ended with exit code 6, and is not ready since. */}}
 {{- define "grove.checkFewerMembers" -}}
 {{- $root := index . 0 -}}
-{{- $name := $root.Release.Name -}}
+{{- $name := include "grove.fullname" $root -}}
 {{- $now := (index . 1).spec.replicas | int -}}
 {{- $wanted := $root.Values.replicas | int -}}
 {{- $left := list -}}
@@ -132,7 +132,7 @@ values, and has to reach members with the old ones.
     {{- fail (printf "TLS between members can't go from %s to %s in one step, because members are updated one by one. Set tls.enabled to true and tls.members to accept, wait until all pods are updated and ready, and then set what you want. Or leave it as it is, with %s." $now $wanted (ternary "tls.enabled=false" "tls.enabled=true" (eq $now "plain"))) -}}
   {{- end -}}
   {{- $next := include "grove.tlsSecret" $root -}}
-  {{- $own := printf "%s-certificate" $root.Release.Name -}}
+  {{- $own := printf "%s-certificate" (include "grove.fullname" $root) -}}
   {{- if and (ne $now "plain") (ne $wanted "plain") (ne $secret $next) (has $own (list $secret $next)) -}}
     {{- fail (printf "The certificate can't change from the secret %s to %s while members use it, because they would not trust each other. First set tls.members to accept, and then to plain, each in an upgrade of its own." $secret $next) -}}
   {{- end -}}

@@ -10,7 +10,7 @@ number of members to connect to. With none, it needs nothing else of the release
 metadata:
   labels:
     # Not the label of the members, or services and the disruption budget would count this pod.
-    app.kubernetes.io/name: {{ .Release.Name }}-jobs
+    {{- include "grove.partLabels" (list . "jobs") | nindent 4 }}
 spec:
   restartPolicy: Never
   automountServiceAccountToken: false

@@ -1,6 +1,81 @@
+{{/*
+The name of the ensemble's objects. As a dependency, the chart adds its own name or alias to that of the release, also
+where both are the same. A hash keeps long names apart.
+*/}}
+{{- define "grove.fullname" -}}
+{{- $v := .Values -}}
+{{- if $v.fullnameOverride -}}
+  {{- regexReplaceAllLiteral "[{]{2}-? *[.]Release[.]Name *-?[}]{2}" $v.fullnameOverride .Release.Name -}}
+{{- else if or $v.nameOverride (not .Chart.IsRoot) -}}
+  {{- $name := printf "%s-%s" .Release.Name ($v.nameOverride | default .Chart.Name) -}}
+  {{- $plain := regexReplaceAll "[._]" (lower $name) "-" -}}
+  {{- if gt (len $plain) 45 -}}
+    {{- printf "%s-%s" (trunc 36 $plain | trimAll "-") (sha256sum $name | trunc 8) -}}
+  {{- else -}}
+    {{- $plain -}}
+  {{- end -}}
+{{- else -}}
+  {{- .Release.Name -}}
+{{- end -}}
+{{- end }}
+
+{{/*
+The labels that select the members. Kubernetes does not let them change, so an ensemble with the name of its release
+has only the first. The second is one that no pod of another chart has.
+*/}}
+{{- define "grove.selector" -}}
+{{- $name := include "grove.fullname" . -}}
+{{- $labels := dict "app.kubernetes.io/name" $name -}}
+{{- if ne $name .Release.Name -}}{{- $_ := set $labels "grove.io/ensemble" $name -}}{{- end -}}
+{{ toYaml $labels }}
+{{- end }}
+
+{{/* The labels of the members, and of the objects that serve them. */}}
+{{- define "grove.labels" -}}
+{{ merge (include "grove.selector" . | fromYaml) (include "grove.texts" .Values.commonLabels | fromYaml) | toYaml }}
+{{- end }}
+
+{{/* The labels of what must not be taken for a member: call with the root and a word such as jobs. */}}
+{{- define "grove.partLabels" -}}
+{{- $root := index . 0 -}}
+{{- $name := printf "%s-%s" (include "grove.fullname" $root) (index . 1) -}}
+{{ merge (dict "app.kubernetes.io/name" $name) (include "grove.texts" $root.Values.commonLabels | fromYaml) | toYaml }}
+{{- end }}
+
+{{/* The key annotations of an object's metadata, unless it is empty: call with the root and any further annotations. */}}
+{{- define "grove.annotations" -}}
+{{- $all := dict -}}
+{{- range append (rest .) (index . 0).Values.commonAnnotations -}}
+  {{- $all = merge $all (include "grove.texts" . | fromYaml) -}}
+{{- end -}}
+{{- with $all }}
+  annotations:
+    {{- toYaml . | nindent 4 }}
+{{- end -}}
+{{- end }}
+
+{{/* Further lines for an object that has annotations of its own. */}}
+{{- define "grove.commonAnnotations" -}}
+{{- with include "grove.texts" .Values.commonAnnotations | fromYaml }}{{ toYaml . | nindent 4 }}{{ end -}}
+{{- end }}
+
+{{/* A map of the user with each value as text, as Kubernetes wants labels and annotations. null takes a key back. */}}
+{{- define "grove.texts" -}}
+{{- $texts := dict -}}
+{{- range $key, $value := . -}}
+  {{- if not (kindIs "invalid" $value) -}}{{- $_ := set $texts $key (include "grove.text" $value) -}}{{- end -}}
+{{- end -}}
+{{ toYaml $texts }}
+{{- end }}
+
+{{/* A value as text. Helm would write the number 1000000 as 1e+06. */}}
+{{- define "grove.text" -}}
+{{ if and (kindIs "float64" .) (eq (float64 .) (floor .)) }}{{ int64 . }}{{ else }}{{ . }}{{ end }}
+{{- end }}
+
 {{/* The host name of a member, without its number: call with the root and the number. */}}
 {{- define "grove.member" -}}
-{{- $name := (index . 0).Release.Name -}}
+{{- $name := include "grove.fullname" (index . 0) -}}
 {{ $name }}-{{ index . 1 }}.{{ $name }}-members.$(POD_NAMESPACE).svc
 {{- end }}
 
@@ -8,7 +83,7 @@
 {{- define "grove.replicasNow" -}}
 {{- $set := dict -}}
 {{- if .Values.checkCluster -}}
-{{- $set = lookup "apps/v1" "StatefulSet" .Release.Namespace .Release.Name | default dict -}}
+{{- $set = lookup "apps/v1" "StatefulSet" .Release.Namespace (include "grove.fullname" .) | default dict -}}
 {{- end -}}
 {{ dig "spec" "replicas" .Values.replicas $set | int }}
 {{- end }}
@@ -17,8 +92,8 @@
 {{- define "grove.isUnready" -}}
 {{- $root := index . 0 -}}
 {{- if $root.Values.checkCluster -}}
-{{- if lookup "apps/v1" "StatefulSet" $root.Release.Namespace $root.Release.Name -}}
-{{- $pod := lookup "v1" "Pod" $root.Release.Namespace (printf "%s-%d" $root.Release.Name (index . 1)) -}}
+{{- if lookup "apps/v1" "StatefulSet" $root.Release.Namespace (include "grove.fullname" $root) -}}
+{{- $pod := lookup "v1" "Pod" $root.Release.Namespace (printf "%s-%d" (include "grove.fullname" $root) (index . 1)) -}}
 {{- if not (dig "status" "containerStatuses" (list dict) $pod | first).ready }}yes{{ end -}}
 {{- end -}}
 {{- end -}}
@@ -26,7 +101,7 @@
 
 {{/* A member as in the setting members: call with the root and the number. */}}
 {{- define "grove.memberAddress" -}}
-{{ (index . 0).Release.Name }}-{{ index . 1 }}={{ include "grove.member" . }}:4101:4102:4103
+{{ include "grove.fullname" (index . 0) }}-{{ index . 1 }}={{ include "grove.member" . }}:4101:4102:4103
 {{- end }}
 
 {{/* The setting members. */}}
@@ -55,12 +130,12 @@
 {{/* The secret with the certificate; empty without TLS. */}}
 {{- define "grove.tlsSecret" -}}
 {{- if .Values.tls.enabled -}}
-{{ .Values.tls.secret | default (printf "%s-%s" .Release.Name (ternary "certificate" "tls" (empty .Values.tls.issuer))) }}
+{{ .Values.tls.secret | default (printf "%s-%s" (include "grove.fullname" .) (ternary "certificate" "tls" (empty .Values.tls.issuer))) }}
 {{- end -}}
 {{- end }}
 
 {{- define "grove.backupClaim" -}}
-{{ .Values.backup.claim | default (printf "%s-backup" .Release.Name) }}
+{{ .Values.backup.claim | default (printf "%s-backup" (include "grove.fullname" .)) }}
 {{- end }}
 
 {{/* The two parts of restore.from; empty without it. */}}
@@ -108,7 +183,7 @@ seccompProfile:
 {{- define "grove.settings" -}}
 # Settings that all members share; docs/reference/configuration.md has every key. Ids and addresses of the members
 # come from the environment of the StatefulSet.
-cluster={{ .Values.cluster | default .Release.Name }}
+cluster={{ .Values.cluster | default (include "grove.fullname" .) }}
 data=/var/lib/grove/data
 listen.host=0.0.0.0
 admin.port=9290
@@ -145,7 +220,16 @@ restore.file=/restore/{{ include "grove.restoreFile" . }}
 {{- end }}
 {{- range $key, $value := .Values.settings }}
 {{- if not (kindIs "invalid" $value) }}
-{{ $key }}={{ if and (kindIs "float64" $value) (eq (float64 $value) (floor $value)) }}{{ int64 $value }}{{ else }}{{ $value }}{{ end }}
+{{ $key }}={{ include "grove.text" $value }}
 {{- end }}
 {{- end }}
+{{- end }}
+
+{{/* The ConfigMap with the connection strings and ca.crt. */}}
+{{- define "grove.connection" -}}
+{{ include "grove.fullname" . }}-connection
+{{- end }}
+
+{{- define "grove.serviceAddress" -}}
+{{ include "grove.fullname" . }}.{{ .Release.Namespace }}.svc:4101
 {{- end }}

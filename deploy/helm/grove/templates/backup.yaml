@@ -5,9 +5,10 @@ kind: PersistentVolumeClaim
 metadata:
   name: {{ include "grove.backupClaim" . }}
   labels:
-    app.kubernetes.io/name: {{ .Release.Name }}-backup
+    {{- include "grove.partLabels" (list . "backup") | nindent 4 }}
   annotations:
     helm.sh/resource-policy: keep
+    {{- include "grove.commonAnnotations" . }}
 spec:
   accessModes: [{{ .Values.backup.accessMode }}]
   {{- with .Values.storage.class }}
@@ -21,9 +22,10 @@ spec:
 apiVersion: {{ if semverCompare ">=1.21-0" .Capabilities.KubeVersion.Version }}batch/v1{{ else }}batch/v1beta1{{ end }}
 kind: CronJob
 metadata:
-  name: {{ .Release.Name }}-backup
+  name: {{ include "grove.fullname" . }}-backup
   labels:
-    app.kubernetes.io/name: {{ .Release.Name }}-backup
+    {{- include "grove.partLabels" (list . "backup") | nindent 4 }}
+  {{- include "grove.annotations" (list .) }}
 spec:
   schedule: {{ .Values.backup.schedule | quote }}
   concurrencyPolicy: Forbid
@@ -33,7 +35,7 @@ spec:
       activeDeadlineSeconds: 7200
       template:
         {{- $kept := dict "name" "BACKUPS_KEPT" "value" (toString .Values.backup.kept) }}
-        {{- $names := list (dict "name" "BACKUP_FOLDER" "value" "/backup") (dict "name" "BACKUP_NAME" "value" .Release.Name) }}
+        {{- $names := list (dict "name" "BACKUP_FOLDER" "value" "/backup") (dict "name" "BACKUP_NAME" "value" (include "grove.fullname" .)) }}
         {{- $job := dict "name" "backup" "script" "backup.sh" "claim" (include "grove.backupClaim" .) "env" (append $names $kept) }}
         {{- include "grove.commandPod" (list . $job (int .Values.replicas)) | nindent 8 }}
 {{- end }}

@@ -1,15 +1,16 @@
-{{- $members := printf "%s-members.%s.svc" .Release.Name .Release.Namespace }}
-{{- $service := printf "%s.%s" .Release.Name .Release.Namespace }}
-{{- $names := list (printf "*.%s" $members) (printf "*.%s.cluster.local" $members) .Release.Name $service }}
+{{- $members := printf "%s-members.%s.svc" (include "grove.fullname" .) .Release.Namespace }}
+{{- $service := printf "%s.%s" (include "grove.fullname" .) .Release.Namespace }}
+{{- $names := list (printf "*.%s" $members) (printf "*.%s.cluster.local" $members) (include "grove.fullname" .) $service }}
 {{- $names = concat $names (list (printf "%s.svc" $service) (printf "%s.svc.cluster.local" $service) "localhost") .Values.tls.hosts }}
 {{- $secret := include "grove.tlsSecret" . }}
 {{- if and .Values.tls.enabled .Values.tls.issuer }}
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ include "grove.fullname" . }}
   labels:
-    app.kubernetes.io/name: {{ .Release.Name }}
+    {{- include "grove.labels" . | nindent 4 }}
+  {{- include "grove.annotations" (list .) }}
 spec:
   secretName: {{ $secret }}
   issuerRef:
@@ -29,8 +30,8 @@ spec:
 {{- $data := $old.data }}
 {{- if not $data }}
   {{- /* The key of the authority is kept nowhere, so nobody can sign another certificate. */}}
-  {{- $authority := genCA (printf "authority of %s" .Release.Name) 3650 }}
-  {{- $made := genSignedCert .Release.Name nil $names 3650 $authority }}
+  {{- $authority := genCA (printf "authority of %s" (include "grove.fullname" .)) 3650 }}
+  {{- $made := genSignedCert (include "grove.fullname" .) nil $names 3650 $authority }}
   {{- $data = dict "ca.crt" (b64enc $authority.Cert) "tls.crt" (b64enc $made.Cert) "tls.key" (b64enc $made.Key) }}
 {{- else if ne $hosts (dig "metadata" "annotations" "grove.io/hosts" "" $old) }}
   {{- fail (printf "tls.hosts has changed, but the certificate in the secret %s is made only once. Leave the value, or take another certificate as README.md says under TLS." $secret) }}
@@ -40,9 +41,10 @@ kind: Secret
 metadata:
   name: {{ $secret }}
   labels:
-    app.kubernetes.io/name: {{ .Release.Name }}
+    {{- include "grove.labels" . | nindent 4 }}
   annotations:
     grove.io/hosts: {{ quote $hosts }}
+    {{- include "grove.commonAnnotations" . }}
 type: kubernetes.io/tls
 # Where the chart sees no cluster, it makes another authority each time. That must not replace the one in use.
 immutable: true

@@ -14,9 +14,10 @@ apiVersion: batch/v1
 kind: Job
 metadata:
   # A job can't be changed, so each upgrade has its own.
-  name: {{ .Release.Name }}-join-{{ .Release.Revision }}
+  name: {{ include "grove.fullname" . }}-join-{{ .Release.Revision }}
   labels:
-    app.kubernetes.io/name: {{ .Release.Name }}-jobs
+    {{- include "grove.partLabels" (list . "jobs") | nindent 4 }}
+  {{- include "grove.annotations" (list .) }}
 spec:
   activeDeadlineSeconds: 3600
   template:
@@ -26,20 +27,21 @@ spec:
 {{- if and .Values.changeMembers (lt $wanted $now) }}
 {{- $leaving := list }}
 {{- range $i := untilStep (sub $now 1 | int) (sub $wanted 1 | int) -1 }}
-{{- $leaving = append $leaving (printf "%s-%d" $.Release.Name $i) }}
+{{- $leaving = append $leaving (printf "%s-%d" (include "grove.fullname" $) $i) }}
 {{- end }}
 ---
 # Members leave before their pods do. When one can't, the upgrade ends here and has changed nothing else.
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: {{ .Release.Name }}-leave
+  name: {{ include "grove.fullname" . }}-leave
   labels:
-    app.kubernetes.io/name: {{ .Release.Name }}-jobs
+    {{- include "grove.partLabels" (list . "jobs") | nindent 4 }}
   annotations:
     helm.sh/hook: pre-upgrade
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
     helm.sh/hook-output-log-policy: hook-failed
+    {{- include "grove.commonAnnotations" . }}
 spec:
   backoffLimit: 2
   activeDeadlineSeconds: 240

@@ -2,29 +2,31 @@
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ include "grove.fullname" . }}
   labels:
-    {{- merge (dict "app.kubernetes.io/name" .Release.Name) .Values.monitoring.labels | toYaml | nindent 4 }}
+    {{- merge (include "grove.labels" . | fromYaml) .Values.monitoring.labels | toYaml | nindent 4 }}
+  {{- include "grove.annotations" (list .) }}
 spec:
   selector:
     matchLabels:
-      app.kubernetes.io/name: {{ .Release.Name }}
+      {{- include "grove.selector" . | nindent 6 }}
   endpoints:
     - port: admin
       path: /metrics
       relabelings:
         # The alerts find members that answer no scrape by the name of their job.
         - targetLabel: job
-          replacement: {{ if contains "grove" .Release.Name }}{{ .Release.Name }}{{ else }}grove-{{ .Release.Name }}{{ end }}
+          replacement: {{ if contains "grove" (include "grove.fullname" .) }}{{ include "grove.fullname" . }}{{ else }}grove-{{ include "grove.fullname" . }}{{ end }}
 {{- end }}
 {{- if .Values.monitoring.alerts }}
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ include "grove.fullname" . }}
   labels:
-    {{- merge (dict "app.kubernetes.io/name" .Release.Name) .Values.monitoring.labels | toYaml | nindent 4 }}
+    {{- merge (include "grove.labels" . | fromYaml) .Values.monitoring.labels | toYaml | nindent 4 }}
+  {{- include "grove.annotations" (list .) }}
 spec:
   {{- .Files.Get "alerts.yaml" | nindent 2 }}
 {{- end }}
@@ -33,10 +35,11 @@ spec:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: {{ .Release.Name }}-dashboard
+  name: {{ include "grove.fullname" . }}-dashboard
   labels:
-    app.kubernetes.io/name: {{ .Release.Name }}
+    {{- include "grove.labels" . | nindent 4 }}
     grafana_dashboard: "1"
+  {{- include "grove.annotations" (list .) }}
 data:
   grove.json: |
     {{- .Files.Get "dashboard.json" | nindent 4 }}

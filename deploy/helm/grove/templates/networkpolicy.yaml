@@ -3,19 +3,20 @@
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ include "grove.fullname" . }}
   labels:
-    app.kubernetes.io/name: {{ .Release.Name }}
+    {{- include "grove.labels" . | nindent 4 }}
+  {{- include "grove.annotations" (list .) }}
 spec:
   podSelector:
     matchLabels:
-      app.kubernetes.io/name: {{ .Release.Name }}
+      {{- include "grove.selector" . | nindent 6 }}
   policyTypes: ["Ingress"]
   ingress:
     - from:
         - podSelector:
             matchLabels:
-              app.kubernetes.io/name: {{ .Release.Name }}
+              {{- include "grove.selector" . | nindent 14 }}
       ports:
         - protocol: TCP
           port: 4102
@@ -36,7 +37,7 @@ spec:
             matchExpressions:
               - key: app.kubernetes.io/name
                 operator: In
-                values: [{{ $.Release.Name }}, {{ $.Release.Name }}-jobs]
+                values: [{{ include "grove.fullname" $ }}, {{ include "grove.fullname" $ }}-jobs]
       {{- end }}
     # Probes and Prometheus.
     - ports:

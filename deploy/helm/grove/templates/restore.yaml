@@ -3,13 +3,14 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: {{ .Release.Name }}-verify
+  name: {{ include "grove.fullname" . }}-verify
   labels:
-    app.kubernetes.io/name: {{ .Release.Name }}-jobs
+    {{- include "grove.partLabels" (list . "jobs") | nindent 4 }}
   annotations:
     helm.sh/hook: pre-install
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
     helm.sh/hook-output-log-policy: hook-failed
+    {{- include "grove.commonAnnotations" . }}
 spec:
   backoffLimit: 0
   activeDeadlineSeconds: 3600

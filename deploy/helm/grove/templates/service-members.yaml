@@ -1,16 +1,17 @@
-# Gives each member a stable name: {{ .Release.Name }}-0.{{ .Release.Name }}-members and so on. Also while it is not ready: members find
+# Gives each member a stable name: {{ include "grove.fullname" . }}-0.{{ include "grove.fullname" . }}-members and so on. Also while it is not ready: members find
 # each other by these names in order to become ready.
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ .Release.Name }}-members
+  name: {{ include "grove.fullname" . }}-members
   labels:
-    app.kubernetes.io/name: {{ .Release.Name }}
+    {{- include "grove.labels" . | nindent 4 }}
+  {{- include "grove.annotations" (list .) }}
 spec:
   clusterIP: None
   publishNotReadyAddresses: true
   selector:
-    app.kubernetes.io/name: {{ .Release.Name }}
+    {{- include "grove.selector" . | nindent 4 }}
   ports:
     - name: client
       protocol: TCP

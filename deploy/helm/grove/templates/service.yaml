@@ -2,17 +2,14 @@
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ include "grove.fullname" . }}
   labels:
-    app.kubernetes.io/name: {{ .Release.Name }}
-  {{- with .Values.service.annotations }}
-  annotations:
-    {{- toYaml . | nindent 4 }}
-  {{- end }}
+    {{- include "grove.labels" . | nindent 4 }}
+  {{- include "grove.annotations" (list . .Values.service.annotations) }}
 spec:
   type: {{ .Values.service.type }}
   selector:
-    app.kubernetes.io/name: {{ .Release.Name }}
+    {{- include "grove.selector" . | nindent 4 }}
   ports:
     - name: client
       protocol: TCP

@@ -2,7 +2,8 @@
 apiVersion: v1
 kind: ServiceAccount
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ include "grove.fullname" . }}
   labels:
-    app.kubernetes.io/name: {{ .Release.Name }}
+    {{- include "grove.labels" . | nindent 4 }}
+  {{- include "grove.annotations" (list .) }}
 automountServiceAccountToken: false

@@ -3,24 +3,25 @@
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ include "grove.fullname" . }}
   labels:
-    app.kubernetes.io/name: {{ .Release.Name }}
+    {{- include "grove.labels" . | nindent 4 }}
+  {{- include "grove.annotations" (list .) }}
 spec:
   # Who the members are stands in GROVE_MEMBERS below: to change the number, change both.
   replicas: {{ .Values.replicas }}
-  serviceName: {{ .Release.Name }}-members
+  serviceName: {{ include "grove.fullname" . }}-members
   # All at once: a member alone can't become ready. Rolling updates still go one by one.
   podManagementPolicy: Parallel
   updateStrategy:
     type: RollingUpdate
   selector:
     matchLabels:
-      app.kubernetes.io/name: {{ .Release.Name }}
+      {{- include "grove.selector" . | nindent 6 }}
   template:
     metadata:
       labels:
-        app.kubernetes.io/name: {{ .Release.Name }}
+        {{- include "grove.labels" . | nindent 8 }}
         {{- with .Values.podLabels }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
@@ -35,7 +36,7 @@ spec:
         {{- toYaml . | nindent 8 }}
         {{- end }}
     spec:
-      serviceAccountName: {{ .Release.Name }}
+      serviceAccountName: {{ include "grove.fullname" . }}
       automountServiceAccountToken: false
       # Variables such as GROVE_PORT, made from the service's name, would be mistaken for settings.
       enableServiceLinks: false
@@ -66,7 +67,7 @@ spec:
             - topologyKey: kubernetes.io/hostname
               labelSelector:
                 matchLabels:
-                  app.kubernetes.io/name: {{ .Release.Name }}
+                  {{- include "grove.selector" . | nindent 18 }}
           {{- else }}
           preferredDuringSchedulingIgnoredDuringExecution:
             - weight: 100
@@ -74,7 +75,7 @@ spec:
                 topologyKey: kubernetes.io/hostname
                 labelSelector:
                   matchLabels:
-                    app.kubernetes.io/name: {{ .Release.Name }}
+                    {{- include "grove.selector" . | nindent 20 }}
           {{- end }}
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
@@ -82,7 +83,7 @@ spec:
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
             matchLabels:
-              app.kubernetes.io/name: {{ .Release.Name }}
+              {{- include "grove.selector" . | nindent 14 }}
       containers:
         - name: grove
           image: {{ include "grove.image" . }}
@@ -223,7 +224,7 @@ spec:
     - metadata:
         name: data
         labels:
-          app.kubernetes.io/name: {{ .Release.Name }}
+          {{- include "grove.selector" . | nindent 10 }}
       spec:
         accessModes: ["ReadWriteOnce"]
         {{- with .Values.storage.class }}

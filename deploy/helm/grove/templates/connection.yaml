@@ -1,0 +1,10 @@
+# For applications: where the ensemble is. Its keys fit envFrom.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ include "grove.connection" . }}
+  labels:
+    {{- include "grove.labels" . | nindent 4 }}
+  {{- include "grove.annotations" (list .) }}
+data:
+  GROVE_SERVERS: {{ include "grove.serviceAddress" . }}
