@@ -1,0 +1,54 @@
+"""What all parts need: programs that have to succeed, and conditions that have to come true."""
+
+import subprocess
+import time
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+# An object of Kubernetes, or a part of one.
+Spec = dict[str, Any]
+
+CHECKOUT = Path(__file__).resolve().parents[4]
+PATIENCE_SECONDS = 300
+POLL_SECONDS = 0.5
+# For commands of Grove that only look: on a busy node, the start of their Java VM can use up the default.
+PATIENTLY = "--timeout=2m"
+
+_began = time.monotonic()
+
+
+class ScenarioError(Exception):
+    """Something did not happen as promised."""
+
+
+def say(text: str) -> None:
+    """Print a line with the time since the start."""
+    print(f"{time.monotonic() - _began:6.1f} {text}", flush=True)
+
+
+def require(condition: object, otherwise: str) -> None:
+    """Fail unless the condition holds."""
+    if not condition:
+        raise ScenarioError(otherwise)
+
+
+def until(what: str, condition: Callable[[], object]) -> None:
+    """Wait for a condition, and fail when it takes too long."""
+    end = time.monotonic() + PATIENCE_SECONDS
+    while not condition():
+        require(time.monotonic() < end, f"gave up after {PATIENCE_SECONDS} s of waiting until {what}")
+        time.sleep(POLL_SECONDS)
+
+
+def attempt(*command: object, given: str = "") -> subprocess.CompletedProcess[str]:
+    """Run a program that may fail."""
+    words = [str(word) for word in command]
+    return subprocess.run(words, input=given, text=True, capture_output=True, timeout=3 * PATIENCE_SECONDS)
+
+
+def run(*command: object, given: str = "") -> str:
+    """Run a program that has to succeed, and give its output."""
+    done = attempt(*command, given=given)
+    require(done.returncode == 0, f"{' '.join(done.args)} ended with {done.returncode}:\n{done.stdout}{done.stderr}")
+    return done.stdout

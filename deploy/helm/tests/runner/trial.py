@@ -1,0 +1,123 @@
+"""What a scenario works with: a namespace of its own, the chart, and the ensemble as its operator sees it."""
+
+import json
+import re
+from collections.abc import Sequence
+from contextlib import ExitStack
+from dataclasses import dataclass
+from pathlib import Path
+
+from runner.basics import CHECKOUT, PATIENTLY, Spec, attempt, require, say, until
+from runner.namespace import Namespace
+from runner.witness import Figures, Witness
+
+CHART = CHECKOUT / "deploy/helm/grove"
+
+
+@dataclass(frozen=True)
+class Options:
+    """What the command line says."""
+
+    tag: str
+    released_tag: str
+    values: Sequence[str]
+    rounds: int
+
+
+@dataclass(frozen=True)
+class Trial:
+    """One run of a scenario. Values are written as for `--set`, such as "replicas=5"."""
+
+    namespace: Namespace
+    options: Options
+    # For files of the scenario; it is deleted afterwards.
+    folder: Path
+    # What is entered here ends with the scenario.
+    cleanup: ExitStack
+
+    def flags(self, *values: str) -> list[str]:
+        """Give Helm's flags for the image, ZooKeeper's port, the values of the command line, and these."""
+        common = [f"image.tag={self.options.tag}", "zookeeper.port=2181", *self.options.values]
+        return [f"--set={value}" for value in [*common, *values]]
+
+    def install(self, *values: str, release: str = "grove", chart: Path = CHART) -> None:
+        """Install a release, and wait until its pods are ready."""
+        self.namespace.helm("install", release, chart, *self.flags(*values))
+        self.settle(release)
+
+    def upgrade(self, *values: str, release: str = "grove") -> None:
+        """Change values of a release, and keep the others. This does not wait for the pods."""
+        self.namespace.helm("upgrade", release, CHART, "--reset-then-reuse-values", *(f"--set={it}" for it in values))
+
+    def refusal(self, *arguments: object) -> str:
+        """Run a command of Helm that has to fail, and give what it says."""
+        done = attempt("helm", "-n", self.namespace.name, *arguments)
+        require(done.returncode != 0, f"{' '.join(done.args)} was not refused")
+        return done.stderr
+
+    def pods(self, release: str = "grove") -> dict[str, Spec]:
+        """Give the pods of the members by their names."""
+        pods = {pod["metadata"]["name"]: pod for pod in self.namespace.all("pods")}
+        return {name: pod for name, pod in pods.items() if re.fullmatch(rf"{release}-\d+", name)}
+
+    def delete(self, *pods: str) -> None:
+        """Delete pods. This does not wait: kubectl can mistake their successors for them."""
+        self.namespace.kubectl("delete", "pod", *pods, "--wait=false")
+
+    def is_settled(self, release: str = "grove") -> bool:
+        """Tell whether all pods are updated and ready, and none is being deleted."""
+        found = self.namespace.get("statefulset", release)
+        wanted, status = found["spec"]["replicas"], found["status"]
+        if status.get("observedGeneration") != found["metadata"]["generation"]:
+            return False
+        if any(status.get(count, 0) != wanted for count in ("replicas", "readyReplicas", "updatedReplicas")):
+            return False
+        pods = self.pods(release).values()
+        return len(pods) == wanted and all(is_ready(pod) for pod in pods)
+
+    def settle(self, release: str = "grove") -> None:
+        """Wait until all pods are updated and ready."""
+        until(f"all pods of {release} are updated and ready", lambda: self.is_settled(release))
+
+    def grove(self, *arguments: str, pod: str = "grove-0") -> str:
+        """Run a command in a pod. It has to succeed."""
+        return self.namespace.kubectl("exec", pod, "--", "grove", *arguments)
+
+    def members(self, pod: str = "grove-0") -> dict[str, Spec]:
+        """Give the member list."""
+        lines = map(json.loads, self.grove("members", "list", "--json", PATIENTLY, pod=pod).splitlines())
+        return {line["member"]: line for line in lines}
+
+    def leader(self) -> str:
+        """Give the name of the leader, which is that of its pod."""
+        return next(name for name, member in self.members().items() if member["leader"])
+
+    def witness(self, tag: str | None = None) -> Witness:
+        """Start the clients of the release `grove`, by default from the image under test, and wait until they write."""
+        witness = Witness(self.namespace, f"grove:{tag or self.options.tag}", self.folder)
+        self.cleanup.callback(witness.close)
+        witness.await_writes()
+        witness.figures()
+        return witness
+
+    def check(self, witness: Witness, pod: str = "grove-0") -> dict[str, Figures]:
+        """Wait for the pods. Fail unless exactly they are voters, and no session and no acknowledged write is lost.
+
+        The figures are those of each client since the last call.
+        """
+        self.settle()
+        witness.await_writes()
+        figures = witness.figures()
+        say("; ".join(f"{client}: {its}" for client, its in figures.items()))
+        missing = witness.missing(pod)
+        require(not missing, f"{pod} lacks {len(missing)} acknowledged writes: {missing[:10]}")
+        require(not any(its.sessions_lost for its in figures.values()), "a session was lost")
+        voters = {name for name, member in self.members(pod).items() if member["voter"]}
+        require(voters == self.pods().keys(), f"the voters are {sorted(voters)}")
+        return figures
+
+
+def is_ready(pod: Spec) -> bool:
+    """Tell whether a pod is ready and is not being deleted."""
+    conditions = {it["type"]: it["status"] for it in pod["status"].get("conditions", [])}
+    return conditions.get("Ready") == "True" and "deletionTimestamp" not in pod["metadata"]
