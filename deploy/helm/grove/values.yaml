@@ -1,5 +1,8 @@
 # For the condition of a chart that has this one as a dependency: false leaves Grove out.
 enabled: true
+# What a parent chart sets for all its dependencies. imageRegistry and storageClass win over image.registry and
+# storage.class, defaultStorageClass counts where no class is set, and imagePullSecrets add to image.pullSecrets.
+global: {}
 
 # The ensemble's NAME begins the name of everything, and never changes: members are called NAME-0, NAME-1 and so on. It
 # is the name of the release; as a dependency it is RELEASE-grove, or RELEASE-ALIAS. This makes it RELEASE-THIS.
@@ -17,17 +20,23 @@ replicas: 3
 changeMembers: true
 
 image:
+  # The registry, such as registry.example.com:5000. It replaces one at the beginning of the repository.
+  registry: ""
   # Where you pushed the image.
   repository: grove
   # Its tag. Empty: the version that this chart is for.
   tag: ""
+  # Its digest, sha256:..., which wins over the tag.
+  digest: ""
   # When a node pulls it: IfNotPresent, Always or Never.
   pullPolicy: IfNotPresent
   # Names of secrets of type kubernetes.io/dockerconfigjson.
   pullSecrets: []
 
-# Name of the ensemble in its data folders, which never changes. Empty: the name of the release.
+# Name of the ensemble in its data folders, which never changes. Empty: NAME.
 cluster: ""
+# The DNS domain of the Kubernetes cluster, for the host names that the certificate and the console accept.
+clusterDomain: cluster.local
 # Further settings of the members, such as session.timeout.max: 2m; docs/reference/configuration.md has all of them.
 # null takes one back.
 settings: {}
@@ -44,12 +53,14 @@ javaOptions: ""
 storage:
   # Size of each member's volume. Kubernetes does not let it change here later.
   size: 10Gi
-  # Storage class of these volumes. Empty: the default of the cluster.
+  # Storage class of these volumes. Empty: the default of the cluster. "-": volumes without a class.
   class: ""
 
 # Whether two members may share a node when there are too few: preferred (they may) or required (the pod waits). Members
 # spread over zones as far as possible.
 spread: preferred
+# Affinity of the members. A podAntiAffinity in it replaces that of spread. Jobs get its nodeAffinity.
+affinity: {}
 # Labels of the nodes that may run members.
 nodeSelector: {}
 # Taints that members tolerate.
@@ -61,6 +72,32 @@ podLabels: {}
 # Further annotations of the members' pods.
 podAnnotations: {}
 
+# Security context of all pods. null takes a key back: on OpenShift do so for runAsUser, runAsGroup and fsGroup.
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 10001
+  runAsGroup: 10001
+  fsGroup: 10001
+  seccompProfile:
+    type: RuntimeDefault
+# Security context of the chart's own containers. null takes a key back.
+containerSecurityContext:
+  allowPrivilegeEscalation: false
+  readOnlyRootFilesystem: true
+  capabilities:
+    drop: [ALL]
+
+# Further volumes of the members' pods, as Kubernetes writes them.
+extraVolumes: []
+# Where the members mount them, for example for the settings backup.folder and audit.folder.
+extraVolumeMounts: []
+# Further environment variables of the members, each with name and value or valueFrom.
+extraEnv: []
+# Containers that run before each member.
+initContainers: []
+# Containers that run beside each member.
+extraContainers: []
+
 service:
   # Type of the service for clients: ClusterIP, NodePort or LoadBalancer.
   type: ClusterIP
@@ -70,11 +107,19 @@ service:
 zookeeper:
   # Port for clients of ZooKeeper, usually 2181, always in plain text. 0: none.
   port: 0
+  # The same with TLS, usually 2281. It needs tls.clients. 0: none.
+  securePort: 0
+  # Name of one more service with zookeeper.port, for applications that know ZooKeeper by it. It may hold "{{ .Release.Name }}".
+  serviceName: ""
+
+console:
+  # Port of the web console, usually 4106, which gets the service NAME-console. 0: none.
+  port: 0
 
 networkPolicy:
   # Whether only members reach the ports between members. Needs a network plug-in that enforces policies.
   enabled: true
-  # Who reaches the client port, as a list of peers of a NetworkPolicy. Empty: all.
+  # Who reaches the ports for clients and the console, as a list of peers of a NetworkPolicy. Empty: all.
   clients: []
 
 tls:

@@ -21,9 +21,9 @@ spec:
       labels:
         app.kubernetes.io/name: grove
       annotations:
-        prometheus.io/scrape: "true"
-        prometheus.io/port: "9290"
         prometheus.io/path: /metrics
+        prometheus.io/port: "9290"
+        prometheus.io/scrape: "true"
     spec:
       serviceAccountName: grove
       automountServiceAccountToken: false
@@ -31,10 +31,10 @@ spec:
       enableServiceLinks: false
       terminationGracePeriodSeconds: 30
       securityContext:
+        fsGroup: 10001
+        runAsGroup: 10001
         runAsNonRoot: true
         runAsUser: 10001
-        runAsGroup: 10001
-        fsGroup: 10001
         seccompProfile:
           type: RuntimeDefault
       affinity:
@@ -139,9 +139,10 @@ spec:
               memory: 1Gi
           securityContext:
             allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
             capabilities:
-              drop: ["ALL"]
+              drop:
+              - ALL
+            readOnlyRootFilesystem: true
           volumeMounts:
             - name: data
               mountPath: /var/lib/grove

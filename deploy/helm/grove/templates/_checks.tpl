@@ -3,13 +3,13 @@
 {{- $v := .Values -}}
 {{- $name := include "grove.fullname" . -}}
 {{- if not (regexMatch "^[a-z]([-a-z0-9]*[a-z0-9])?$" $name) -}}
-  {{- fail (printf "The release can't be called %s: members get its name as their host name. Use lower-case letters, digits and '-', beginning with a letter." $name) -}}
+  {{- fail (printf "The ensemble can't be called %s: members get its name as their host name. Give the release, or fullnameOverride, a name of lower-case letters, digits and '-' that begins with a letter." $name) -}}
 {{- end -}}
 {{- if gt (len $name) 45 -}}
   {{- fail (printf "The name %s is too long: Kubernetes adds to it, so use at most 45 characters." $name) -}}
 {{- end -}}
 {{- if regexMatch "-(members|backup|dashboard|tls|certificate|jobs)$" $name -}}
-  {{- fail (printf "The release can't be called %s: this name could belong to a part of another release in this namespace. Choose one without that ending." $name) -}}
+  {{- fail (printf "The ensemble can't be called %s: this name could belong to a part of another release in this namespace. Give the release, or fullnameOverride, a name without that ending." $name) -}}
 {{- end -}}
 
 {{- include "grove.checkKeys" . -}}
@@ -31,6 +31,8 @@
   {{- end -}}
 {{- end -}}
 {{- include "grove.checkTls" . -}}
+{{- include "grove.checkPorts" . -}}
+{{- include "grove.checkExtras" . -}}
 
 {{- if and $v.restore.from (not (regexMatch "^[^/]+/.*[^/]$" $v.restore.from)) -}}
   {{- fail (printf "restore.from is %q: it names a claim and a file in it, such as grove-backup/grove-20270131T030000Z.grove." $v.restore.from) -}}
@@ -60,10 +62,73 @@
 {{- end -}}
 {{- end }}
 
+{{- define "grove.checkPorts" -}}
+{{- $v := .Values -}}
+{{- $ports := include "grove.ports" . | fromYaml -}}
+{{- $taken := dict "4101" "client" "4102" "peer" "4103" "raft" "9290" "admin" -}}
+{{- range $name, $port := $ports -}}
+  {{- with get $taken (toString $port) -}}
+    {{- fail (printf "The ports %s and %s are both %v: give each a number of its own." . $name $port) -}}
+  {{- end -}}
+  {{- $_ := set $taken (toString $port) $name -}}
+{{- end -}}
+{{- range $key, $port := dict "console.port" $v.console.port "zookeeper.secure.port" $v.zookeeper.securePort -}}
+  {{- if and $port (not (kindIs "invalid" (index $v.settings $key))) -}}
+    {{- fail (printf "settings has %s, and a value of the chart sets it, too: remove one of them." $key) -}}
+  {{- end -}}
+{{- end -}}
+{{- if and (get $ports "zookeeper-tls") (not (and $v.tls.enabled $v.tls.clients)) -}}
+  {{- fail "zookeeper.securePort uses the certificate of the client port: set tls.enabled and tls.clients to true." -}}
+{{- end -}}
+{{- with include "grove.withRelease" (list . $v.zookeeper.serviceName) -}}
+  {{- $name := include "grove.fullname" $ -}}
+  {{- if not $ports.zookeeper -}}
+    {{- fail "zookeeper.serviceName names a service without a port: set zookeeper.port to 2181." -}}
+  {{- else if not (regexMatch "^[a-z]([-a-z0-9]{0,61}[a-z0-9])?$" .) -}}
+    {{- fail (printf "zookeeper.serviceName is %q: use at most 63 lower-case letters, digits and '-', beginning with a letter." .) -}}
+  {{- else if has . (list $name (print $name "-members") (print $name "-console")) -}}
+    {{- fail (printf "zookeeper.serviceName is %s, which is the name of one of Grove's own services: empty it." .) -}}
+  {{- end -}}
+{{- end -}}
+{{- end }}
+
+{{/* What the user adds does not take the place of what the chart needs. */}}
+{{- define "grove.checkExtras" -}}
+{{- $v := .Values -}}
+{{- range $value := list "commonLabels" "podLabels" "commonAnnotations" "podAnnotations" -}}
+  {{- range $key := list "app.kubernetes.io/name" "grove.io/ensemble" "grove.io/settings" -}}
+    {{- if and (hasKey (get $v $value) $key) (ne (toString (get (get $v $value) $key)) (include "grove.fullname" $)) -}}
+      {{- fail (printf "%s has %s, which the chart itself sets: remove it." $value $key) -}}
+    {{- end -}}
+  {{- end -}}
+{{- end -}}
+{{- $own := dict "extraVolumes" (list "data" "settings" "tmp" "tls" "restore") "extraContainers" (list "grove") "initContainers" (list "grove") -}}
+{{- $_ := set $own "extraEnv" (list "GROVE_MEMBER" "GROVE_MEMBERS" "GROVE_CONFIG" "GROVE_DATA" "GROVE_CLUSTER" "GROVE_HEAP" "GROVE_JAVA_OPTS" "POD_NAMESPACE") -}}
+{{- range $value, $names := $own -}}
+  {{- range get $v $value -}}
+    {{- if has .name $names -}}
+      {{- fail (printf "%s has %s, a name that the chart itself uses. Take another name, or the chart's value for it, such as heap or javaOptions." $value .name) -}}
+    {{- end -}}
+  {{- end -}}
+{{- end -}}
+{{- $mounts := list "/var/lib/grove" "/tmp" -}}
+{{- range $v.extraVolumeMounts -}}{{- $mounts = append $mounts (clean .mountPath) -}}{{- end -}}
+{{- range $key := list "backup.folder" "audit.folder" -}}
+  {{- with get $v.settings $key -}}
+    {{- $folder := printf "%s/" (toString . | clean) -}}
+    {{- $isMounted := false -}}
+    {{- range $mounts -}}{{- $isMounted = or $isMounted (hasPrefix (print . "/") $folder) -}}{{- end -}}
+    {{- if and (not $isMounted) $v.containerSecurityContext.readOnlyRootFilesystem -}}
+      {{- fail (printf "settings has %s=%v, but members can't write there: mount a volume with extraVolumes and extraVolumeMounts." $key .) -}}
+    {{- end -}}
+  {{- end -}}
+{{- end -}}
+{{- end }}
+
 {{/* Keys that this chart does not have, such as those of another chart, and missing ones. */}}
 {{- define "grove.checkKeys" -}}
-{{- $known := list "enabled" "nameOverride" "fullnameOverride" "commonLabels" "commonAnnotations" "replicas" "changeMembers" "image" "cluster" "settings" "heap" "memory" "cpu" "javaOptions" "storage" "spread" "nodeSelector" "tolerations" "priorityClassName" "podLabels" "podAnnotations" "service" "zookeeper" "networkPolicy" "tls" "superuser" "backup" "restore" "monitoring" "checkCluster" -}}
-{{- $elsewhere := dict "replicaCount" "replicas" "persistence" "storage" "resources" "memory and cpu" "heapSize" "heap" "jvmFlags" "javaOptions" "auth" "superuser and tls" "metrics" "monitoring" "disasterRecovery" "backup" "topologySpreadConstraints" "spread" "affinity" "spread" "podAntiAffinityPreset" "spread" "clusterName" "cluster" "extraEnvVars" "settings" "env" "settings" "configuration" "settings" "config" "settings" -}}
+{{- $known := list "enabled" "nameOverride" "fullnameOverride" "commonLabels" "commonAnnotations" "clusterDomain" "affinity" "podSecurityContext" "containerSecurityContext" "extraVolumes" "extraVolumeMounts" "extraEnv" "initContainers" "extraContainers" "console" "replicas" "changeMembers" "image" "cluster" "settings" "heap" "memory" "cpu" "javaOptions" "storage" "spread" "nodeSelector" "tolerations" "priorityClassName" "podLabels" "podAnnotations" "service" "zookeeper" "networkPolicy" "tls" "superuser" "backup" "restore" "monitoring" "checkCluster" -}}
+{{- $elsewhere := dict "replicaCount" "replicas" "persistence" "storage" "resources" "memory and cpu" "heapSize" "heap" "jvmFlags" "javaOptions" "auth" "superuser and tls" "metrics" "monitoring" "disasterRecovery" "backup" "topologySpreadConstraints" "spread" "securityContext" "podSecurityContext and containerSecurityContext" "sidecars" "extraContainers" "imagePullSecrets" "image.pullSecrets" "fourlwCommandsWhitelist" "zookeeper.words in settings" "podAntiAffinityPreset" "spread" "clusterName" "cluster" "extraEnvVars" "extraEnv or settings" "env" "extraEnv or settings" "configuration" "settings" "config" "settings" -}}
 {{- range $key, $_ := .Values -}}
   {{- if not (or (has $key $known) (eq $key "global")) -}}
     {{- if hasKey $elsewhere $key -}}

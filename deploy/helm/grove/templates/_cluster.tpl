@@ -6,6 +6,7 @@ show no cluster to the chart: then these checks find nothing to refuse.
 {{- if .Values.checkCluster -}}
 {{- include "grove.checkReferences" . -}}
 {{- $set := lookup "apps/v1" "StatefulSet" .Release.Namespace (include "grove.fullname" .) -}}
+{{- include "grove.checkName" (list . $set) -}}
 {{- if $set -}}
   {{- include "grove.checkStorage" (list . $set) -}}
   {{- if not (and .Values.changeMembers .Release.IsUpgrade) -}}
@@ -16,9 +17,30 @@ show no cluster to the chart: then these checks find nothing to refuse.
 {{- end -}}
 {{- end }}
 
+{{/* The name is not that of another chart's StatefulSet, and no upgrade swaps an ensemble for an empty one. */}}
+{{- define "grove.checkName" -}}
+{{- $root := index . 0 -}}
+{{- $set := index . 1 -}}
+{{- $name := include "grove.fullname" $root -}}
+{{- if $set -}}
+  {{- $members := printf "%s-members" $name -}}
+  {{- if ne (dig "spec" "serviceName" $members $set) $members -}}
+    {{- fail (printf "The StatefulSet %s is not Grove's, and members would get its volumes. Give Grove another name, with another alias or nameOverride: zookeeper.serviceName keeps the name of a service." $name) -}}
+  {{- end -}}
+{{- else if $root.Release.IsUpgrade -}}
+  {{- $old := lookup "apps/v1" "StatefulSet" $root.Release.Namespace $root.Release.Name | default dict -}}
+  {{- $settings := dig "spec" "template" "metadata" "annotations" "grove.io/settings" "" $old -}}
+  {{- /* Beside an ensemble that has kept the name of its release, a parent chart may add another one. */ -}}
+  {{- $isKept := dig "metadata" "annotations" "grove.io/name-is-kept" "" $old -}}
+  {{- if and $settings (or $root.Chart.IsRoot (not $isKept)) -}}
+    {{- fail (printf "The ensemble %s would be replaced by an empty one called %s. To keep it, set fullnameOverride to %s in Grove's values." $root.Release.Name $name $root.Release.Name) -}}
+  {{- end -}}
+{{- end -}}
+{{- end }}
+
 {{/* Storage class, secrets and claims exist. */}}
 {{- define "grove.checkReferences" -}}
-{{- with .Values.storage.class -}}
+{{- with include "grove.storageClass" . | trimPrefix "-" -}}
   {{- $classes := list -}}
   {{- range (lookup "storage.k8s.io/v1" "StorageClass" "" "").items -}}
     {{- $classes = append $classes .metadata.name -}}
@@ -29,11 +51,12 @@ show no cluster to the chart: then these checks find nothing to refuse.
 {{- end -}}
 {{- $claims := dict "restore.from" (include "grove.restoreClaim" .) "backup.claim" (ternary .Values.backup.claim "" (not (empty .Values.backup.schedule))) -}}
 {{- $seesCluster := lookup "v1" "ServiceAccount" .Release.Namespace "default" -}}
-{{- if and (not $seesCluster) (or .Values.superuser.secret .Values.tls.secret .Values.image.pullSecrets (compact (values $claims))) -}}
+{{- if and .Chart.IsRoot (not $seesCluster) (or .Values.superuser.secret .Values.tls.secret .Values.image.pullSecrets (compact (values $claims))) -}}
   {{- /* Helm may be about to create the namespace. Only then this needs the right to read another one. */ -}}
   {{- $seesCluster = lookup "v1" "Namespace" "" "kube-system" -}}
 {{- end -}}
-{{- if $seesCluster -}}
+{{- /* A parent chart may make them in the same step. */ -}}
+{{- if and $seesCluster .Chart.IsRoot -}}
   {{- range $value, $name := $claims -}}
     {{- if $name -}}
       {{- if not (lookup "v1" "PersistentVolumeClaim" $.Release.Namespace $name) -}}
@@ -75,8 +98,9 @@ show no cluster to the chart: then these checks find nothing to refuse.
 {{- if ne $claim.resources.requests.storage $storage.size -}}
   {{- fail (printf "storage.size is %s, but the volumes were made with %s, and Kubernetes does not let a StatefulSet change that. Leave the value, and enlarge the claims data-%s-0 and so on by hand if the storage class allows it." $storage.size $claim.resources.requests.storage $name) -}}
 {{- end -}}
-{{- if and $storage.class (ne ($claim.storageClassName | default "") $storage.class) -}}
-  {{- fail (printf "storage.class is %s, but the volumes were made with %s, and Kubernetes does not let a StatefulSet change that." $storage.class ($claim.storageClassName | default "the default class")) -}}
+{{- $class := include "grove.storageClass" (index . 0) | trimPrefix "-" -}}
+{{- if and $class (ne ($claim.storageClassName | default "") $class) -}}
+  {{- fail (printf "storage.class is %s, but the volumes were made with %s, and Kubernetes does not let a StatefulSet change that." $class ($claim.storageClassName | default "the default class")) -}}
 {{- end -}}
 {{- end }}
 

@@ -11,25 +11,16 @@ metadata:
   labels:
     # Not the label of the members, or services and the disruption budget would count this pod.
     {{- include "grove.partLabels" (list . "jobs") | nindent 4 }}
+  {{- include "grove.annotations" (list .) }}
 spec:
   restartPolicy: Never
   automountServiceAccountToken: false
   enableServiceLinks: false
-  securityContext:
-    {{- include "grove.podSecurityContext" . | nindent 4 }}
-  {{- with .Values.image.pullSecrets }}
-  imagePullSecrets:
-    {{- range . }}
-    - name: {{ . }}
-    {{- end }}
-  {{- end }}
-  {{- with .Values.nodeSelector }}
-  nodeSelector:
-    {{- toYaml . | nindent 4 }}
-  {{- end }}
-  {{- with .Values.tolerations }}
-  tolerations:
-    {{- toYaml . | nindent 4 }}
+  {{- include "grove.podSpec" . | nindent 2 }}
+  {{- with .Values.affinity.nodeAffinity }}
+  affinity:
+    nodeAffinity:
+      {{- toYaml . | nindent 6 }}
   {{- end }}
   containers:
     - name: {{ $job.name }}
@@ -49,7 +40,9 @@ spec:
         - name: GROVE_HEAP
           value: {{ . }}
         {{- end }}
-        {{- toYaml $job.env | nindent 8 }}
+        {{- with $job.env }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
         {{- if $servers }}
         - name: GROVE_SERVERS
           value: {{ include "grove.servers" (list . $servers) }}

@@ -5,7 +5,7 @@ where both are the same. A hash keeps long names apart.
 {{- define "grove.fullname" -}}
 {{- $v := .Values -}}
 {{- if $v.fullnameOverride -}}
-  {{- regexReplaceAllLiteral "[{]{2}-? *[.]Release[.]Name *-?[}]{2}" $v.fullnameOverride .Release.Name -}}
+  {{- include "grove.withRelease" (list . $v.fullnameOverride) -}}
 {{- else if or $v.nameOverride (not .Chart.IsRoot) -}}
   {{- $name := printf "%s-%s" .Release.Name ($v.nameOverride | default .Chart.Name) -}}
   {{- $plain := regexReplaceAll "[._]" (lower $name) "-" -}}
@@ -17,6 +17,11 @@ where both are the same. A hash keeps long names apart.
 {{- else -}}
   {{- .Release.Name -}}
 {{- end -}}
+{{- end }}
+
+{{/* A name from the values, which can't know that of the release: call with the root and the name. */}}
+{{- define "grove.withRelease" -}}
+{{ regexReplaceAllLiteral "[{]{2}-? *[.]Release[.]Name *-?[}]{2}" (index . 1) (index . 0).Release.Name }}
 {{- end }}
 
 {{/*
@@ -123,10 +128,6 @@ has only the first. The second is one that no pod of another chart has.
 {{ join "," $servers }}
 {{- end }}
 
-{{- define "grove.image" -}}
-{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
-{{- end }}
-
 {{/* The secret with the certificate; empty without TLS. */}}
 {{- define "grove.tlsSecret" -}}
 {{- if .Values.tls.enabled -}}
@@ -145,24 +146,6 @@ has only the first. The second is one that no pod of another chart has.
 
 {{- define "grove.restoreFile" -}}
 {{ regexReplaceAll "^[^/]*/" .Values.restore.from "" }}
-{{- end }}
-
-{{/* What the security context of each container is. */}}
-{{- define "grove.securityContext" -}}
-allowPrivilegeEscalation: false
-readOnlyRootFilesystem: true
-capabilities:
-  drop: ["ALL"]
-{{- end }}
-
-{{/* And that of each pod: the standard "restricted" allows it. */}}
-{{- define "grove.podSecurityContext" -}}
-runAsNonRoot: true
-runAsUser: 10001
-runAsGroup: 10001
-fsGroup: 10001
-seccompProfile:
-  type: RuntimeDefault
 {{- end }}
 
 {{/* How commands connect where clients use TLS; they show the certificate of the members. */}}
@@ -194,6 +177,17 @@ replace.lost.members=true
 {{- if .Values.zookeeper.port }}
 zookeeper.port={{ .Values.zookeeper.port }}
 {{- end }}
+{{- with .Values.zookeeper.securePort }}
+zookeeper.secure.port={{ . }}
+{{- end }}
+{{- with .Values.console.port }}
+console.port={{ . }}
+{{- end }}
+{{- if and (include "grove.ports" . | fromYaml).console (kindIs "invalid" (index .Values.settings "console.host")) }}
+{{- $name := printf "%s-console" (include "grove.fullname" .) }}
+{{- $long := printf "%s.%s" $name .Release.Namespace }}
+console.host={{ $name }},{{ $long }},{{ $long }}.svc,{{ $long }}.svc.{{ .Values.clusterDomain }}
+{{- end }}
 {{- if .Values.tls.enabled }}
 {{- if .Values.tls.clients }}
 client.tls.certificate.file=/etc/grove-tls/tls.crt
@@ -223,13 +217,4 @@ restore.file=/restore/{{ include "grove.restoreFile" . }}
 {{ $key }}={{ include "grove.text" $value }}
 {{- end }}
 {{- end }}
-{{- end }}
-
-{{/* The ConfigMap with the connection strings and ca.crt. */}}
-{{- define "grove.connection" -}}
-{{ include "grove.fullname" . }}-connection
-{{- end }}
-
-{{- define "grove.serviceAddress" -}}
-{{ include "grove.fullname" . }}.{{ .Release.Namespace }}.svc:4101
 {{- end }}

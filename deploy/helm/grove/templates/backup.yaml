@@ -11,8 +11,8 @@ metadata:
     {{- include "grove.commonAnnotations" . }}
 spec:
   accessModes: [{{ .Values.backup.accessMode }}]
-  {{- with .Values.storage.class }}
-  storageClassName: {{ . }}
+  {{- with include "grove.storageClassName" . }}
+  {{ . }}
   {{- end }}
   resources:
     requests:

@@ -1,7 +1,7 @@
 {{- $members := printf "%s-members.%s.svc" (include "grove.fullname" .) .Release.Namespace }}
 {{- $service := printf "%s.%s" (include "grove.fullname" .) .Release.Namespace }}
-{{- $names := list (printf "*.%s" $members) (printf "*.%s.cluster.local" $members) (include "grove.fullname" .) $service }}
-{{- $names = concat $names (list (printf "%s.svc" $service) (printf "%s.svc.cluster.local" $service) "localhost") .Values.tls.hosts }}
+{{- $names := list (printf "*.%s" $members) (printf "*.%s.%s" $members .Values.clusterDomain) (include "grove.fullname" .) $service }}
+{{- $names = concat $names (list (printf "%s.svc" $service) (printf "%s.svc.%s" $service .Values.clusterDomain) "localhost") .Values.tls.hosts }}
 {{- $secret := include "grove.tlsSecret" . }}
 {{- if and .Values.tls.enabled .Values.tls.issuer }}
 apiVersion: cert-manager.io/v1

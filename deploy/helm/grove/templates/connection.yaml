@@ -7,4 +7,4 @@ metadata:
     {{- include "grove.labels" . | nindent 4 }}
   {{- include "grove.annotations" (list .) }}
 data:
-  GROVE_SERVERS: {{ include "grove.serviceAddress" . }}
+  {{- include "grove.connectionStrings" . | nindent 2 }}

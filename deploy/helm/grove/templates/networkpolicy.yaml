@@ -26,9 +26,9 @@ spec:
     - ports:
         - protocol: TCP
           port: 4101
-        {{- if .Values.zookeeper.port }}
+        {{- range include "grove.ports" . | fromYaml }}
         - protocol: TCP
-          port: {{ .Values.zookeeper.port }}
+          port: {{ . }}
         {{- end }}
       {{- with .Values.networkPolicy.clients }}
       from:
@@ -37,7 +37,7 @@ spec:
             matchExpressions:
               - key: app.kubernetes.io/name
                 operator: In
-                values: [{{ include "grove.fullname" $ }}, {{ include "grove.fullname" $ }}-jobs]
+                values: [{{ include "grove.fullname" $ | quote }}, {{ include "grove.fullname" $ }}-jobs]
       {{- end }}
     # Probes and Prometheus.
     - ports:

@@ -29,9 +29,4 @@ spec:
       protocol: TCP
       port: 9290
       targetPort: admin
-    {{- if .Values.zookeeper.port }}
-    - name: zookeeper
-      protocol: TCP
-      port: {{ .Values.zookeeper.port }}
-      targetPort: zookeeper
-    {{- end }}
+    {{- include "grove.servicePorts" (include "grove.ports" . | fromYaml) }}

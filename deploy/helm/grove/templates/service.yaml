@@ -15,9 +15,4 @@ spec:
       protocol: TCP
       port: 4101
       targetPort: client
-    {{- if .Values.zookeeper.port }}
-    - name: zookeeper
-      protocol: TCP
-      port: {{ .Values.zookeeper.port }}
-      targetPort: zookeeper
-    {{- end }}
+    {{- include "grove.servicePorts" (omit (include "grove.ports" . | fromYaml) "console") }}

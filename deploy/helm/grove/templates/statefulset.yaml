@@ -6,7 +6,7 @@ metadata:
   name: {{ include "grove.fullname" . }}
   labels:
     {{- include "grove.labels" . | nindent 4 }}
-  {{- include "grove.annotations" (list .) }}
+  {{- include "grove.annotations" (list . (empty .Values.fullnameOverride | ternary dict (dict "grove.io/name-is-kept" true))) }}
 spec:
   # Who the members are stands in GROVE_MEMBERS below: to change the number, change both.
   replicas: {{ .Values.replicas }}
@@ -21,46 +21,28 @@ spec:
   template:
     metadata:
       labels:
-        {{- include "grove.labels" . | nindent 8 }}
-        {{- with .Values.podLabels }}
-        {{- toYaml . | nindent 8 }}
-        {{- end }}
+        {{- merge (include "grove.texts" .Values.podLabels | fromYaml) (include "grove.labels" . | fromYaml) | toYaml | nindent 8 }}
       annotations:
         # Part of the pod, and no ConfigMap: a pod that an update has not reached restarts with the settings that it had.
         grove.io/settings: |
           {{- include "grove.settings" . | nindent 10 }}
-        prometheus.io/scrape: "true"
-        prometheus.io/port: "9290"
-        prometheus.io/path: /metrics
-        {{- with .Values.podAnnotations }}
-        {{- toYaml . | nindent 8 }}
+        {{- $annotations := dict "prometheus.io/scrape" "true" "prometheus.io/port" "9290" "prometheus.io/path" "/metrics" }}
+        {{- range list .Values.commonAnnotations .Values.podAnnotations }}
+        {{- $annotations = mergeOverwrite $annotations (include "grove.texts" . | fromYaml) }}
         {{- end }}
+        {{- toYaml $annotations | nindent 8 }}
     spec:
       serviceAccountName: {{ include "grove.fullname" . }}
       automountServiceAccountToken: false
       # Variables such as GROVE_PORT, made from the service's name, would be mistaken for settings.
       enableServiceLinks: false
       terminationGracePeriodSeconds: 30
-      {{- with .Values.image.pullSecrets }}
-      imagePullSecrets:
-        {{- range . }}
-        - name: {{ . }}
-        {{- end }}
-      {{- end }}
-      {{- with .Values.priorityClassName }}
-      priorityClassName: {{ . }}
-      {{- end }}
-      {{- with .Values.nodeSelector }}
-      nodeSelector:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- with .Values.tolerations }}
-      tolerations:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
-      securityContext:
-        {{- include "grove.podSecurityContext" . | nindent 8 }}
+      {{- include "grove.podSpec" . | nindent 6 }}
       affinity:
+        {{- with .Values.affinity }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+        {{- if not (hasKey .Values.affinity "podAntiAffinity") }}
         podAntiAffinity:
           {{- if eq .Values.spread "required" }}
           requiredDuringSchedulingIgnoredDuringExecution:
@@ -77,6 +59,7 @@ spec:
                   matchLabels:
                     {{- include "grove.selector" . | nindent 20 }}
           {{- end }}
+        {{- end }}
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -84,6 +67,10 @@ spec:
           labelSelector:
             matchLabels:
               {{- include "grove.selector" . | nindent 14 }}
+      {{- with .Values.initContainers }}
+      initContainers:
+        {{- toYaml . | nindent 8 }}
+      {{- end }}
       containers:
         - name: grove
           image: {{ include "grove.image" . }}
@@ -123,6 +110,10 @@ spec:
               value: localhost:4101
             {{- . | nindent 12 }}
             {{- end }}
+            {{- range .Values.extraEnv }}
+            {{- $text := pick . "value" | include "grove.texts" | fromYaml }}
+            {{- list (merge $text (omit . "value")) | toYaml | nindent 12 }}
+            {{- end }}
           {{- with .Values.superuser.secret }}
           envFrom:
             - secretRef:
@@ -141,10 +132,10 @@ spec:
             - name: admin
               protocol: TCP
               containerPort: 9290
-            {{- if .Values.zookeeper.port }}
-            - name: zookeeper
+            {{- range $name, $port := include "grove.ports" . | fromYaml }}
+            - name: {{ $name }}
               protocol: TCP
-              containerPort: {{ .Values.zookeeper.port }}
+              containerPort: {{ $port }}
             {{- end }}
           # None of the probes changes anything, and none but readiness depends on the other members.
           # A Java VM that starts on a busy node answers late. Killed and started again it would be no faster: ten minutes.
@@ -200,6 +191,12 @@ spec:
               mountPath: /restore
               readOnly: true
             {{- end }}
+            {{- with .Values.extraVolumeMounts }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+        {{- with .Values.extraContainers }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
       volumes:
         - name: settings
           downwardAPI:
@@ -220,6 +217,9 @@ spec:
           persistentVolumeClaim:
             claimName: {{ include "grove.restoreClaim" . }}
         {{- end }}
+        {{- with .Values.extraVolumes }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
   volumeClaimTemplates:
     - metadata:
         name: data
@@ -227,8 +227,8 @@ spec:
           {{- include "grove.selector" . | nindent 10 }}
       spec:
         accessModes: ["ReadWriteOnce"]
-        {{- with .Values.storage.class }}
-        storageClassName: {{ . }}
+        {{- with include "grove.storageClassName" . }}
+        {{ . }}
         {{- end }}
         resources:
           requests:

@@ -1,0 +1,87 @@
+{{- define "grove.image" -}}
+{{- $image := .Values.image -}}
+{{- $name := $image.repository -}}
+{{- with (.Values.global | default dict).imageRegistry | default $image.registry -}}
+  {{- /* As for the container runtime, a first part with a dot or a port is a registry. */ -}}
+  {{- $name = printf "%s/%s" (trimSuffix "/" .) (regexReplaceAll "^([^/]*[.:][^/]*|localhost)/" $name "") -}}
+{{- end -}}
+{{ $name }}{{ with $image.digest }}@{{ . }}{{ else }}:{{ $image.tag | default .Chart.AppVersion }}{{ end }}
+{{- end }}
+
+{{/* The names of the secrets for pulling the image, as a list in JSON. Parent charts write them in two ways. */}}
+{{- define "grove.pullSecrets" -}}
+{{- $names := list -}}
+{{- range concat ((.Values.global | default dict).imagePullSecrets | default list) .Values.image.pullSecrets -}}
+  {{- if kindIs "map" . -}}{{- $names = append $names .name -}}{{- else -}}{{- $names = append $names . -}}{{- end -}}
+{{- end -}}
+{{ uniq $names | toJson }}
+{{- end }}
+
+{{/* The storage class of all claims: empty for the default one, "-" for none. */}}
+{{- define "grove.storageClass" -}}
+{{- $global := .Values.global | default dict -}}
+{{ $global.storageClass | default .Values.storage.class | default $global.defaultStorageClass | default "" }}
+{{- end }}
+
+{{/* The key of a claim for that; empty for the default class. */}}
+{{- define "grove.storageClassName" -}}
+{{ with include "grove.storageClass" . }}storageClassName: {{ eq . "-" | ternary "" . | quote }}{{ end }}
+{{- end }}
+
+{{/* What the pods of members and jobs have in common: how they get the image, where they run, and as whom. */}}
+{{- define "grove.podSpec" -}}
+securityContext:
+  {{- include "grove.withoutNulls" .Values.podSecurityContext | nindent 2 }}
+{{- with include "grove.pullSecrets" . | fromJsonArray }}
+imagePullSecrets:
+  {{- range . }}
+  - name: {{ quote . }}
+  {{- end }}
+{{- end }}
+{{- with .Values.priorityClassName }}
+priorityClassName: {{ quote . }}
+{{- end }}
+{{- with include "grove.texts" .Values.nodeSelector | fromYaml }}
+nodeSelector:
+  {{- toYaml . | nindent 2 }}
+{{- end }}
+{{- with .Values.tolerations }}
+tolerations:
+  {{- toYaml . | nindent 2 }}
+{{- end }}
+{{- end }}
+
+{{- define "grove.securityContext" -}}
+{{ include "grove.withoutNulls" .Values.containerSecurityContext }}
+{{- end }}
+
+{{/* Helm removes a key that is set to null, but not in every version from the values of a dependency. */}}
+{{- define "grove.withoutNulls" -}}
+{{- $kept := dict -}}
+{{- range $key, $value := . -}}
+  {{- if not (kindIs "invalid" $value) -}}{{- $_ := set $kept $key $value -}}{{- end -}}
+{{- end -}}
+{{ toYaml $kept }}
+{{- end }}
+
+{{/* The ports that are off by default, by their names. Each is turned on by its value, or by its key in settings. */}}
+{{- define "grove.ports" -}}
+{{- $v := .Values -}}
+{{- $ports := dict -}}
+{{- $secure := $v.zookeeper.securePort | default (get $v.settings "zookeeper.secure.port") -}}
+{{- $console := $v.console.port | default (get $v.settings "console.port") -}}
+{{- range $name, $port := dict "zookeeper" $v.zookeeper.port "zookeeper-tls" $secure "console" $console -}}
+  {{- with int $port -}}{{- $_ := set $ports $name . -}}{{- end -}}
+{{- end -}}
+{{ toYaml $ports }}
+{{- end }}
+
+{{/* The entries of a service for such ports. */}}
+{{- define "grove.servicePorts" -}}
+{{- range $name, $port := . }}
+    - name: {{ $name }}
+      protocol: TCP
+      port: {{ $port }}
+      targetPort: {{ $name }}
+{{- end -}}
+{{- end }}
