@@ -37,7 +37,8 @@
 {{- if and $v.restore.from (not (regexMatch "^[^/]+/.*[^/]$" $v.restore.from)) -}}
   {{- fail (printf "restore.from is %q: it names a claim and a file in it, such as grove-backup/grove-20270131T030000Z.grove." $v.restore.from) -}}
 {{- end -}}
-{{- if and $v.restore.from .Release.IsUpgrade -}}
+{{- /* An upgrade of a parent chart may add the ensemble. */ -}}
+{{- if and $v.restore.from .Release.IsUpgrade (or .Chart.IsRoot (and $v.checkCluster (lookup "apps/v1" "StatefulSet" .Release.Namespace $name))) -}}
   {{- fail "restore.from is only for a new release, and this one is installed already: a backup never replaces the data of members. Empty it, or install another release with it." -}}
 {{- end -}}
 {{- if and $v.backup.schedule (ne (len (splitList " " $v.backup.schedule)) 5) (not (hasPrefix "@" $v.backup.schedule)) -}}

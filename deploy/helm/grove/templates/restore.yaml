@@ -7,7 +7,7 @@ metadata:
   labels:
     {{- include "grove.partLabels" (list . "jobs") | nindent 4 }}
   annotations:
-    helm.sh/hook: pre-install
+    helm.sh/hook: pre-install,pre-upgrade
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
     helm.sh/hook-output-log-policy: hook-failed
     {{- include "grove.commonAnnotations" . }}
