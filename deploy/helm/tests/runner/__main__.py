@@ -41,6 +41,7 @@ def arguments() -> argparse.Namespace:
     parser.add_argument("--rounds", type=int, default=1, help="for scenarios that repeat their event; default 1")
     parser.add_argument("--prefix", default="trial", help="of the namespaces; default %(default)s")
     parser.add_argument("--keep", action="store_true", help="keeps the namespace of a scenario that fails")
+    parser.add_argument("--list", action="store_true", help="only prints the names of the chosen scenarios")
     given = parser.parse_intermixed_args()
     if unknown := set(given.scenario) - SCENARIOS.keys():
         parser.error(f"there is no scenario {', '.join(sorted(unknown))}; --help lists them")
@@ -69,6 +70,9 @@ def passes(scenario: ModuleType, namespace: Namespace, options: Options, keep: b
 def main() -> None:
     """End with 0 if all scenarios pass."""
     given = arguments()
+    if given.list:
+        print(*(given.scenario or SCENARIOS), sep="\n")
+        return
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
     options = Options(given.tag, given.released_tag or given.tag, given.set, given.rounds)
     failed = []

@@ -2,7 +2,7 @@
 
 import json
 import re
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from contextlib import ExitStack
 from dataclasses import dataclass
 from pathlib import Path
@@ -60,6 +60,10 @@ class Trial:
         pods = {pod["metadata"]["name"]: pod for pod in self.namespace.all("pods")}
         return {name: pod for name, pod in pods.items() if re.fullmatch(rf"{release}-\d+", name)}
 
+    def uids(self) -> set[str]:
+        """Give what tells the present pods of the members from their successors."""
+        return {pod["metadata"]["uid"] for pod in self.pods().values()}
+
     def delete(self, *pods: str) -> None:
         """Delete pods. This does not wait: kubectl can mistake their successors for them."""
         self.namespace.kubectl("delete", "pod", *pods, "--wait=false")
@@ -100,10 +104,10 @@ class Trial:
         witness.figures()
         return witness
 
-    def check(self, witness: Witness, pod: str = "grove-0") -> dict[str, Figures]:
+    def check(self, witness: Witness, pod: str = "grove-0", may_expire: Collection[str] = ()) -> dict[str, Figures]:
         """Wait for the pods. Fail unless exactly they are voters, and no session and no acknowledged write is lost.
 
-        The figures are those of each client since the last call.
+        The figures are those of each client since the last call. `may_expire` names clients whose sessions are exempt.
         """
         self.settle()
         witness.await_writes()
@@ -111,7 +115,8 @@ class Trial:
         say("; ".join(f"{client}: {its}" for client, its in figures.items()))
         missing = witness.missing(pod)
         require(not missing, f"{pod} lacks {len(missing)} acknowledged writes: {missing[:10]}")
-        require(not any(its.sessions_lost for its in figures.values()), "a session was lost")
+        expired = [client for client, its in figures.items() if its.sessions_lost and client not in may_expire]
+        require(not expired, f"these clients have lost a session: {', '.join(expired)}")
         voters = {name for name, member in self.members(pod).items() if member["voter"]}
         require(voters == self.pods().keys(), f"the voters are {sorted(voters)}")
         return figures

@@ -1,0 +1,72 @@
+"""The chart refuses values that would fail in this cluster, or hurt the ensemble that runs there."""
+
+from runner.basics import CHECKOUT, require, run, say
+from runner.trial import CHART, Trial
+
+# The chart looks only at objects. So no pod gets a node, and no hook waits for one.
+IDLE = "nodeSelector.nowhere=nowhere"
+
+
+def refuses(trial: Trial, values: str, sentence: str, *flags: str) -> None:
+    """Fail unless an installation or upgrade with these values ends with this sentence."""
+    said = trial.refusal("upgrade", "--install", "grove", CHART, "--dry-run=server", *trial.flags(IDLE, values), *flags)
+    require(sentence in said, f"{values} was refused with: {said}")
+    say(f"refused: {sentence}")
+
+
+def accepts(trial: Trial, values: str, *flags: str) -> None:
+    """Fail if an installation or upgrade with these values would be refused."""
+    trial.namespace.helm("upgrade", "--install", "grove", CHART, "--dry-run=server", *trial.flags(IDLE, values), *flags)
+
+
+def references(trial: Trial) -> None:
+    """Storage class, secrets and claims have to exist."""
+    here = f"namespace {trial.namespace.name}"
+    storage_class = trial.namespace.all("storageclasses")[0]["metadata"]["name"]
+    refuses(trial, "storage.class=none", f"but the cluster has no such storage class. It has: {storage_class}")
+    accepts(trial, f"storage.class={storage_class}")
+
+    refuses(trial, "superuser.secret=root", f"superuser.secret is root, but {here} has no such secret")
+    refuses(trial, "image.pullSecrets={registry}", f"image.pullSecrets is registry, but {here} has no such secret")
+    trial.namespace.kubectl("create", "secret", "generic", "half", "--from-literal=tls.crt=", "--from-literal=tls.key=")
+    refuses(trial, "tls.secret=half", "The secret half, named by tls.secret, has no key ca.crt")
+
+    new = (f"--namespace={trial.namespace.name}-new", "--create-namespace")
+    refuses(trial, "superuser.secret=root", f"but {here}-new has no such secret", *new)
+    accepts(trial, "replicas=3", *new)
+
+    refuses(trial, "restore.from=old/a.grove", f"restore.from names the claim old, but {here} has no such claim")
+    refuses(trial, "backup.schedule=@daily,backup.claim=old", f"backup.claim names the claim old, but {here} has no")
+    spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+    trial.namespace.apply(
+        {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "old"}, "spec": spec}
+    )
+    accepts(trial, "restore.from=old/a.grove")
+
+
+def after_plain_manifests(trial: Trial) -> None:
+    """Their settings are in a ConfigMap."""
+    manifests = run("kubectl", "kustomize", CHECKOUT / "deploy/kubernetes")
+    trial.namespace.kubectl("create", "-f", "-", given=manifests)
+    refuses(trial, "tls.enabled=true", "TLS between members can't go from plain to required", "--take-ownership")
+    accepts(trial, "tls.members=accept", "--take-ownership")
+    trial.namespace.kubectl("delete", "-f", "-", given=manifests)
+
+
+def changes(trial: Trial) -> None:
+    """Some values of a release can't change, or not in one step."""
+    trial.namespace.helm("install", "grove", CHART, "--no-hooks", *trial.flags(IDLE))
+    accepts(trial, "heap=256m")
+    refuses(trial, "storage.size=20Gi", "storage.size is 20Gi, but the volumes were made with 10Gi")
+    refuses(trial, "tls.hosts={grove.example.com}", "tls.hosts has changed, but the certificate in the secret")
+    refuses(trial, "tls.enabled=false", "TLS between members can't go from required to plain in one step")
+    refuses(
+        trial, "tls.issuer=authority", "The certificate can't change from the secret grove-certificate to grove-tls"
+    )
+
+
+def play(trial: Trial) -> None:
+    """Go from an empty namespace to one with a release."""
+    references(trial)
+    after_plain_manifests(trial)
+    changes(trial)
