@@ -72,7 +72,7 @@ podLabels: {}
 # Further annotations of the members' pods.
 podAnnotations: {}
 
-# Security context of all pods. null takes a key back: on OpenShift do so for runAsUser, runAsGroup and fsGroup.
+# Security context of all pods. "" removes a key: on OpenShift, set runAsUser, runAsGroup and fsGroup to that.
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 10001
@@ -80,7 +80,7 @@ podSecurityContext:
   fsGroup: 10001
   seccompProfile:
     type: RuntimeDefault
-# Security context of the chart's own containers. null takes a key back.
+# Security context of the chart's own containers. "" removes a key.
 containerSecurityContext:
   allowPrivilegeEscalation: false
   readOnlyRootFilesystem: true

@@ -40,3 +40,23 @@
   says: members get its name as their host name
 - release: a-name-that-is-longer-than-kubernetes-can-use-it
   says: is too long
+- set: fullnameOverride=Shop
+  says: The ensemble can't be called Shop
+- set: console.port=4102
+  says: The ports peer and console are both 4102
+- set: console.port=4106,settings.console\.port=4107
+  says: settings has console.port, and a value of the chart sets it, too
+- set: zookeeper.securePort=2281,tls.clients=false
+  says: zookeeper.securePort uses the certificate of the client port
+- set: zookeeper.serviceName=zk
+  says: names a service without a port
+- set: zookeeper.serviceName=grove,zookeeper.port=2181
+  says: the name of one of Grove's own services
+- set: commonLabels.app\.kubernetes\.io/name=shop
+  says: commonLabels has app.kubernetes.io/name, which the chart itself sets
+- set: extraVolumes[0].name=data
+  says: extraVolumes has data, a name that the chart itself uses
+- set: settings.backup\.folder=/backups
+  says: but members can't write there
+- set: image.digest=1234abcd
+  says: "at '/image/digest'"

@@ -31,7 +31,7 @@
 {{/* What the pods of members and jobs have in common: how they get the image, where they run, and as whom. */}}
 {{- define "grove.podSpec" -}}
 securityContext:
-  {{- include "grove.withoutNulls" .Values.podSecurityContext | nindent 2 }}
+  {{- include "grove.withoutEmpty" .Values.podSecurityContext | nindent 2 }}
 {{- with include "grove.pullSecrets" . | fromJsonArray }}
 imagePullSecrets:
   {{- range . }}
@@ -52,14 +52,14 @@ tolerations:
 {{- end }}
 
 {{- define "grove.securityContext" -}}
-{{ include "grove.withoutNulls" .Values.containerSecurityContext }}
+{{ include "grove.withoutEmpty" .Values.containerSecurityContext }}
 {{- end }}
 
-{{/* Helm removes a key that is set to null, but not in every version from the values of a dependency. */}}
-{{- define "grove.withoutNulls" -}}
+{{/* "" removes a key, as null does: Helm 4.2 ignores null in the values.yaml of a parent chart. */}}
+{{- define "grove.withoutEmpty" -}}
 {{- $kept := dict -}}
 {{- range $key, $value := . -}}
-  {{- if not (kindIs "invalid" $value) -}}{{- $_ := set $kept $key $value -}}{{- end -}}
+  {{- if not (has $value (list nil "")) -}}{{- $_ := set $kept $key $value -}}{{- end -}}
 {{- end -}}
 {{ toYaml $kept }}
 {{- end }}
