@@ -1,0 +1,54 @@
+"""Members run as OpenShift starts them, with further volumes, containers and ports; `helm test` judges them."""
+
+import json
+
+from runner.basics import PATIENTLY, Spec, require, until
+from runner.trial import CHART, Trial
+
+# OpenShift gives a pod a user that the image does not know, in group 0.
+USER = 1000680000
+
+
+def values(image: str) -> Spec:
+    """Give the values of the scenario."""
+    security = {"allowPrivilegeEscalation": False, "capabilities": {"drop": ["ALL"]}}
+    mount = {"name": "extra", "mountPath": "/extra"}
+    container = {"image": image, "securityContext": security, "volumeMounts": [mount]}
+    return {
+        "podSecurityContext": {"runAsUser": USER, "runAsGroup": 0, "fsGroup": USER},
+        "commonLabels": {"cost-center": 1000000},
+        "zookeeper": {"securePort": 2281},
+        "console": {"port": 4106},
+        "settings": {"backup.folder": "/extra/backups", "audit.folder": "/extra/audit"},
+        "extraVolumes": [{"name": "extra", "emptyDir": {}}],
+        "extraVolumeMounts": [mount],
+        "extraEnv": [{"name": "GROVE_BACKUPS_KEPT", "value": 2}],
+        "initContainers": [{**container, "name": "folders", "command": ["mkdir", "-p", "/extra/backups"]}],
+        "extraContainers": [{**container, "name": "beside", "command": ["sleep", "infinity"]}],
+    }
+
+
+def play(trial: Trial) -> None:
+    """Run `helm test` while the ensemble is sound, and while a member is missing."""
+    namespace, file = trial.namespace, trial.folder / "values.json"
+    file.write_text(json.dumps(values(f"grove:{trial.options.tag}")))
+    namespace.helm("install", "grove", CHART, "-f", file, *trial.flags())
+    trial.settle()
+
+    def shell(script: str) -> str:
+        return namespace.kubectl("exec", "grove-0", "--", "bash", "-c", script)
+
+    require(shell("id -u; id -g").split() == [str(USER), "0"], "the member has another user")
+    until("a backup is on the extra volume", lambda: shell("find /extra/backups -name '*.grove'"))
+    require(shell("ls /extra/audit"), "the extra volume has no audit log")
+    shell(": >/dev/tcp/grove-console/4106 && : >/dev/tcp/grove/2281")
+
+    before = trial.grove("ls", "/", PATIENTLY)
+    require("read through grove-2." in namespace.helm("test", "grove", "--logs"), "the test did not read")
+    require(trial.grove("ls", "/", PATIENTLY) == before, "the test has left a znode")
+
+    # Without its label, a pod is not in the services, and keeps its name from the StatefulSet.
+    namespace.kubectl("label", "pod", "grove-2", "app.kubernetes.io/name-")
+    namespace.kubectl("patch", "pod", "grove-2", "--patch", json.dumps({"spec": {"activeDeadlineSeconds": 1}}))
+    until("grove-2 has ended", lambda: trial.pods()["grove-2"]["status"]["phase"] in ("Failed", "Succeeded"))
+    require("failed" in trial.refusal("test", "grove"), "the test ended for another reason")
