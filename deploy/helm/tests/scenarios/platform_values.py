@@ -40,12 +40,12 @@ def play(trial: Trial) -> None:
 
     require(shell("id -u; id -g").split() == [str(USER), "0"], "the member has another user")
     until("a backup is on the extra volume", lambda: shell("find /extra/backups -name '*.grove'"))
-    require(shell("ls /extra/audit"), "the extra volume has no audit log")
     shell(": >/dev/tcp/grove-console/4106 && : >/dev/tcp/grove/2281")
 
     before = trial.grove("ls", "/", PATIENTLY)
     require("read through grove-2." in namespace.helm("test", "grove", "--logs"), "the test did not read")
     require(trial.grove("ls", "/", PATIENTLY) == before, "the test has left a znode")
+    until("the extra volume has an audit log", lambda: shell("find /extra -path '/extra/audit/*'"))
 
     # Without its label, a pod is not in the services, and keeps its name from the StatefulSet.
     namespace.kubectl("label", "pod", "grove-2", "app.kubernetes.io/name-")
