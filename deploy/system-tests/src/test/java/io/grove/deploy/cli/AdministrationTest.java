@@ -131,7 +131,7 @@ class AdministrationTest {
                 .contains("\"paths\":[\"/audited\", \"/audited/x\"]", "\"users\":[\"digest:ann\"]")
                 .doesNotContain("ben");
         assertThat(ok("audit", "/audited", "--until=1h", ROOT)).hasLineCount(1);
-        assertThat(grove("audit", "--since=yesterday").err()).contains("30m, 1h or 2d");
+        assertThat(grove("audit", "--since=01/02/2026").err()).contains("day and month is ambiguous");
 
         Outcome ofFolder = run(
                 GroveCli.fullCommandLine(new ServerFolders()), "audit", "/audited", "--data=" + ensemble.folder("m1"));
