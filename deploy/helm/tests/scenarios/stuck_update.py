@@ -4,6 +4,8 @@ from runner.basics import require, until
 from runner.trial import Trial, is_ready
 
 OTHERS = ("grove-0", "grove-1")
+# ZooKeeper's client gives up its session by itself when no member has answered it for 4/3 of the timeout.
+OF_ZOOKEEPER = ("zookeeper-service", "zookeeper-names")
 
 
 def restarts(trial: Trial, pod: str) -> int:
@@ -25,5 +27,5 @@ def play(trial: Trial) -> None:
     trial.namespace.kubectl("exec", "grove-1", "--", "bash", "-c", "kill 1")
     until("it is ready again", lambda: restarts(trial, "grove-1") and is_ready(trial.pods()["grove-1"]))
     trial.upgrade("settings.tick=null")
-    trial.check(witness, "grove-2")
+    trial.check(witness, "grove-2", may_expire=OF_ZOOKEEPER)
     require(others <= trial.uids(), "pods were replaced that never had the setting")
