@@ -1,0 +1,46 @@
+"""An ensemble keeps its name through upgrades, and Kubernetes accepts each change of the objects."""
+
+import shutil
+from pathlib import Path
+
+from runner.basics import require
+from runner.trial import CHART, Trial
+from scenarios.released_upgrade import released_chart
+
+# Only the objects matter, so no pod gets a node.
+IDLE = "nodeSelector.nowhere=nowhere"
+KEEP = 'grove: {fullnameOverride: "{{ .Release.Name }}"}'
+
+
+def parent(folder: Path, dependency: Path, values: str = "") -> Path:
+    """Make a chart that has nothing but a dependency."""
+    shutil.copytree(dependency, folder / "charts/grove")
+    (folder / "Chart.yaml").write_text("{apiVersion: v2, name: shop, version: 1.0.0}")
+    (folder / "values.yaml").write_text(values)
+    return folder
+
+
+def released_dependency(trial: Trial) -> None:
+    """There the ensemble had the name of its parent's release."""
+    namespace, old = trial.namespace, released_chart(trial.folder)
+    namespace.helm("install", "shop", parent(trial.folder / "old", old), f"--set=grove.{IDLE}")
+    before = namespace.get("statefulset", "shop")["metadata"]["uid"]
+    flags = ("--reset-then-reuse-values", "--no-hooks")
+    said = trial.refusal("upgrade", "shop", parent(trial.folder / "renamed", CHART), *flags)
+    require("would be replaced by an empty one called shop-grove" in said, said)
+    namespace.helm("upgrade", "shop", parent(trial.folder / "kept", CHART, KEEP), *flags)
+    require(namespace.get("statefulset", "shop")["metadata"]["uid"] == before, "the StatefulSet was replaced")
+
+
+def applied(trial: Trial) -> None:
+    """What `helm template` gives can be applied over the last release, and again with other values."""
+    old = released_chart(trial.folder)
+    for chart, value in (old, "heap=256m"), (CHART, "heap=256m"), (CHART, "heap=300m,commonLabels.team=a"):
+        manifests = trial.namespace.helm("template", "grove", chart, *trial.flags(IDLE, "tls.enabled=false", value))
+        trial.namespace.kubectl("apply", "-f", "-", given=manifests)
+
+
+def play(trial: Trial) -> None:
+    """Upgrade in both ways."""
+    released_dependency(trial)
+    applied(trial)
