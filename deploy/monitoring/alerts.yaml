@@ -16,6 +16,20 @@ groups:
           description: "No member leads. Nothing can be written, and linearizable reads wait."
           runbook_url: docs/operate/runbook.md#grovenoleader
 
+      - alert: GroveNotScraped
+        # Discovery drops pods that are Pending or gone, and with the last one all series that other alerts need. Only
+        # the past shows that there was an ensemble, so this also fires after it was removed on purpose.
+        expr: >-
+          group by (job, namespace) (last_over_time(grove_raft_leader[3d]) or last_over_time(up{job=~".*grove.*"}[3d]))
+          unless group by (job, namespace) (grove_raft_leader or up{job=~".*grove.*"})
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "No member of {{ $labels.job }} is scraped"
+          description: "All members have vanished from Prometheus. The ensemble may be down, and no other alert can fire."
+          runbook_url: docs/operate/runbook.md#grovenotscraped
+
       - alert: GroveMemberDown
         # The leader knows its members also when they have vanished from the list of targets. Only where no leader
         # misses any, it counts that a target is down.
@@ -139,13 +153,16 @@ groups:
 
       - alert: GroveBackupOld
         # The newest one counts, whichever member has made it. Members without a schedule show NaN, which min leaves out.
+        # The age is +Inf while a job, such as that of the Helm chart, has never reported a backup.
         expr: min by (job, namespace) (grove_backup_age_seconds / grove_backup_interval_seconds) > 1.1
         for: 1h
         labels:
           severity: warning
         annotations:
           summary: "{{ $labels.job }} has no recent backup"
-          description: "The newest one is {{ $value | humanize }} times as old as planned."
+          description: >-
+            {{ if gt $value 1e9 }}None has succeeded.{{ else }}The newest one is {{ $value | humanize }} times as old as
+            planned.{{ end }}
           runbook_url: docs/operate/runbook.md#grovebackupold
 
       - alert: GroveSessionsNearLimit

@@ -1,5 +1,5 @@
-# Two tests for each alert of alerts.yaml, named after it: one in which it fires, alone, and one in which it stays silent,
-# as close to it as possible. Run them in this folder: promtool test rules alerts_test.yaml
+# At least two tests for each alert of alerts.yaml, named after it: one in which it fires, alone, and one in which it
+# stays silent, as close to it as possible. Run them in this folder: promtool test rules alerts_test.yaml
 rule_files:
   - alerts.yaml
 evaluation_interval: 30s
@@ -31,6 +31,44 @@ tests:
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 5m
+        exp_samples: []
+  # Namespace a runs. The members in b vanish, those in c never answered, and the job of d lacks "grove" in its name.
+  - name: "GroveNotScraped fires"
+    interval: 1m
+    input_series:
+      - series: 'grove_raft_leader{job="grove", namespace="a", instance="m1"}'
+        values: '1x5'
+      - series: 'grove_raft_leader{job="grove", namespace="b", instance="m1"}'
+        values: '1 1 stale'
+      - series: 'up{job="grove", namespace="b", instance="m1"}'
+        values: '1 1 stale'
+      - series: 'up{job="grove", namespace="c", instance="m1"}'
+        values: '0 stale'
+      - series: 'grove_raft_leader{job="pods", namespace="d", instance="m1"}'
+        values: '1 1 stale'
+    promql_expr_test:
+      - expr: count by (alertname, namespace) (ALERTS{alertstate="firing"})
+        eval_time: 4m
+        exp_samples:
+          - labels: '{alertname="GroveNotScraped", namespace="b"}'
+            value: 1
+          - labels: '{alertname="GroveNotScraped", namespace="c"}'
+            value: 1
+          - labels: '{alertname="GroveNotScraped", namespace="d"}'
+            value: 1
+  # The only pod returns with another address after 90 s. A target of another program vanishes.
+  - name: "GroveNotScraped is silent"
+    interval: 30s
+    input_series:
+      - series: 'grove_raft_leader{job="grove", instance="old"}'
+        values: '1 stale'
+      - series: 'grove_raft_leader{job="grove", instance="new"}'
+        values: '_x4 1x20'
+      - series: 'up{job="shop", instance="s1"}'
+        values: '1 stale'
+    promql_expr_test:
+      - expr: count by (alertname) (count_over_time(ALERTS{alertstate="firing"}[10m]))
+        eval_time: 10m
         exp_samples: []
   # The leader misses m2, which also answers no scrape: one alert, not two.
   - name: "GroveMemberDown fires"
@@ -325,6 +363,27 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 100m
         exp_samples: []
+  # Both have a weekly job. That of a has never succeeded; that of b did so six days ago.
+  - name: "GroveBackupOld fires for a job without a success"
+    interval: 1m
+    input_series:
+      - series: 'grove_backup_age_seconds{job="grove", namespace="a", instance="m1"}'
+        values: 'Inf+0x70'
+      - series: 'grove_backup_interval_seconds{job="grove", namespace="a", instance="m1"}'
+        values: '604800x70'
+      - series: 'grove_backup_age_seconds{job="grove", namespace="b", instance="m1"}'
+        values: '518400+60x70'
+      - series: 'grove_backup_interval_seconds{job="grove", namespace="b", instance="m1"}'
+        values: '604800x70'
+    alert_rule_test:
+      - alertname: GroveBackupOld
+        eval_time: 61m
+        exp_alerts:
+          - exp_labels: {job: grove, namespace: a, severity: warning}
+            exp_annotations:
+              summary: grove has no recent backup
+              description: None has succeeded.
+              runbook_url: docs/operate/runbook.md#grovebackupold
   - name: "GroveSessionsNearLimit fires"
     interval: 30s
     input_series:

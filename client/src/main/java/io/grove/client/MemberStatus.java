@@ -194,7 +194,7 @@ public record MemberStatus(
      * @param diskFreeBytes free space of the data folder; empty when unknown
      * @param certificateRemaining time until the first of its certificates ends; empty without TLS
      * @param sessionsMax the number of sessions at which it opens no more; 0 when unknown
-     * @param backups its backups by schedule; empty where none are planned
+     * @param backups its backups by schedule; empty where none are planned, or none is known yet
      */
     public record Health(
             Duration period,

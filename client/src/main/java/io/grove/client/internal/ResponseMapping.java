@@ -200,7 +200,7 @@ final class ResponseMapping {
                         ? Optional.of(duration(health.getCertificateRemaining()))
                         : Optional.empty(),
                 health.getSessionsMax(),
-                health.hasBackupInterval()
+                health.hasBackupAge()
                         ? Optional.of(new MemberStatus.Backups(
                                 duration(health.getBackupAge()), duration(health.getBackupInterval())))
                         : Optional.empty());

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -20,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,8 +36,10 @@ import org.slf4j.LoggerFactory;
 public final class ScheduledBackups implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ScheduledBackups.class);
     private static final long CHECK_MS_MAX = 60_000;
+    private static final long PLAN_READ_MS = 5_000;
 
     private final @Nullable BackupFolder folder;
+    private final Optional<OutsideBackups> outside;
     private final long intervalMs;
     private final int kept;
     private final Ticker ticker;
@@ -73,6 +77,7 @@ public final class ScheduledBackups implements AutoCloseable {
                         2L * config.get(Settings.DISK_FREE_MIN)))
                 .orElse(null);
         this.intervalMs = config.get(Settings.BACKUP_INTERVAL);
+        this.outside = config.get(Settings.BACKUP_PLAN_FILE).map(file -> new OutsideBackups(file, intervalMs));
         this.kept = config.get(Settings.BACKUPS_KEPT);
         this.ticker = ticker;
         this.source = source;
@@ -80,8 +85,18 @@ public final class ScheduledBackups implements AutoCloseable {
     }
 
     public void register(ServerMeters meters) {
-        meters.gauge(ServerMeter.BACKUP_AGE, () -> folder == null ? Double.NaN : ageMs() / 1_000.0);
-        meters.gauge(ServerMeter.BACKUP_INTERVAL, () -> folder == null ? Double.NaN : intervalMs / 1_000.0);
+        meters.gauge(ServerMeter.BACKUP_AGE, () -> age().seconds());
+        meters.gauge(ServerMeter.BACKUP_INTERVAL, () -> age().intervalSeconds());
+    }
+
+    /** Of this member's schedule or another program's; of the one that is more overdue if there are both. */
+    BackupAge age() {
+        Stream<BackupAge> own =
+                folder == null ? Stream.empty() : Stream.of(BackupAge.ofMs((double) ageMs(), intervalMs));
+        Optional<BackupAge> other = outside.flatMap(it -> it.age(source.state().get(), ticker.wallMillis()));
+        return Stream.concat(own, other.stream())
+                .max(Comparator.comparingDouble(BackupAge::intervals))
+                .orElse(BackupAge.NOT_PLANNED);
     }
 
     long ageMs() {
@@ -95,6 +110,8 @@ public final class ScheduledBackups implements AutoCloseable {
     public void start(Scheduler scheduler) {
         if (folder != null) {
             scheduler.repeat(this::checkLater, Math.min(CHECK_MS_MAX, intervalMs / 10));
+        } else if (outside.isPresent()) {
+            scheduler.repeat(this::checkLater, PLAN_READ_MS);
         }
     }
 
@@ -111,8 +128,9 @@ public final class ScheduledBackups implements AutoCloseable {
         }
     }
 
-    /** Makes a backup if it is time. */
+    /** Reads the plan of another program, and makes a backup if it is time. */
     void check() {
+        outside.ifPresent(OutsideBackups::readPlan);
         if (folder == null || !source.isCurrent().getAsBoolean()) {
             return;
         }

@@ -386,6 +386,10 @@ public final class Settings {
             "This member makes a backup when the newest one in that folder is older."));
     public static final Setting<Integer> BACKUPS_KEPT = ROWS.add(
             count("backups.kept", "7", 1, 10_000, "Backups that stay in that folder; older ones are deleted."));
+    public static final Setting<Optional<Path>> BACKUP_PLAN_FILE = ROWS.add(file(
+            "backup.plan.file",
+            "Holds the seconds between the backups of another program, whose age this member then reports. It may be"
+                    + " missing. See [backup.md](../operate/backup.md#backups-by-another-program)."));
 
     public static final Setting<Boolean> AUDIT_ENABLED = ROWS.add(yesOrNo(
             "audit.enabled",

@@ -127,10 +127,12 @@ final class MemberRules {
     private void backups() {
         Duration age = health.getBackupAge();
         Duration interval = health.getBackupInterval();
-        if (health.hasBackupInterval() && age.getSeconds() > BACKUP_INTERVALS_MAX * interval.getSeconds()) {
+        boolean isOld = !health.hasBackupAge() || age.getSeconds() > BACKUP_INTERVALS_MAX * interval.getSeconds();
+        if (health.hasBackupInterval() && isOld) {
+            String seen = health.hasBackupAge() ? "has seen no new backup for " + text(age) : "knows of no backup";
             add(
                     "GroveBackupOld",
-                    "has seen no new backup for " + text(age) + ", and there should be one every " + text(interval),
+                    seen + ", and there should be one every " + text(interval),
                     Next.on(id, "grep event=backup LOG"));
         }
     }

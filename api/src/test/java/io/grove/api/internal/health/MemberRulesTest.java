@@ -45,6 +45,13 @@ class MemberRulesTest {
     }
 
     @Test
+    void aPlanWithoutAnyBackupIsReported() {
+        health.clearBackupAge();
+
+        assertThat(found()).containsExactly("GroveBackupOld: m1 knows of no backup, and there should be one every 24 h");
+    }
+
+    @Test
     void eachSignHasASentence() {
         status.setSessions(95);
         health.setElections(4)

@@ -47,8 +47,11 @@ final class HealthMapping {
         }
         double backupSeconds = recent.gauge(ServerMeter.BACKUP_AGE.meterName(), Double.NaN);
         if (Double.isFinite(backupSeconds)) {
-            health.setBackupAge(FieldMapping.duration(Math.round(backupSeconds * 1_000)))
-                    .setBackupInterval(FieldMapping.duration(config.get(Settings.BACKUP_INTERVAL)));
+            health.setBackupAge(FieldMapping.duration(Math.round(backupSeconds * 1_000)));
+        }
+        double intervalSeconds = recent.gauge(ServerMeter.BACKUP_INTERVAL.meterName(), Double.NaN);
+        if (Double.isFinite(intervalSeconds) && !Double.isNaN(backupSeconds)) {
+            health.setBackupInterval(FieldMapping.duration(Math.round(intervalSeconds * 1_000)));
         }
         return health.build();
     }
