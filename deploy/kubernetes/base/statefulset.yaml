@@ -61,6 +61,15 @@ spec:
             - /bin/bash
             - -euc
             - |
+              # The backup that /etc/grove-backup/restore has left is used until the member has begun, and never afterwards.
+              if [[ -e /var/lib/grove/restore.grove ]]; then
+                if grep -qsxE 'state=(initialised|outdated|removed)' /var/lib/grove/data/grove.member; then
+                  rm /var/lib/grove/restore.grove
+                else
+                  export GROVE_RESTORE_FILE=/var/lib/grove/restore.grove
+                fi
+              fi
+              [[ -z "${PAUSED:-}" ]] || exec perl /etc/grove-backup/paused
               # No member starts on the folder of one that was removed, as after 5, 3 and 5 replicas again. It has to join with an
               # empty folder. This is no init container, because a member may learn of its removal only when it runs again.
               folder=/var/lib/grove/data
@@ -87,6 +96,15 @@ spec:
                 grove-0=grove-0.grove-members.$(POD_NAMESPACE).svc:4101:4102:4103,grove-1=grove-1.grove-members.$(POD_NAMESPACE).svc:4101:4102:4103,grove-2=grove-2.grove-members.$(POD_NAMESPACE).svc:4101:4102:4103
             - name: GROVE_CONFIG
               value: /etc/grove/grove.properties
+            - name: GROVE_BACKUP_PLAN_FILE
+              value: /etc/grove-backup/interval
+            # For a restore. It is no value of the chart, so that no rollback can pause the members again.
+            - name: PAUSED
+              valueFrom:
+                configMapKeyRef:
+                  name: grove-paused
+                  key: paused
+                  optional: true
             # Each new pod has a new address, and is not ready as long as the leader remembers the old one.
             - name: GROVE_JAVA_OPTS
               value: "-Dsun.net.inetaddr.ttl=2 -Dsun.net.inetaddr.negative.ttl=2"
@@ -149,12 +167,21 @@ spec:
             - name: config
               mountPath: /etc/grove
               readOnly: true
+            - name: backup-files
+              mountPath: /etc/grove-backup
+              readOnly: true
             - name: tmp
               mountPath: /tmp
       volumes:
         - name: config
           configMap:
             name: grove
+        - name: backup-files
+          configMap:
+            name: grove-backup
+            # 0555.
+            defaultMode: 365
+            optional: true
         - name: tmp
           emptyDir:
             sizeLimit: 256Mi

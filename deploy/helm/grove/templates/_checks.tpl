@@ -24,7 +24,7 @@
   {{- fail (printf "heap is %s, but memory is %s: a member needs a quarter of its memory besides the heap, or Kubernetes kills it. Set memory to at least %.0fMi, or a smaller heap." $v.heap $v.memory (ceil (divf $heap 0.75))) -}}
 {{- end -}}
 
-{{- $own := list "cluster" "member" "members" "data" "bootstrap" "join" "listen.host" "admin.port" "admin.tls" "zookeeper.port" "restore.file" -}}
+{{- $own := list "cluster" "member" "members" "data" "bootstrap" "join" "listen.host" "admin.port" "admin.tls" "zookeeper.port" "restore.file" "backup.plan.file" -}}
 {{- range $key, $_ := $v.settings -}}
   {{- if or (has $key $own) (hasPrefix "client.tls." $key) (hasPrefix "peer.tls." $key) -}}
     {{- fail (printf "settings has %s, which the chart itself sets: use the value of the chart for it, if there is one." $key) -}}
@@ -39,10 +39,7 @@
 {{- end -}}
 {{- /* An upgrade of a parent chart may add the ensemble. */ -}}
 {{- if and $v.restore.from .Release.IsUpgrade (or .Chart.IsRoot (and $v.checkCluster (lookup "apps/v1" "StatefulSet" .Release.Namespace $name))) -}}
-  {{- fail "restore.from is only for a new release, and this one is installed already: a backup never replaces the data of members. Empty it, or install another release with it." -}}
-{{- end -}}
-{{- if and $v.backup.schedule (ne (len (splitList " " $v.backup.schedule)) 5) (not (hasPrefix "@" $v.backup.schedule)) -}}
-  {{- fail (printf "backup.schedule is %q: it has five fields as in cron, such as \"0 3 * * *\" for each night at 3." $v.backup.schedule) -}}
+  {{- fail "restore.from is only for a new release, and this one is installed already: a backup never replaces the data of members. Empty it. docs/operate/lost-majority.md says how this release goes back to a backup." -}}
 {{- end -}}
 {{- end }}
 

@@ -13,7 +13,7 @@ metadata:
     {{- include "grove.partLabels" (list . "jobs") | nindent 4 }}
   {{- include "grove.annotations" (list .) }}
 spec:
-  restartPolicy: Never
+  restartPolicy: {{ $job.restartPolicy | default "Never" }}
   automountServiceAccountToken: false
   enableServiceLinks: false
   {{- include "grove.podSpec" . | nindent 2 }}

@@ -79,6 +79,7 @@ spec:
             - /bin/bash
             - -euc
             - |
+              {{- .Files.Get "scripts/prepare.sh" | trimSuffix "\n" | nindent 14 }}
               {{- .Files.Get "scripts/start.sh" | trimSuffix "\n" | nindent 14 }}
             - start
           args: ["server"]
@@ -97,6 +98,15 @@ spec:
                 {{ include "grove.members" . }}
             - name: GROVE_CONFIG
               value: /etc/grove/grove.properties
+            - name: GROVE_BACKUP_PLAN_FILE
+              value: /etc/grove-backup/interval
+            # For a restore. It is no value of the chart, so that no rollback can pause the members again.
+            - name: PAUSED
+              valueFrom:
+                configMapKeyRef:
+                  name: {{ include "grove.fullname" . }}-paused
+                  key: paused
+                  optional: true
             {{- with .Values.heap }}
             - name: GROVE_HEAP
               value: {{ . }}
@@ -179,6 +189,9 @@ spec:
             - name: settings
               mountPath: /etc/grove
               readOnly: true
+            - name: backup-files
+              mountPath: /etc/grove-backup
+              readOnly: true
             - name: tmp
               mountPath: /tmp
             {{- if .Values.tls.enabled }}
@@ -204,6 +217,12 @@ spec:
               - path: grove.properties
                 fieldRef:
                   fieldPath: metadata.annotations['grove.io/settings']
+        - name: backup-files
+          configMap:
+            name: {{ include "grove.fullname" . }}-backup
+            # 0555.
+            defaultMode: 365
+            optional: true
         - name: tmp
           emptyDir:
             sizeLimit: 256Mi

@@ -59,7 +59,10 @@ final class OutsideBackups {
             isPlanBad = false;
         } catch (IOException e) {
             if (!isPlanBad) {
-                LOG.warn("event=backup_plan_unusable file={} cause=\"{}\": backup.interval applies", planFile, e.toString());
+                LOG.warn(
+                        "event=backup_plan_unusable file={} cause=\"{}\": backup.interval applies",
+                        planFile,
+                        e.toString());
             }
             intervalMs = defaultIntervalMs;
             isPlanBad = true;

@@ -126,7 +126,10 @@ public enum ServerMeter {
             "Time until the first of this member's certificates ends, negative afterwards; `+Inf` without TLS."
                     + " In the last 30 days the log has `event=certificate_ends_soon`."),
     /** Scheduled backups. */
-    BACKUP_AGE("grove.backup.age", "seconds", "Age of the newest backup by schedule; `NaN` without a schedule, `+Inf` until another program reports one."),
+    BACKUP_AGE(
+            "grove.backup.age",
+            "seconds",
+            "Age of the newest backup by schedule; `NaN` without a schedule, `+Inf` until another program reports one."),
     /** Their time. */
     BACKUP_INTERVAL("grove.backup.interval", "seconds", "The planned time between these backups, or `NaN`."),
     /** Records of who did what. */

@@ -48,7 +48,8 @@ class MemberRulesTest {
     void aPlanWithoutAnyBackupIsReported() {
         health.clearBackupAge();
 
-        assertThat(found()).containsExactly("GroveBackupOld: m1 knows of no backup, and there should be one every 24 h");
+        assertThat(found())
+                .containsExactly("GroveBackupOld: m1 knows of no backup, and there should be one every 24 h");
     }
 
     @Test

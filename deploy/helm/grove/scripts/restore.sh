@@ -1,0 +1,29 @@
+#!/bin/bash
+# restore [--again] <BACKUP: prepares a paused member to begin a new ensemble with this backup, and keeps its old data.
+set -euo pipefail
+refuse() { echo "$GROVE_MEMBER is unchanged: $*" >&2 && exit 1; }
+[[ "$*" =~ ^(--again)?$ ]] || refuse "the backup comes from the standard input, and the only option is --again"
+[[ -n "${PAUSED:-}" ]] || refuse "its member is not paused"
+! grep -q '^restore.file=' "$GROVE_CONFIG" || refuse "empty the value restore.from first, and delete the pods again"
+cd /var/lib/grove
+umask 077
+rm -f restore.part.*
+part="$(mktemp restore.part.XXXXXX)"
+trap 'rm -f "$part"' EXIT
+cat >"$part" || refuse "the backup could not be written to its volume"
+[[ -s "$part" ]] || refuse "the standard input is empty: kubectl exec needs -i"
+verdict="$(grove snapshot verify - <"$part")" || refuse "the backup cannot be used. $verdict"
+backup="${verdict##*intact, }"
+if [[ -z "$*" && -e data ]] && ! grep -qsx state=waiting data/grove.member && grep -qsxF "$backup" restored; then
+  refuse "this backup was restored here before, and the data may be newer. --again goes back to it once more"
+fi
+sync "$part"
+mv "$part" restore.grove
+if [[ -e data ]]; then
+  old="$(mktemp -d "$PWD/before-$(date -u +%Y%m%dT%H%M%SZ)-XXX")"
+  find . -maxdepth 1 '(' -name data -o -name data.members ')' -exec mv -t "$old" {} +
+  echo "$GROVE_MEMBER keeps its old data in $old/data"
+fi
+echo "$backup" >>restored
+sync restored .
+echo "$GROVE_MEMBER will begin with the backup of $backup"

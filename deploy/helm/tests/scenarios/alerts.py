@@ -1,0 +1,93 @@
+"""A Prometheus with Kubernetes discovery watches two ensembles. Backups of one fail, then its pods are Pending."""
+
+import json
+import os
+import re
+import socket
+import subprocess
+import urllib.parse
+import urllib.request
+from pathlib import Path
+
+from runner.basics import CHECKOUT, Spec, require, say, until
+from runner.trial import Trial
+
+BROWSER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+
+
+class Prometheus:
+    """It finds members as the chart's ServiceMonitor asks for. Alerts wait for 20 s instead of minutes or hours."""
+
+    def __init__(self, trial: Trial) -> None:
+        """Start it on a free port, until the trial ends."""
+        rules = (CHECKOUT / "deploy/monitoring/alerts.yaml").read_text()
+        (trial.folder / "alerts.yaml").write_text(re.sub(r"for: \d+[mh]", "for: 20s", rules))
+        discovery = {
+            "role": "endpoints",
+            "kubeconfig_file": os.environ.get("KUBECONFIG", str(Path.home() / ".kube/config")),
+            "namespaces": {"names": [trial.namespace.name]},
+        }
+        labels: list[Spec] = [
+            {"source_labels": ["__meta_kubernetes_endpoint_port_name"], "regex": "admin", "action": "keep"},
+            {"source_labels": ["__meta_kubernetes_service_label_app_kubernetes_io_name"], "target_label": "job"},
+            {"source_labels": ["__meta_kubernetes_namespace"], "target_label": "namespace"},
+        ]
+        config = {
+            "global": {"scrape_interval": "5s", "evaluation_interval": "5s"},
+            "rule_files": ["alerts.yaml"],
+            "scrape_configs": [{"job_name": "all", "kubernetes_sd_configs": [discovery], "relabel_configs": labels}],
+        }
+        (trial.folder / "prometheus.yml").write_text(json.dumps(config))
+        with socket.create_server(("127.0.0.1", 0)) as probe:
+            self.address = f"127.0.0.1:{probe.getsockname()[1]}"
+        command = ["prometheus", f"--web.listen-address={self.address}", "--log.level=error"]
+        self.process = trial.cleanup.enter_context(subprocess.Popen(command, cwd=trial.folder))
+        trial.cleanup.callback(self.process.terminate)
+
+    def jobs(self, query: str) -> set[str]:
+        """Give the jobs of the series that a query finds."""
+        require(self.process.poll() is None, "Prometheus has ended")
+        url = f"http://{self.address}/api/v1/query?{urllib.parse.urlencode({'query': query})}"
+        try:
+            with BROWSER.open(url, timeout=30) as answer:
+                return {series["metric"]["job"] for series in json.load(answer)["data"]["result"]}
+        except OSError:
+            return {"no answer"}
+
+    def expect(self, query: str, *jobs: str) -> None:
+        """Wait until a query finds exactly these jobs."""
+        until(f"{query} finds {jobs}", lambda: self.jobs(query) == set(jobs))
+        say(f"{query}: {', '.join(jobs) or 'nothing'}")
+
+
+def firing(alert: str) -> str:
+    """Give the query for an alert."""
+    return f'ALERTS{{alertname="{alert}", alertstate="firing"}}'
+
+
+def play(trial: Trial) -> None:
+    """Fail the backups by a claim that is never bound, and later by a suspended schedule."""
+    namespace = trial.namespace
+    volume = {"accessModes": ["ReadWriteOnce"], "storageClassName": "none", "resources": {"requests": {"storage": "1Gi"}}}
+    namespace.apply({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "none"}, "spec": volume})
+    trial.install("replicas=1", "backup.schedule=@yearly", "backup.claim=none")
+    trial.install("replicas=1", release="grove-other")
+    prometheus = Prometheus(trial)
+    prometheus.expect("grove_raft_leader == 1", "grove", "grove-other")
+    prometheus.expect(firing("GroveBackupOld"), "grove")
+    trial.upgrade("backup.claim=")
+    prometheus.expect("grove_backup_age_seconds < 300", "grove")
+    prometheus.expect(firing("GroveBackupOld"))
+
+    nowhere = {"spec": {"template": {"spec": {"nodeSelector": {"grove.io/nowhere": "true"}}}}}
+    namespace.kubectl("patch", "statefulset", "grove", "--patch", json.dumps(nowhere))
+    prometheus.expect("up", "grove-other")
+    prometheus.expect(firing("GroveNotScraped"), "grove")
+
+    # The member that returns has to know the age of the backup, which is too old for the new schedule.
+    namespace.kubectl("patch", "cronjob", "grove-backup", "--patch", '{"spec": {"suspend": true}}')
+    trial.upgrade("backup.schedule=* * * * *")
+    namespace.kubectl("rollout", "undo", "statefulset/grove")
+    trial.delete("grove-0")
+    prometheus.expect(firing("GroveNotScraped"))
+    prometheus.expect(f"grove_backup_age_seconds < +Inf and on (job) {firing('GroveBackupOld')}", "grove")
