@@ -90,7 +90,9 @@ record Manifests(String name, List<HasMetadata> resources) {
 
     /** The map of settings, when it has been rendered. */
     Optional<ConfigMap> settings() {
-        return all(ConfigMap.class).stream().findFirst();
+        return all(ConfigMap.class).stream()
+                .filter(map -> map.getData().containsKey("grove.properties"))
+                .findFirst();
     }
 
     /** Fields that Kubernetes does not know; the parser keeps them without a word. */

@@ -185,7 +185,7 @@ class ManifestsTest {
         assertThat(manifests.pod().getVolumes())
                 .filteredOn(volume -> volume.getConfigMap() != null)
                 .extracting(volume -> volume.getConfigMap().getName())
-                .isEqualTo(settingsInPod(manifests).isPresent() ? List.of() : List.of(map));
+                .isEqualTo(settingsInPod(manifests).isPresent() ? List.of("grove-backup") : List.of(map, "grove-backup"));
     }
 
     @ParameterizedTest
@@ -258,6 +258,9 @@ class ManifestsTest {
         Map<String, String> fields = Map.of("metadata.name", pod, "metadata.namespace", "here");
         Map<String, String> environment = new HashMap<>();
         for (EnvVar variable : manifests.container().getEnv()) {
+            if (variable.getName().equals("PAUSED")) {
+                continue; // Its ConfigMap exists only during a restore.
+            }
             String value = variable.getValue() != null
                     ? variable.getValue()
                     : fields.get(variable.getValueFrom().getFieldRef().getFieldPath());
