@@ -21,7 +21,9 @@ class Manual:
     def shell(self, commands: str) -> subprocess.CompletedProcess[str]:
         """Run commands until the first that fails."""
         start = 'cd "$1"; namespace="$2"; kubectl() { command kubectl -n "$namespace" "$@"; }\n'
-        return attempt("bash", "-eo", "pipefail", "-c", start + commands, "-", self.trial.folder, self.trial.namespace.name)
+        return attempt(
+            "bash", "-eo", "pipefail", "-c", start + commands, "-", self.trial.folder, self.trial.namespace.name
+        )
 
     def follow(self, *steps: str, **words: str) -> str:
         """Run blocks of the page with words for its placeholders, and give all that they print."""

@@ -68,7 +68,11 @@ def firing(alert: str) -> str:
 def play(trial: Trial) -> None:
     """Fail the backups by a claim that is never bound, and later by a suspended schedule."""
     namespace = trial.namespace
-    volume = {"accessModes": ["ReadWriteOnce"], "storageClassName": "none", "resources": {"requests": {"storage": "1Gi"}}}
+    volume = {
+        "accessModes": ["ReadWriteOnce"],
+        "storageClassName": "none",
+        "resources": {"requests": {"storage": "1Gi"}},
+    }
     namespace.apply({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "none"}, "spec": volume})
     trial.install("replicas=1", "backup.schedule=@yearly", "backup.claim=none")
     trial.install("replicas=1", release="grove-other")

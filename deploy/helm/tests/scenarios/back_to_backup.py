@@ -19,7 +19,9 @@ def play(trial: Trial) -> None:
     manual = Manual(trial)
     trial.install()
     trial.grove("create", "/state", "good")
-    trial.namespace.helm("upgrade", "grove", CHART, *trial.flags("backup.schedule=@yearly"), "--wait", "--wait-for-jobs")
+    trial.namespace.helm(
+        "upgrade", "grove", CHART, *trial.flags("backup.schedule=@yearly"), "--wait", "--wait-for-jobs"
+    )
     trial.grove("set", "/state", "bad")
 
     (file,) = re.findall(r"grove-\w+\.grove", manual.follow("list"))
