@@ -42,7 +42,7 @@ data:
     trap 'rm -f "$part"' EXIT
     cat >"$part" || refuse "the backup could not be written to its volume"
     [[ -s "$part" ]] || refuse "the standard input is empty: kubectl exec needs -i"
-    verdict="$(grove snapshot verify - <"$part")" || refuse "the backup cannot be used. $verdict"
+    verdict="$(grove snapshot verify - <"$part")" || refuse "the backup cannot be used"
     backup="${verdict##*intact, }"
     if [[ -z "$*" && -e data ]] && ! grep -qsx state=waiting data/grove.member && grep -qsxF "$backup" restored; then
       refuse "this backup was restored here before, and the data may be newer. --again goes back to it once more"
