@@ -11,12 +11,14 @@ echo "$findings"
 IFS=, read -ra servers <<<"$GROVE_SERVERS"
 readers=("${servers[@]:1}")
 path="/grove-helm-test-$SRANDOM"
+# Just after an update, a name server can give the old address of a member for half a minute.
+patiently=--timeout=1m
 # The time to live removes the znode if this pod is killed.
-grove create --servers "${servers[0]}" --ttl 5m "$path" "$HOSTNAME" >/dev/null
-trap 'grove rm "$path"' EXIT
+grove create "$patiently" --servers "${servers[0]}" --ttl 5m "$path" "$HOSTNAME" >/dev/null
+trap 'grove rm "$patiently" "$path"' EXIT
 echo "written through ${servers[0]}"
 for server in "${readers[@]:-${servers[0]}}"; do
-  data="$(grove get --servers "$server" --raw "$path")"
+  data="$(grove get "$patiently" --servers "$server" --raw "$path")"
   if [[ "$data" != "$HOSTNAME" ]]; then
     echo "$server has other data in $path: $data"
     exit 1
