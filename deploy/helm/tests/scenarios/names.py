@@ -5,6 +5,7 @@ from pathlib import Path
 
 from runner.basics import require
 from runner.trial import CHART, Trial
+from scenarios.from_zookeeper import SHOP
 from scenarios.released_upgrade import released_chart
 
 # Only the objects matter, so no pod gets a node.
@@ -31,6 +32,20 @@ def released_dependency(trial: Trial) -> None:
     namespace.helm("upgrade", "shop", parent(trial.folder / "kept", CHART, KEEP), *flags)
     require(namespace.get("statefulset", "shop")["metadata"]["uid"] == before, "the StatefulSet was replaced")
 
+    classed = (*flags, f"--set=global.storageClass={namespace.all('storageclasses')[0]['metadata']['name']}")
+    said = trial.refusal("upgrade", "shop", trial.folder / "kept", *classed)
+    require("but the volumes were made with the default class" in said, said)
+    namespace.kubectl("delete", "statefulset", "shop", "--cascade=orphan")
+    namespace.helm("upgrade", "shop", trial.folder / "kept", *classed)
+
+
+def name_of_another_chart(trial: Trial) -> None:
+    """Members would get the volumes of ZooKeeper."""
+    namespace = trial.namespace
+    namespace.helm("install", "old", SHOP / "charts/zookeeper", "--set=global.image=none", "--set=replicaCount=0")
+    said = trial.refusal("upgrade", "old", CHART, "--reset-values", "--set=nameOverride=zookeeper")
+    require("The StatefulSet old-zookeeper is not Grove's" in said, said)
+
 
 def applied(trial: Trial) -> None:
     """What `helm template` gives can be applied over the last release, and again with other values."""
@@ -41,6 +56,7 @@ def applied(trial: Trial) -> None:
 
 
 def play(trial: Trial) -> None:
-    """Upgrade in both ways."""
+    """Upgrade with Helm, and with kubectl."""
     released_dependency(trial)
+    name_of_another_chart(trial)
     applied(trial)

@@ -14,6 +14,7 @@ kind: StatefulSet
 metadata:
   name: {{ .Release.Name }}-zookeeper
 spec:
+  replicas: {{ .Values.replicaCount }}
   serviceName: {{ .Release.Name }}-zookeeper-headless
   selector:
     matchLabels: {{ $labels }}
