@@ -6,6 +6,7 @@ import io.grove.cli.program.Supervisor;
 import io.grove.deploy.demo.DemoCommand;
 import io.grove.deploy.demo.WorkerCommand;
 import io.grove.deploy.ensemble.Launcher;
+import io.grove.deploy.kubernetes.PodCertificateCommand;
 import io.grove.deploy.migration.ExportCommand;
 import io.grove.deploy.migration.ImportCommand;
 import io.grove.deploy.rehearsal.PrepareCommand;
@@ -73,6 +74,7 @@ public final class GroveMain {
             DemoCommand.class,
             PrepareCommand.class,
             WorkerCommand.class,
+            PodCertificateCommand.class,
             SnapshotCommand.class,
             ImportCommand.class,
             ExportCommand.class

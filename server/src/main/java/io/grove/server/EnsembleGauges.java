@@ -13,7 +13,8 @@ import java.util.function.Supplier;
 final class EnsembleGauges {
     private EnsembleGauges() {}
 
-    static void register(ServerMeters meters, GroveConfig config, Supplier<Description> members) {
+    static void register(ServerMeters meters, GroveConfig config, MembershipParts membership) {
+        Supplier<Description> members = membership.administration()::describe;
         long silenceMsMax = CoreSettings.silenceMsMax(config);
         meters.gauge(
                 ServerMeter.VOTERS, () -> members.get().membership().voters().size());
@@ -21,6 +22,7 @@ final class EnsembleGauges {
             var spare = members.get().spareVoters(silenceMsMax);
             return spare.isPresent() ? spare.getAsInt() : Double.NaN;
         });
+        meters.gauge(ServerMeter.REPLICAS_MISMATCHED, membership::mismatches);
         meters.gauge(ServerMeter.SESSIONS_LIMIT, () -> config.get(Settings.SESSIONS_MAX));
         Tags versions = Tags.of(
                 "version",

@@ -109,7 +109,7 @@ public final class GroveServer implements AutoCloseable {
         endpoints = new ClientEndpoints(services, peers.calls(), tls);
         new MemberGauges(replication.core())
                 .register(observation.meters(), replication, endpoints.grpc(), certificates);
-        EnsembleGauges.register(observation.meters(), config, services.members()::describe);
+        EnsembleGauges.register(observation.meters(), config, replication.membership());
     }
 
     RatisNode log() {
@@ -202,6 +202,11 @@ public final class GroveServer implements AutoCloseable {
     /** The feature levels that the programs of the members know, see {@link DigestExchange#knownFeatureLevels}. */
     Map<MemberId, Integer> knownFeatureLevels() {
         return replication.digests().knownFeatureLevels();
+    }
+
+    /** Serves until the members that a StatefulSet no longer has are removed, for half a minute at most. */
+    void linger() {
+        replication.membership().linger();
     }
 
     /** Stops the member, within a few seconds. May be called repeatedly. */

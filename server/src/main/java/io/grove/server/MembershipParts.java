@@ -5,30 +5,42 @@ import io.grove.ratis.folder.StartRefusedException;
 import io.grove.replication.Member;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
+import io.grove.server.kubernetes.KubernetesApi;
 import io.grove.server.members.BelongingWatch;
 import io.grove.server.members.MemberAdministration;
 import io.grove.server.members.MemberCalls;
 import io.grove.server.members.Newcomer;
 import io.grove.server.members.Remembrance;
 import io.grove.server.members.RemovalWatch;
+import io.grove.server.members.ReplicasWatch;
 import io.grove.server.time.Scheduler;
 import io.grove.server.time.ThreadScheduler;
 import io.grove.server.time.Ticker;
 import io.grove.server.time.Workers;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The parts by which a member enters its ensemble, changes it, and notices that it no longer belongs to it. */
 final class MembershipParts implements AutoCloseable {
+    private static final Path SERVICE_ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
+
+    /** A silent API delays the stop of a member by this time. */
+    private static final Duration KUBERNETES_TIMEOUT = Duration.ofSeconds(3);
+
     private final RatisNode log;
     private final Scheduler scheduler;
     private final long tickMs;
     private final Workers changing = new Workers("grove-members", 1);
     private final ThreadScheduler watching = new ThreadScheduler("grove-belonging");
+    private final ThreadScheduler scaling = new ThreadScheduler("grove-replicas");
     private final MemberAdministration administration;
     private final Newcomer newcomer;
     private final Remembrance remembrance;
     private final RemovalWatch removal;
     private final BelongingWatch belonging;
+    private final Optional<ReplicasWatch> replicas;
 
     /**
      * Creates them; nothing runs yet.
@@ -56,6 +68,12 @@ final class MembershipParts implements AutoCloseable {
         removal = new RemovalWatch(
                 self, log, log, calls, ticker, silenceMsMax, () -> administration.afterChange(removed));
         belonging = new BelongingWatch(rules, administration::describe, log.folder(), log.recognition(), calls, failed);
+        Path account = config.get(Settings.KUBERNETES_ACCOUNT).orElse(SERVICE_ACCOUNT);
+        replicas = Optional.of(config.get(Settings.KUBERNETES_API))
+                .filter(address -> !address.isEmpty())
+                .map(address -> new KubernetesApi(address, account, KUBERNETES_TIMEOUT))
+                .map(api -> new ReplicasWatch(
+                        self, rules.named(), administration::describe, calls, api::replicas, ticker, silenceMsMax));
     }
 
     MemberAdministration administration() {
@@ -82,12 +100,28 @@ final class MembershipParts implements AutoCloseable {
     void startWatches() {
         scheduler.repeat(removal::tick, tickMs);
         watching.repeat(belonging::tick, BelongingWatch.PERIOD_MS);
+        replicas.ifPresent(watch -> scaling.repeat(watch::tick, ReplicasWatch.PERIOD_MS));
+    }
+
+    /** See {@link ReplicasWatch#mismatches}. */
+    double mismatches() {
+        return replicas.map(ReplicasWatch::mismatches).orElse(Double.NaN);
+    }
+
+    /** Returns when no change of the StatefulSet's replicas needs this member any longer. */
+    void linger() {
+        scaling.close();
+        if (replicas.isPresent() && replicas.get().linger()) {
+            // This marks the folder, so that the next pod with this number does not start on it.
+            boolean unused = removal.isRemoved();
+        }
     }
 
     /** The member neither enters an ensemble nor judges its folder from now on. */
     void stopAsking() {
         newcomer.close();
         watching.close();
+        scaling.close();
     }
 
     @Override

@@ -92,6 +92,11 @@ public final class ServerMain {
      */
     private static void stop(GroveServer server) {
         Thread.setDefaultUncaughtExceptionHandler(ServerMain::log);
+        try {
+            server.linger();
+        } catch (RuntimeException | Error defect) {
+            log(Thread.currentThread(), defect);
+        }
         Thread closing = new Thread(server::close, "grove-close");
         closing.setDaemon(true);
         closing.start();

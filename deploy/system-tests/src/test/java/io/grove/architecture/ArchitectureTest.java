@@ -90,7 +90,7 @@ class ArchitectureTest {
             server("session", "metrics"),
             server("request"),
             server("watch"),
-            server("collection", "config", "time", "security", "shares", "text", "past"));
+            server("collection", "config", "time", "security", "shares", "text", "past", "kubernetes"));
 
     private static final String INSIDE_RATIS = "io.grove.ratis.inside";
 

@@ -65,6 +65,17 @@ public final class Settings {
             "false",
             "Whether this member, when its data folder was lost, is let in again without a command. See"
                     + " [recovery.md](../operate/recovery.md#a-lost-data-folder)."));
+    public static final Setting<String> KUBERNETES_API = ROWS.add(matching(
+            "kubernetes.api",
+            "",
+            "|[A-Za-z0-9.:\\[\\]-]+:\\d{1,5}",
+            "host:port, or nothing",
+            "The API of Kubernetes. With it, members join and leave as the `replicas` of their StatefulSet change. See"
+                    + " [membership.md](../operate/membership.md#kubernetes)."));
+    public static final Setting<Optional<Path>> KUBERNETES_ACCOUNT = ROWS.add(optionalFolder(
+            "kubernetes.account.folder",
+            "The folder with `token`, `ca.crt` and `namespace` for `kubernetes.api`. Nothing: the one in which"
+                    + " Kubernetes mounts a service account."));
     public static final Setting<LogFormat> LOG_FORMAT = ROWS.add(choice(
             "log.format",
             LogFormat.TEXT,

@@ -153,6 +153,12 @@ public enum ServerMeter {
     /** How many of them may fail. */
     VOTERS_SPARE(
             "grove.voters.spare", "", "Voters that may still fail before writes stop, by the leader; `NaN` on others."),
+    /** How the members differ from the pods of their StatefulSet. */
+    REPLICAS_MISMATCHED(
+            "grove.replicas.mismatched",
+            "",
+            "Members beyond the `replicas` of the StatefulSet, and its pods without a vote; `NaN` without an answer"
+                    + " from `kubernetes.api`."),
     /** The program. */
     BUILD("grove.build.info", Kind.GAUGE, "", "`version`, `commit`, `java`", "Always 1.");
 

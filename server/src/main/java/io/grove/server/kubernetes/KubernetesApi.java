@@ -1,0 +1,218 @@
+package io.grove.server.kubernetes;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
+
+/** Calls the API of Kubernetes as the service account of this pod, in its namespace. Thread-safe; all calls block. */
+public final class KubernetesApi {
+    private static final int OK = 200;
+    private static final int MESSAGE_LENGTH_MAX = 300;
+
+    private final String address;
+    private final Path account;
+    private final Duration timeout;
+
+    private @Nullable HttpClient client;
+    private String authorities = "";
+
+    /**
+     * The content of a secret.
+     *
+     * @param version changes with each change of the secret
+     * @param files the texts by their keys
+     */
+    public record Secret(String version, Map<String, String> files) {}
+
+    /**
+     * Creates it; nothing is read yet.
+     *
+     * @param address {@code host:port}; an IPv6 address may lack its brackets, as in the variables of a pod
+     * @param account the folder with {@code token}, {@code ca.crt} and {@code namespace}. They are read for each call,
+     *     because the kubelet replaces them
+     * @param timeout the limit of each call
+     */
+    public KubernetesApi(String address, Path account, Duration timeout) {
+        this.address = address.replaceFirst("^([^\\[]*:.*):(\\d+)$", "[$1]:$2");
+        this.account = account;
+        this.timeout = timeout;
+    }
+
+    /** The number of pods that a StatefulSet is to have. */
+    public int replicas(String statefulSet) throws KubernetesException {
+        return call("apis/apps/v1", "statefulsets/" + statefulSet + "/scale", null, scale -> {
+            // Kubernetes leaves a zero out.
+            JsonElement replicas = field(scale, "spec").getAsJsonObject().get("replicas");
+            return replicas == null ? 0 : replicas.getAsBigDecimal().intValueExact();
+        });
+    }
+
+    /** Reads a secret. */
+    public Secret secret(String name) throws KubernetesException {
+        return call("api/v1", "secrets/" + name, null, KubernetesApi::secretOf);
+    }
+
+    /** Adds files to a secret and makes it immutable, unless it has changed since it had this version. */
+    public Secret seal(String name, String version, Map<String, String> files) throws KubernetesException {
+        JsonObject metadata = new JsonObject();
+        metadata.addProperty("resourceVersion", version);
+        JsonObject data = new JsonObject();
+        files.forEach((key, text) ->
+                data.addProperty(key, Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8))));
+        JsonObject patch = new JsonObject();
+        patch.add("metadata", metadata);
+        patch.add("data", data);
+        patch.addProperty("immutable", true);
+        return call("api/v1", "secrets/" + name, patch, KubernetesApi::secretOf);
+    }
+
+    /** Sets one key of a ConfigMap. */
+    public void put(String configMap, String key, String text) throws KubernetesException {
+        JsonObject data = new JsonObject();
+        data.addProperty(key, text);
+        JsonObject patch = new JsonObject();
+        patch.add("data", data);
+        JsonElement unused = call("api/v1", "configmaps/" + configMap, patch, changed -> field(changed, "data"));
+    }
+
+    private static Secret secretOf(JsonObject secret) {
+        Map<String, String> files = new TreeMap<>();
+        if (secret.has("data")) {
+            for (Map.Entry<String, JsonElement> file :
+                    field(secret, "data").getAsJsonObject().entrySet()) {
+                byte[] content = Base64.getDecoder().decode(file.getValue().getAsString());
+                files.put(file.getKey(), new String(content, StandardCharsets.UTF_8));
+            }
+        }
+        JsonObject metadata = field(secret, "metadata").getAsJsonObject();
+        return new Secret(field(metadata, "resourceVersion").getAsString(), Map.copyOf(files));
+    }
+
+    private static JsonElement field(JsonObject object, String name) {
+        JsonElement field = object.get(name);
+        if (field == null) {
+            throw new JsonParseException("no field " + name);
+        }
+        return field;
+    }
+
+    private <T> T call(String group, String object, @Nullable JsonObject patch, Function<JsonObject, T> reader)
+            throws KubernetesException {
+        HttpResponse<String> answer = send(group, object, patch);
+        if (answer.statusCode() != OK) {
+            throw new KubernetesException(
+                    answer.statusCode(),
+                    "Kubernetes answers " + answer.statusCode() + " for " + object + reason(answer.body()));
+        }
+        try {
+            return reader.apply(JsonParser.parseString(answer.body()).getAsJsonObject());
+        } catch (RuntimeException e) {
+            // Gson has many types for this. Their messages may quote the answer, and with it a key.
+            throw new KubernetesException("the answer of Kubernetes for " + object + " has an unknown form");
+        }
+    }
+
+    private static String reason(String body) {
+        try {
+            String message = field(JsonParser.parseString(body).getAsJsonObject(), "message")
+                    .getAsString()
+                    .replaceAll("\\p{Cntrl}", " ");
+            return ": " + message.substring(0, Math.min(message.length(), MESSAGE_LENGTH_MAX));
+        } catch (RuntimeException notOfKubernetes) {
+            return "";
+        }
+    }
+
+    private HttpResponse<String> send(String group, String object, @Nullable JsonObject patch)
+            throws KubernetesException {
+        CompletableFuture<HttpResponse<String>> answer;
+        try {
+            String path = "/" + group + "/namespaces/" + read("namespace") + "/" + object;
+            HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("https://" + address + path))
+                    .header("Authorization", "Bearer " + read("token").replaceAll("[^!-~]", ""))
+                    .header("Accept", "application/json")
+                    .timeout(timeout);
+            if (patch != null) {
+                request.header("Content-Type", "application/merge-patch+json")
+                        .method("PATCH", HttpRequest.BodyPublishers.ofString(patch.toString()));
+            }
+            answer = client().sendAsync(request.build(), HttpResponse.BodyHandlers.ofString());
+        } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
+            throw new KubernetesException("Kubernetes at " + address + " can't be called with " + account + ": " + e);
+        }
+        try {
+            // The limit of the request ends with the head of the answer.
+            return answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            throw new KubernetesException("Kubernetes at " + address + " does not answer: " + e.getCause());
+        } catch (TimeoutException e) {
+            throw new KubernetesException("Kubernetes at " + address + " does not answer in time");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new KubernetesException("the call to Kubernetes was interrupted");
+        } finally {
+            answer.cancel(true);
+        }
+    }
+
+    private String read(String file) throws IOException {
+        return Files.readString(account.resolve(file)).strip();
+    }
+
+    /** A new one when the authorities of the cluster have changed. */
+    private synchronized HttpClient client() throws IOException, GeneralSecurityException {
+        String now = read("ca.crt");
+        if (client == null || !now.equals(authorities)) {
+            client = HttpClient.newBuilder()
+                    .sslContext(trusting(account.resolve("ca.crt")))
+                    .proxy(HttpClient.Builder.NO_PROXY)
+                    // With HTTP/2, calls would continue to use a connection that has fallen silent.
+                    .version(HttpClient.Version.HTTP_1_1)
+                    .connectTimeout(timeout)
+                    .build();
+            authorities = now;
+        }
+        return client;
+    }
+
+    private static SSLContext trusting(Path file) throws IOException, GeneralSecurityException {
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(null, null);
+        try (InputStream in = Files.newInputStream(file)) {
+            for (Certificate authority : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
+                store.setCertificateEntry(String.valueOf(store.size()), authority);
+            }
+        }
+        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        trust.init(store);
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(null, trust.getTrustManagers(), null);
+        return context;
+    }
+}

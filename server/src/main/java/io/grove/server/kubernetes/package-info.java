@@ -1,0 +1,5 @@
+/** The few calls that members and their start script make to the API of Kubernetes. */
+@NullMarked
+package io.grove.server.kubernetes;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,97 @@
+package io.grove.server.members;
+
+import io.grove.replication.HostPort;
+import io.grove.replication.Member;
+import io.grove.replication.Membership;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Decides which changes give a vote to exactly the pods that a StatefulSet is to have. Members with other names, or in
+ * other domains, are not its pods and stay as they are. Pure functions.
+ *
+ * @param self a member of the StatefulSet
+ * @param count the number of pods that it is to have, at least 1
+ */
+record Replicas(Member self, int count) {
+    private static final Pattern POD = Pattern.compile("(.+)-(0|[1-9]\\d{0,8})");
+
+    /** The name of the StatefulSet of a member; empty if its id is not the name of such a pod. */
+    static Optional<String> setOf(Member member) {
+        Matcher pod = POD.matcher(member.id().value());
+        return pod.matches() ? Optional.of(pod.group(1)) : Optional.empty();
+    }
+
+    /** Service and namespace, which follow the name of the pod. The domain of the cluster may or may not follow them. */
+    private static List<String> domainOf(Member member) {
+        String host = HostPort.parse(member.peerAddress()).host();
+        return Pattern.compile("\\.").splitAsStream(host).skip(1).limit(2).toList();
+    }
+
+    private static int numberOf(Member pod) {
+        String id = pod.id().value();
+        return Integer.parseInt(id.substring(id.lastIndexOf('-') + 1));
+    }
+
+    private boolean isPod(Member member) {
+        return setOf(member).equals(setOf(self)) && domainOf(member).equals(domainOf(self));
+    }
+
+    boolean isWanted(Member member) {
+        return isPod(member) && numberOf(member) < count;
+    }
+
+    private Stream<Member> surplus(Membership list) {
+        return list.all().filter(member -> isPod(member) && !isWanted(member));
+    }
+
+    private long wantedVoters(Membership list) {
+        return list.voters().stream().filter(this::isWanted).count();
+    }
+
+    /** The number of members without a pod, and of pods without a vote. */
+    long mismatches(Membership list) {
+        return surplus(list).count() + count - wantedVoters(list);
+    }
+
+    /**
+     * The changes of listed members that are due, in the order in which to try them. After one of them the rest is void.
+     *
+     * @param leader the leader's description
+     * @param silenceMsMax a member that has not answered for this time counts as not running, in milliseconds
+     */
+    List<MemberChange> changes(Description leader, long silenceMsMax) {
+        return Stream.concat(promotion(leader, silenceMsMax).stream(), removal(leader, silenceMsMax).stream())
+                .toList();
+    }
+
+    /** A single new voter beside an odd number only raises the majority, so it waits for a second one. */
+    private Optional<MemberChange> promotion(Description leader, long silenceMsMax) {
+        Membership list = leader.membership();
+        List<Member> ready = list.listeners().stream()
+                .filter(member -> isWanted(member) && runs(member, leader, silenceMsMax))
+                .toList();
+        boolean isUseful = list.voters().size() % 2 == 0 || ready.size() > 1 || wantedVoters(list) + 1 == count;
+        return ready.stream().filter(member -> isUseful).findFirst().map(found -> new MemberChange.Promote(found.id()));
+    }
+
+    /** Those that do not run first, so that the rest has a majority. The leader last, so that a wanted one follows it. */
+    private Optional<MemberChange> removal(Description leader, long silenceMsMax) {
+        return surplus(leader.membership())
+                .min(Comparator.comparing((Member member) -> runs(member, leader, silenceMsMax))
+                        .thenComparing(member -> member.id().equals(leader.self().id()))
+                        .thenComparing(Replicas::numberOf, Comparator.reverseOrder()))
+                .map(member -> new MemberChange.Remove(member.id()));
+    }
+
+    private static boolean runs(Member member, Description leader, long silenceMsMax) {
+        return member.id().equals(leader.self().id())
+                || leader.progressOf(member.id())
+                        .filter(progress -> progress.silenceMs() <= silenceMsMax)
+                        .isPresent();
+    }
+}
