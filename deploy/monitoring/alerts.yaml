@@ -56,6 +56,16 @@ groups:
           description: "So many voters are down that all of the others are needed for a majority."
           runbook_url: docs/operate/runbook.md#grovenosparemember
 
+      - alert: GroveReplicasMismatch
+        expr: max by (job, namespace) (grove_replicas_mismatched) > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The voters of {{ $labels.job }} are not the pods of its StatefulSet"
+          description: "A member without a pod is still listed, or a pod has no vote."
+          runbook_url: docs/operate/runbook.md#grovereplicasmismatch
+
       - alert: GroveMemberNotReady
         expr: grove_member_ready == 0
         for: 10m

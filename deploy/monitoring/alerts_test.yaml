@@ -131,6 +131,30 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 9m
         exp_samples: []
+  - name: "GroveReplicasMismatch fires"
+    interval: 30s
+    input_series:
+      - series: 'grove_replicas_mismatched{job="grove", instance="m1"}'
+        values: '0 2x30'
+      - series: 'grove_replicas_mismatched{job="grove", instance="m2"}'
+        values: '_x22 NaN NaN NaN'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 12m
+        exp_samples:
+          - labels: '{alertname="GroveReplicasMismatch"}'
+            value: 1
+  - name: "GroveReplicasMismatch is silent"
+    interval: 30s
+    input_series:
+      - series: 'grove_replicas_mismatched{job="grove", instance="m1"}'
+        values: '2x8 0x22'
+      - series: 'grove_replicas_mismatched{job="grove", instance="m2"}'
+        values: '_x22 NaN NaN NaN'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 12m
+        exp_samples: []
   - name: "GroveMemberNotReady fires"
     interval: 30s
     input_series:

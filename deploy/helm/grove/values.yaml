@@ -16,7 +16,7 @@ commonAnnotations: {}
 
 # Members of the ensemble: 1, 3 or 5. README.md says how to change it while the ensemble runs.
 replicas: 3
-# Whether members leave and join by jobs when you change replicas. false: you enter the commands that the chart prints.
+# Whether members read replicas from the API of Kubernetes, and leave and join by themselves. false: you do it by hand.
 changeMembers: true
 
 image:
@@ -171,6 +171,5 @@ monitoring:
   labels: {}
 
 # Whether the chart looks into the cluster and refuses what would fail there, such as a storage class that does not
-# exist. The user of helm needs the right to read secrets, pods, claims and storage classes. false: you also change
-# members by hand.
+# exist. The user of helm needs the right to read secrets, pods, claims and storage classes.
 checkCluster: true

@@ -5,6 +5,8 @@ resources:
   - backup-files.yaml
   - networkpolicy.yaml
   - serviceaccount.yaml
+  - role.yaml
+  - rolebinding.yaml
   - service-members.yaml
   - service.yaml
   - poddisruptionbudget.yaml

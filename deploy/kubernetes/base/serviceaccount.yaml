@@ -1,5 +1,5 @@
 # Rendered by deploy/helm/render from the chart in deploy/helm/grove: change that.
-# Members never talk to the Kubernetes API.
+# Only the container of the member gets a token, and only where there is a role for it.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

@@ -6,7 +6,7 @@ metadata:
   labels:
     app.kubernetes.io/name: grove
 spec:
-  # Who the members are stands in GROVE_MEMBERS below: to change the number, change both.
+  # A new ensemble begins with GROVE_MEMBERS below: before the first start, change both.
   replicas: 3
   serviceName: grove-members
   # All at once: a member alone can't become ready. Rolling updates still go one by one.
@@ -29,7 +29,8 @@ spec:
       automountServiceAccountToken: false
       # Variables such as GROVE_PORT, made from the service's name, would be mistaken for settings.
       enableServiceLinks: false
-      terminationGracePeriodSeconds: 30
+      # With fewer replicas, a member serves for up to 30 s until the surplus members are removed.
+      terminationGracePeriodSeconds: 60
       securityContext:
         fsGroup: 10001
         runAsGroup: 10001
@@ -70,6 +71,21 @@ spec:
                 fi
               fi
               [[ -z "${PAUSED:-}" ]] || exec perl /etc/grove-backup/paused
+              grove=/opt/grove/bin/grove
+              # The chart's own certificate. The API is only needed while the secret is empty.
+              if [[ -n "${CERTIFICATE_SECRET:-}" ]]; then
+                certificate=("$grove" pod-certificate --folder=/etc/grove-tls --account=/var/run/secrets/kubernetes.io/serviceaccount
+                  "--api=$KUBERNETES_SERVICE_HOST:$KUBERNETES_SERVICE_PORT")
+                published="--config-map=$CERTIFICATE_CONFIG_MAP"
+                if [[ ! -s /etc/grove-certificate/tls.key ]]; then
+                  "${certificate[@]}" "$published" "--secret=$CERTIFICATE_SECRET" "--hosts=$CERTIFICATE_HOSTS"
+                else
+                  ln -sf /etc/grove-certificate/{ca.crt,tls.crt,tls.key} /etc/grove-tls
+                  if [[ "$(cat /etc/grove-connection/ca.crt 2>/dev/null)" != "$(cat /etc/grove-tls/ca.crt)" ]]; then
+                    "${certificate[@]}" "$published" || echo "the ConfigMap $CERTIFICATE_CONFIG_MAP has not received ca.crt"
+                  fi
+                fi
+              fi
               # No member starts on the folder of one that was removed, as after 5, 3 and 5 replicas again. It has to join with an
               # empty folder. This is no init container, because a member may learn of its removal only when it runs again.
               folder=/var/lib/grove/data
@@ -78,7 +94,12 @@ spec:
                 mv "$folder" "$folder.removed"
                 echo "this member was removed: it starts with an empty folder, and its old one is $folder.removed"
               fi
-              exec /opt/grove/bin/grove "$@"
+              # After `kubectl scale`, the list lacks the new pods. Their entries differ from the first one only in the name.
+              if [[ ",$GROVE_MEMBERS" != *",$GROVE_MEMBER="* ]]; then
+                first="${GROVE_MEMBERS%%,*}"
+                export GROVE_MEMBERS="$GROVE_MEMBERS,$GROVE_MEMBER=$GROVE_MEMBER.${first#*.}"
+              fi
+              exec "$grove" "$@"
             - start
           args: ["server"]
           env:
@@ -94,6 +115,9 @@ spec:
             - name: GROVE_MEMBERS
               value: >-
                 grove-0=grove-0.grove-members.$(POD_NAMESPACE).svc:4101:4102:4103,grove-1=grove-1.grove-members.$(POD_NAMESPACE).svc:4101:4102:4103,grove-2=grove-2.grove-members.$(POD_NAMESPACE).svc:4101:4102:4103
+            # Members follow the number of replicas. No line of the settings, which an earlier release would refuse.
+            - name: GROVE_KUBERNETES_API
+              value: $(KUBERNETES_SERVICE_HOST):$(KUBERNETES_SERVICE_PORT)
             - name: GROVE_CONFIG
               value: /etc/grove/grove.properties
             - name: GROVE_BACKUP_PLAN_FILE
@@ -172,6 +196,9 @@ spec:
               readOnly: true
             - name: tmp
               mountPath: /tmp
+            - name: grove-account
+              mountPath: /var/run/secrets/kubernetes.io/serviceaccount
+              readOnly: true
       volumes:
         - name: config
           configMap:
@@ -185,6 +212,18 @@ spec:
         - name: tmp
           emptyDir:
             sizeLimit: 256Mi
+        - name: grove-account
+          projected:
+            sources:
+              - serviceAccountToken:
+                  path: token
+              - configMap:
+                  name: kube-root-ca.crt
+              - downwardAPI:
+                  items:
+                    - path: namespace
+                      fieldRef:
+                        fieldPath: metadata.namespace
   volumeClaimTemplates:
     - metadata:
         name: data

@@ -9,7 +9,7 @@ show no cluster to the chart: then these checks find nothing to refuse.
 {{- include "grove.checkName" (list . $set) -}}
 {{- if $set -}}
   {{- include "grove.checkStorage" (list . $set) -}}
-  {{- if not (and .Values.changeMembers .Release.IsUpgrade) -}}
+  {{- if or (not .Values.changeMembers) (include "grove.hasPodsByHand" (list . $set)) -}}
     {{- include "grove.checkFewerMembers" (list . $set) -}}
   {{- end -}}
   {{- include "grove.checkTlsSteps" (list . $set) -}}
@@ -104,6 +104,18 @@ show no cluster to the chart: then these checks find nothing to refuse.
 {{- end -}}
 {{- end }}
 
+{{/* Not empty when a pod does not follow replicas: by its variables, or because its image is of release 0.1. */}}
+{{- define "grove.hasPodsByHand" -}}
+{{- $root := index . 0 -}}
+{{- $set := index . 1 -}}
+{{- range $i := until (int $set.spec.replicas) -}}
+  {{- $pod := lookup "v1" "Pod" $root.Release.Namespace (printf "%s-%d" $set.metadata.name $i) | default $set.spec.template -}}
+  {{- range $pod.spec.containers -}}
+    {{- if and (eq .name "grove") (or (not (contains "GROVE_KUBERNETES_API" (toJson .env))) (contains ":0.1." .image)) -}}yes{{- end -}}
+  {{- end -}}
+{{- end -}}
+{{- end }}
+
 {{/* A pod may only go when its member has left: such a member has ended with exit code 6, and is not ready since. */}}
 {{- define "grove.checkFewerMembers" -}}
 {{- $root := index . 0 -}}
@@ -127,14 +139,12 @@ show no cluster to the chart: then these checks find nothing to refuse.
   {{- range $left -}}
     {{- $commands = append $commands (printf "kubectl exec -n %s %s-0 -- grove members remove %s" $root.Release.Namespace $name .) -}}
   {{- end -}}
-  {{- fail (printf "replicas is %d, but %s may still belong to the ensemble of %d: members have to leave before their pods do. Run this, wait until the pods have restarted, and try again:\n  %s\nIf `grove members list` does not show them, lower the number first: kubectl scale -n %s statefulset %s --replicas=%d" $wanted (join " and " $left) $now (join "\n  " $commands) $root.Release.Namespace $name $wanted) -}}
+  {{- $first := ternary "These pods do not follow replicas yet: upgrade chart and image without lowering it first. Or run" "Run" $root.Values.changeMembers -}}
+  {{- fail (printf "replicas is %d, but %s may still belong to the ensemble of %d: members have to leave before their pods do. %s this, wait until the pods have restarted, and try again:\n  %s\nIf `grove members list` does not show them, lower the number first: kubectl scale -n %s statefulset %s --replicas=%d" $wanted (join " and " $left) $now $first (join "\n  " $commands) $root.Release.Namespace $name $wanted) -}}
 {{- end -}}
 {{- end }}
 
-{{/*
-Members are updated one by one, and have to reach each other meanwhile. The job that lets members leave has the new
-values, and has to reach members with the old ones.
-*/}}
+{{/* Members are updated one by one, and have to reach each other meanwhile. */}}
 {{- define "grove.checkTlsSteps" -}}
 {{- $root := index . 0 -}}
 {{- $set := index . 1 -}}
@@ -159,10 +169,6 @@ values, and has to reach members with the old ones.
   {{- $own := printf "%s-certificate" (include "grove.fullname" $root) -}}
   {{- if and (ne $now "plain") (ne $wanted "plain") (ne $secret $next) (has $own (list $secret $next)) -}}
     {{- fail (printf "The certificate can't change from the secret %s to %s while members use it, because they would not trust each other. First set tls.members to accept, and then to plain, each in an upgrade of its own." $secret $next) -}}
-  {{- end -}}
-  {{- $before := ternary $secret "" (regexMatch "(?m)^client\\.tls\\.certificate\\.file=" $settings) -}}
-  {{- if and $root.Values.changeMembers (lt (int $root.Values.replicas) (int $set.spec.replicas)) (ne $before (ternary $next "" $tls.clients)) -}}
-    {{- fail "One upgrade can't both lower replicas and change TLS for clients, because the job that lets members leave would not reach them. Make two upgrades." -}}
   {{- end -}}
 {{- end -}}
 {{- end }}

@@ -88,6 +88,10 @@ spec:
     - name: tls
       secret:
         secretName: {{ include "grove.tlsSecret" . }}
+        {{- if include "grove.ownsCertificate" . }}
+        # With a named key, this pod starts only when a member has filled the secret.
+        items: [{key: ca.crt, path: ca.crt}]
+        {{- end }}
     {{- end }}
 {{- end }}
 {{- end }}

@@ -84,15 +84,6 @@ has only the first. The second is one that no pod of another chart has.
 {{ $name }}-{{ index . 1 }}.{{ $name }}-members.$(POD_NAMESPACE).svc
 {{- end }}
 
-{{/* How many pods there are in the cluster now; as many as wanted where the chart sees no cluster. */}}
-{{- define "grove.replicasNow" -}}
-{{- $set := dict -}}
-{{- if .Values.checkCluster -}}
-{{- $set = lookup "apps/v1" "StatefulSet" .Release.Namespace (include "grove.fullname" .) | default dict -}}
-{{- end -}}
-{{ dig "spec" "replicas" .Values.replicas $set | int }}
-{{- end }}
-
 {{/* Not empty when the StatefulSet exists, and the pod of a member is missing or not ready: call with the root and the number. */}}
 {{- define "grove.isUnready" -}}
 {{- $root := index . 0 -}}
@@ -126,6 +117,25 @@ has only the first. The second is one that no pod of another chart has.
 {{- $servers = append $servers (printf "%s:4101" (include "grove.member" (list $root $i))) -}}
 {{- end -}}
 {{ join "," $servers }}
+{{- end }}
+
+{{/* The names in the certificate, with commas. */}}
+{{- define "grove.certificateHosts" -}}
+{{- $members := printf "%s-members.%s.svc" (include "grove.fullname" .) .Release.Namespace }}
+{{- $service := printf "%s.%s" (include "grove.fullname" .) .Release.Namespace }}
+{{- $names := list (printf "*.%s" $members) (printf "*.%s.%s" $members .Values.clusterDomain) (include "grove.fullname" .) $service }}
+{{- $names = concat $names (list (printf "%s.svc" $service) (printf "%s.svc.%s" $service .Values.clusterDomain) "localhost") .Values.tls.hosts }}
+{{- join "," $names }}
+{{- end }}
+
+{{/* Not empty when the pods make the certificate. */}}
+{{- define "grove.ownsCertificate" -}}
+{{ if and .Values.tls.enabled (not .Values.tls.issuer) (not .Values.tls.secret) }}yes{{ end }}
+{{- end }}
+
+{{/* Not empty when the pods have a token for the API of Kubernetes. */}}
+{{- define "grove.usesApi" -}}
+{{ if or .Values.changeMembers (include "grove.ownsCertificate" .) }}yes{{ end }}
 {{- end }}
 
 {{/* The secret with the certificate; empty without TLS. */}}

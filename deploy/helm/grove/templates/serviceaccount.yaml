@@ -1,4 +1,4 @@
-# Members never talk to the Kubernetes API.
+# Only the container of the member gets a token, and only where there is a role for it.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

@@ -8,7 +8,7 @@ metadata:
     {{- include "grove.labels" . | nindent 4 }}
   {{- include "grove.annotations" (list . (empty .Values.fullnameOverride | ternary dict (dict "grove.io/name-is-kept" true))) }}
 spec:
-  # Who the members are stands in GROVE_MEMBERS below: to change the number, change both.
+  # A new ensemble begins with GROVE_MEMBERS below: before the first start, change both.
   replicas: {{ .Values.replicas }}
   serviceName: {{ include "grove.fullname" . }}-members
   # All at once: a member alone can't become ready. Rolling updates still go one by one.
@@ -36,7 +36,8 @@ spec:
       automountServiceAccountToken: false
       # Variables such as GROVE_PORT, made from the service's name, would be mistaken for settings.
       enableServiceLinks: false
-      terminationGracePeriodSeconds: 30
+      # With fewer replicas, a member serves for up to 30 s until the surplus members are removed.
+      terminationGracePeriodSeconds: 60
       {{- include "grove.podSpec" . | nindent 6 }}
       affinity:
         {{- with .Values.affinity }}
@@ -96,6 +97,19 @@ spec:
             - name: GROVE_MEMBERS
               value: >-
                 {{ include "grove.members" . }}
+            {{- if .Values.changeMembers }}
+            # Members follow the number of replicas. No line of the settings, which an earlier release would refuse.
+            - name: GROVE_KUBERNETES_API
+              value: $(KUBERNETES_SERVICE_HOST):$(KUBERNETES_SERVICE_PORT)
+            {{- end }}
+            {{- if include "grove.ownsCertificate" . }}
+            - name: CERTIFICATE_SECRET
+              value: {{ include "grove.tlsSecret" . }}
+            - name: CERTIFICATE_HOSTS
+              value: {{ include "grove.certificateHosts" . | quote }}
+            - name: CERTIFICATE_CONFIG_MAP
+              value: {{ include "grove.connection" . }}
+            {{- end }}
             - name: GROVE_CONFIG
               value: /etc/grove/grove.properties
             - name: GROVE_BACKUP_PLAN_FILE
@@ -194,7 +208,21 @@ spec:
               readOnly: true
             - name: tmp
               mountPath: /tmp
-            {{- if .Values.tls.enabled }}
+            {{- if include "grove.usesApi" . }}
+            - name: grove-account
+              mountPath: /var/run/secrets/kubernetes.io/serviceaccount
+              readOnly: true
+            {{- end }}
+            {{- if include "grove.ownsCertificate" . }}
+            - name: tls
+              mountPath: /etc/grove-certificate
+              readOnly: true
+            - name: grove-tls-files
+              mountPath: /etc/grove-tls
+            - name: grove-published
+              mountPath: /etc/grove-connection
+              readOnly: true
+            {{- else if .Values.tls.enabled }}
             - name: tls
               mountPath: /etc/grove-tls
               readOnly: true
@@ -226,6 +254,31 @@ spec:
         - name: tmp
           emptyDir:
             sizeLimit: 256Mi
+        {{- if include "grove.usesApi" . }}
+        - name: grove-account
+          projected:
+            sources:
+              - serviceAccountToken:
+                  path: token
+              - configMap:
+                  name: kube-root-ca.crt
+              - downwardAPI:
+                  items:
+                    - path: namespace
+                      fieldRef:
+                        fieldPath: metadata.namespace
+        {{- end }}
+        {{- if include "grove.ownsCertificate" . }}
+        # Links to the secret. At the first start copies, because the kubelet may show its content a minute late.
+        - name: grove-tls-files
+          emptyDir:
+            medium: Memory
+            sizeLimit: 1Mi
+        - name: grove-published
+          configMap:
+            name: {{ include "grove.connection" . }}
+            optional: true
+        {{- end }}
         {{- if .Values.tls.enabled }}
         - name: tls
           secret:

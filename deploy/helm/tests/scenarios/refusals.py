@@ -58,7 +58,8 @@ def changes(trial: Trial) -> None:
     trial.namespace.helm("install", "grove", CHART, "--no-hooks", *trial.flags(IDLE))
     accepts(trial, "heap=256m")
     refuses(trial, "storage.size=20Gi", "storage.size is 20Gi, but the volumes were made with 10Gi")
-    refuses(trial, "tls.hosts={grove.example.com}", "tls.hosts has changed, but the certificate in the secret")
+    refuses(trial, "replicas=1,changeMembers=false", "grove-0 -- grove members remove grove-2")
+    accepts(trial, "replicas=1")
     refuses(trial, "tls.enabled=false", "TLS between members can't go from required to plain in one step")
     refuses(
         trial, "tls.issuer=authority", "The certificate can't change from the secret grove-certificate to grove-tls"

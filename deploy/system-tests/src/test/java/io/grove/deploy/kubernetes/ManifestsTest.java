@@ -184,6 +184,7 @@ class ManifestsTest {
         String map = manifests.settings().map(it -> it.getMetadata().getName()).orElse("grove");
         assertThat(manifests.pod().getVolumes())
                 .filteredOn(volume -> volume.getConfigMap() != null)
+                .filteredOn(volume -> volume.getConfigMap().getOptional() == null)
                 .extracting(volume -> volume.getConfigMap().getName())
                 .isEqualTo(settingsInPod(manifests).isPresent() ? List.of("grove-backup") : List.of(map, "grove-backup"));
     }
@@ -256,7 +257,8 @@ class ManifestsTest {
     /** What Kubernetes would set for a pod in namespace {@code here}. */
     private static Map<String, String> environment(Manifests manifests, String pod) {
         Map<String, String> fields = Map.of("metadata.name", pod, "metadata.namespace", "here");
-        Map<String, String> environment = new HashMap<>();
+        Map<String, String> environment =
+                new HashMap<>(Map.of("KUBERNETES_SERVICE_HOST", "api.invalid", "KUBERNETES_SERVICE_PORT", "443"));
         for (EnvVar variable : manifests.container().getEnv()) {
             if (variable.getName().equals("PAUSED")) {
                 continue; // Its ConfigMap exists only during a restore.

@@ -1,0 +1,28 @@
+{{- if include "grove.usesApi" . }}
+{{- $name := include "grove.fullname" . }}
+# All that members may do with the API of Kubernetes.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: {{ $name }}
+  labels:
+    {{- include "grove.labels" . | nindent 4 }}
+  {{- include "grove.annotations" (list .) }}
+rules:
+  {{- if .Values.changeMembers }}
+  - apiGroups: ["apps"]
+    resources: ["statefulsets/scale"]
+    resourceNames: [{{ quote $name }}]
+    verbs: ["get"]
+  {{- end }}
+  {{- if include "grove.ownsCertificate" . }}
+  - apiGroups: [""]
+    resources: ["secrets"]
+    resourceNames: [{{ include "grove.tlsSecret" . | quote }}]
+    verbs: ["get", "patch"]
+  - apiGroups: [""]
+    resources: ["configmaps"]
+    resourceNames: [{{ include "grove.connection" . | quote }}]
+    verbs: ["patch"]
+  {{- end }}
+{{- end }}

@@ -1,0 +1,31 @@
+"""The voters follow `replicas`: by upgrade, rollback, `kubectl scale` and `kubectl apply`, also over old claims."""
+
+from runner.basics import say, until
+from runner.trial import CHART, Trial
+
+
+def await_voters(trial: Trial, count: int) -> None:
+    """Wait until exactly the first pods are members, with votes, and check the data."""
+    trial.settle()
+    wanted = {f"grove-{number}": True for number in range(count)}
+    until(f"{count} members vote", lambda: {name: it["voter"] for name, it in trial.members().items()} == wanted)
+    trial.grove("create", "--sequential", "/step-", "written")
+    say(f"voters: {count}")
+
+
+def play(trial: Trial) -> None:
+    """Each step down but that of `kubectl scale` also restarts a pod that stays."""
+    trial.install("replicas=1")
+    trial.upgrade("replicas=3")
+    await_voters(trial, 3)
+    trial.grove("members", "transfer", "grove-2")
+    trial.namespace.helm("rollback", "grove")
+    await_voters(trial, 1)
+
+    for count in (5, 3, 5):
+        trial.namespace.kubectl("scale", "statefulset/grove", f"--replicas={count}")
+        await_voters(trial, count)
+
+    manifests = trial.namespace.helm("template", "grove", CHART, "--no-hooks", *trial.flags("replicas=1", "heap=256m"))
+    trial.namespace.kubectl("apply", "-f", "-", given=manifests)
+    await_voters(trial, 1)
