@@ -26,7 +26,7 @@ record Replicas(Member self, int count) {
         return pod.matches() ? Optional.of(pod.group(1)) : Optional.empty();
     }
 
-    /** Service and namespace, which follow the name of the pod. The domain of the cluster may or may not follow them. */
+    /** Service and namespace, which follow the name of the pod. The domain of the cluster is optional. */
     private static List<String> domainOf(Member member) {
         String host = HostPort.parse(member.peerAddress()).host();
         return Pattern.compile("\\.").splitAsStream(host).skip(1).limit(2).toList();
@@ -59,7 +59,7 @@ record Replicas(Member self, int count) {
     }
 
     /**
-     * The changes of listed members that are due, in the order in which to try them. After one of them the rest is void.
+     * The changes of listed members that are due, in the order in which to try them. One change voids the rest.
      *
      * @param leader the leader's description
      * @param silenceMsMax a member that has not answered for this time counts as not running, in milliseconds
@@ -79,7 +79,7 @@ record Replicas(Member self, int count) {
         return ready.stream().filter(member -> isUseful).findFirst().map(found -> new MemberChange.Promote(found.id()));
     }
 
-    /** Those that do not run first, so that the rest has a majority. The leader last, so that a wanted one follows it. */
+    /** Silent members first, so that the rest has a majority. The leader last, so that a wanted member succeeds it. */
     private Optional<MemberChange> removal(Description leader, long silenceMsMax) {
         return surplus(leader.membership())
                 .min(Comparator.comparing((Member member) -> runs(member, leader, silenceMsMax))

@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Applies the rules of {@link Replicas} while a member runs, and before it stops. Any member may request a change, so
- * that this also works with a leader of an earlier release; the leader makes it, with its usual refusals, and nothing is
- * forced. Without a number from Kubernetes, and with zero, nothing changes.
+ * that this also works with a leader of an earlier release; the leader makes it, with its usual refusals, and nothing
+ * is forced. Without a number from Kubernetes, and with zero, nothing changes.
  */
 public final class ReplicasWatch {
     /** Time between two calls of {@link #tick}. */
@@ -119,8 +119,8 @@ public final class ReplicasWatch {
     }
 
     /**
-     * Returns when this member may stop. A StatefulSet ends all surplus pods at once, and may restart another one at the
-     * same moment: together they can be the majority that the removals need.
+     * Returns when this member may stop. A StatefulSet ends all surplus pods at once, and may restart another one at
+     * the same moment: together they can be the majority that the removals need.
      *
      * @return whether this member has left the ensemble
      */

@@ -19,7 +19,9 @@ public record SharedCertificate(String authority, String certificate, String key
         CertifiedKey authority = CertifiedKey.authority(now);
         CertifiedKey members = authority.issue(Holder.member("members", hosts), now, LIFE);
         return new SharedCertificate(
-                Pem.of(List.of(authority.certificate())), Pem.of(List.of(members.certificate())), Pem.of(members.key()));
+                Pem.of(List.of(authority.certificate())),
+                Pem.of(List.of(members.certificate())),
+                Pem.of(members.key()));
     }
 
     /** Without the key. */
