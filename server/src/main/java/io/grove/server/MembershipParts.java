@@ -26,7 +26,7 @@ import java.util.function.Consumer;
 final class MembershipParts implements AutoCloseable {
     private static final Path SERVICE_ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
 
-    /** A silent API delays the stop of a member by this time. */
+    /** A silent API delays the stop of a member by twice this time. */
     private static final Duration KUBERNETES_TIMEOUT = Duration.ofSeconds(3);
 
     private final RatisNode log;

@@ -126,7 +126,9 @@ public final class ReplicasWatch {
      */
     public boolean linger() {
         long end = ticker.nanos() + TimeUnit.MILLISECONDS.toNanos(LINGER_MS);
-        Optional<Replicas> wanted = own.get().isAdmitted() ? read() : Optional.empty();
+        // Twice, because a new connection can take too long on a busy node.
+        Optional<Replicas> fresh = own.get().isAdmitted() ? read().or(this::read) : Optional.empty();
+        Optional<Replicas> wanted = fresh;
         while (wanted.isPresent() && !isReached(wanted.get())) {
             Optional<Description> leader = leader();
             Description known = leader.orElseGet(own);
@@ -137,13 +139,15 @@ public final class ReplicasWatch {
             }
             long leftMs = TimeUnit.NANOSECONDS.toMillis(end - ticker.nanos());
             if (leftMs <= 0 || Thread.currentThread().isInterrupted()) {
-                LOG.warn("event=replicas_not_reached replicas={} members=\"{}\"", wanted.get().count(), list);
+                LOG.warn("event=replicas_not_reached members=\"{}\"", list);
                 return false;
             }
-            if (leader.isEmpty() || !request(known, orders, Math.min(leftMs, CHANGE_MS))) {
+            // An old number is a reason to wait for the others, but none to request a change.
+            if (fresh.isEmpty() || leader.isEmpty() || !request(known, orders, Math.min(leftMs, CHANGE_MS))) {
                 Optional<?> unused = await(new CompletableFuture<>(), PAUSE_MS);
             }
-            wanted = read();
+            fresh = read();
+            wanted = fresh.isPresent() ? fresh : wanted;
         }
         return false;
     }
