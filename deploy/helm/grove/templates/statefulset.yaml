@@ -80,6 +80,9 @@ spec:
             - /bin/bash
             - -euc
             - |
+              {{- if include "grove.ownsCertificate" . }}
+              {{- .Files.Get "scripts/certificate.sh" | trimSuffix "\n" | nindent 14 }}
+              {{- end }}
               {{- .Files.Get "scripts/prepare.sh" | trimSuffix "\n" | nindent 14 }}
               {{- .Files.Get "scripts/start.sh" | trimSuffix "\n" | nindent 14 }}
             - start
