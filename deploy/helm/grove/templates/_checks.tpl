@@ -100,7 +100,7 @@
     {{- end -}}
   {{- end -}}
 {{- end -}}
-{{- $own := dict "extraVolumes" (list "data" "settings" "backup-files" "tmp" "tls" "restore") "extraContainers" (list "grove") "initContainers" (list "grove") -}}
+{{- $own := dict "extraVolumes" (list "data" "settings" "backup-files" "tmp" "tls" "restore" "grove-account" "grove-tls-files" "grove-published") "extraContainers" (list "grove") "initContainers" (list "grove") -}}
 {{- $_ := set $own "extraEnv" (list "GROVE_MEMBER" "GROVE_MEMBERS" "GROVE_CONFIG" "GROVE_DATA" "GROVE_CLUSTER" "GROVE_HEAP" "GROVE_JAVA_OPTS" "GROVE_BACKUP_PLAN_FILE" "PAUSED" "POD_NAMESPACE") -}}
 {{- range $value, $names := $own -}}
   {{- range get $v $value -}}
