@@ -41,12 +41,13 @@ class OutsideBackupsTest {
     void aMemberThatStartsKnowsTheAgeUnlessTheMarkIsOfTheFuture() throws Exception {
         plan("60");
         mark();
-        clock.setWall(state.timeMs() + 90_000);
+        long marked = state.timeMs() - clock.wallMillis();
+        clock.setWall(marked + 90_000);
         try (ScheduledBackups member = member("")) {
             assertThat(age(member)).isEqualTo(new BackupAge(90, 60));
-            clock.setWall(state.timeMs() - 1_000);
+            clock.setWall(marked - 1_000);
             assertThat(age(member)).isEqualTo(new BackupAge(0, 60));
-            clock.setWall(state.timeMs() - 4_000);
+            clock.setWall(marked - 4_000);
             assertThat(age(member)).isEqualTo(new BackupAge(NONE, 60));
         }
     }
