@@ -13,18 +13,12 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * How the {@link DiskWatch} acts on a running member.
@@ -39,8 +33,6 @@ record MemberDisk(
         RatisSettings.Timing timing,
         MemberMemory before)
         implements DiskWatch.Member {
-    private static final Logger LOG = LoggerFactory.getLogger(MemberDisk.class);
-
     @Override
     public MemberMemory memory() throws IOException {
         RaftStorageMetadata vote = division.getRaftStorage().getMetadataFile().getMetadata();
@@ -94,19 +86,7 @@ record MemberDisk(
 
     @Override
     public void handOver() {
-        Optional<MemberId> heir = leadsOthers() ? membership.heir(timing.electionTimeoutMaxMs()) : Optional.empty();
-        if (heir.isEmpty()) {
-            return;
-        }
-        try {
-            membership
-                    .transferLeadership(heir.get(), timing.transferMs())
-                    .get(timing.transferMs(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (ExecutionException | TimeoutException e) {
-            LOG.warn("event=leadership_not_transferred to={} reason=\"{}\"", heir.get(), e.toString());
-        }
+        new Handover(division, membership, timing).run();
     }
 
     @Override

@@ -9,7 +9,6 @@ import io.grove.replication.MembershipException;
 import io.grove.replication.MembershipException.Reason;
 import io.grove.replication.Progress;
 import java.io.IOException;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -97,15 +96,6 @@ final class RatisMembership {
                     return new Progress(new MemberId(id), Math.max(0, lag), follower.getLastRpcElapsedTimeMs());
                 })
                 .toList();
-    }
-
-    /** The voter with the most recent answer, if that is recent enough; empty when this member does not lead. */
-    Optional<MemberId> heir(long silenceMsMax) {
-        Membership membership = current();
-        return progress().stream()
-                .filter(follower -> follower.silenceMs() < silenceMsMax && membership.hasVoter(follower.member()))
-                .min(Comparator.comparingLong(Progress::silenceMs))
-                .map(Progress::member);
     }
 
     /** The numbers of the members that were added while the ensemble ran; founding members have none. */

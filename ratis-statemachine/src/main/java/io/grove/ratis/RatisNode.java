@@ -374,7 +374,10 @@ public final class RatisNode implements ReplicatedLog, MembershipLog, Succession
         folder.markRemoved();
     }
 
-    /** Transfers leadership, if this member leads and another can take over. Waits for that within a time limit. */
+    /**
+     * Begins the stop: transfers leadership, if this member leads and another can take over, and waits for that within
+     * a time limit. No other leader that stops chooses this member from now on.
+     */
     public void handOver() {
         log.handOver();
     }

@@ -49,7 +49,8 @@ final class RatisProperties {
                         2 * entryBytesMax(settings.storage().log()) + (8 << 20),
                         appendReceived,
                         recognition)
-                .with(settings.security());
+                .with(settings.security())
+                .with(settings.route());
     }
 
     private static void elections(RaftProperties properties, RatisSettings.Timing timing, boolean isAlone) {

@@ -4,6 +4,7 @@ import io.grove.replication.HostPort;
 import io.grove.replication.LogEnd;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
+import io.grove.replication.PeerRoute;
 import io.grove.replication.Succession;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -29,14 +30,16 @@ final class RatisSuccession implements Succession {
     private static final Logger LOG = LoggerFactory.getLogger(RatisSuccession.class);
     private static final int CONNECT_MS = 100;
     /** More than the entries in flight in a busy ensemble, so that two members that ask get the same answer. */
-    private static final long BEHIND_ENTRIES = 1_000;
+    static final long BEHIND_ENTRIES = 1_000;
 
     private final RaftServer server;
     private final RaftServer.Division division;
     private final RaftPeerId self;
     private final RatisMembership membership;
+    private final PeerRoute route;
 
-    RatisSuccession(RaftServer server, RaftServer.Division division, RatisMembership membership) {
+    RatisSuccession(RaftServer server, RaftServer.Division division, RatisMembership membership, PeerRoute route) {
+        this.route = route;
         this.server = server;
         this.division = division;
         this.self = division.getId();
@@ -64,13 +67,13 @@ final class RatisSuccession implements Succession {
                 .current()
                 .find(member)
                 .map(Member::raftAddress)
-                .filter(RatisSuccession::refuses)
+                .filter(this::refuses)
                 .isPresent();
     }
 
-    private static boolean refuses(String address) {
+    private boolean refuses(String address) {
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            socket.connect(HostPort.parse(address).firstAddress(), CONNECT_MS);
+            socket.connect(route.addresses(HostPort.parse(address)).get(0), CONNECT_MS);
             return false;
         } catch (ConnectException e) {
             return true;

@@ -18,25 +18,17 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.ObjLongConsumer;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The log of a member on a data folder that was checked, from {@link #start} to {@link #close}. */
 final class RunningLog implements LocalLog {
-    private static final Logger LOG = LoggerFactory.getLogger(RunningLog.class);
-
     private final RatisSettings.Timing timing;
     private final LeadershipWatch leadership;
     private final MeterRegistry meters;
@@ -85,7 +77,7 @@ final class RunningLog implements LocalLog {
                 division.getMemberId().getGroupId(),
                 settings.storage().log().batchBytesMax());
         membership = new RatisMembership(division.getRaftServer(), division, settings.members());
-        succession = new RatisSuccession(division.getRaftServer(), division, membership);
+        succession = new RatisSuccession(division.getRaftServer(), division, membership, settings.route());
         memory = new MemberDisk(division, membership, snapshots, timing, guard.memory());
         chores = new Chores(settings, guard.standing(), memory, contact, majority, collaborators);
     }
@@ -216,21 +208,7 @@ final class RunningLog implements LocalLog {
 
     @Override
     public void handOver() {
-        int timeoutMs = timing.transferMs();
-        if (timeoutMs == 0) {
-            return;
-        }
-        Optional<MemberId> heir = membership.heir(timing.electionTimeoutMaxMs());
-        if (heir.isEmpty()) {
-            return;
-        }
-        try {
-            membership.transferLeadership(heir.get(), timeoutMs).get(timeoutMs, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (ExecutionException | TimeoutException e) {
-            LOG.info("event=leadership_not_transferred to={} reason=\"{}\"", heir.get(), e.toString());
-        }
+        new Handover(division, membership, timing).beforeStop();
     }
 
     @Override

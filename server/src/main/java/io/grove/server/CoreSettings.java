@@ -2,6 +2,7 @@ package io.grove.server;
 
 import io.grove.ratis.folder.RatisSettings;
 import io.grove.replication.Member;
+import io.grove.replication.PeerRoute;
 import io.grove.replication.PeerTls;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.MemberAddress;
@@ -29,7 +30,12 @@ final class CoreSettings {
                 RatisSettings.Timing.ofElections(
                         Math.toIntExact(config.get(Settings.ELECTION_TIMEOUT_MIN)),
                         Math.toIntExact(config.get(Settings.ELECTION_TIMEOUT_MAX))),
-                tls);
+                tls,
+                route(config));
+    }
+
+    static PeerRoute route(GroveConfig config) {
+        return new PeerRoute(config.get(Settings.PEER_ROUTE));
     }
 
     static List<Member> others(GroveConfig config) {

@@ -160,7 +160,7 @@ public final class GroveServer implements AutoCloseable {
         Port.requireFree(config);
         certificates.start();
         // Before the log is read, which may take minutes: a member that is starting counts as alive.
-        observation.start(services, replication.readiness(), endpoints.commands(), tls);
+        observation.start(services, replication.readiness()::probe, endpoints.commands(), tls);
         replication.start(observation.audit());
     }
 

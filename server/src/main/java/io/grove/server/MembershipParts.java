@@ -64,7 +64,7 @@ final class MembershipParts implements AutoCloseable {
         Newcomer.Rules rules = CoreSettings.newcomer(config);
         administration = new MemberAdministration(self, log, log, calls, ticker, scheduler, changing, silenceMsMax);
         newcomer = new Newcomer(self, rules, log, calls, ticker, failed);
-        remembrance = new Remembrance(self, rules.named(), log, calls);
+        remembrance = new Remembrance(self, rules.named(), log, calls, CoreSettings.route(config));
         removal = new RemovalWatch(
                 self, log, log, calls, ticker, silenceMsMax, () -> administration.afterChange(removed));
         belonging = new BelongingWatch(rules, administration::describe, log.folder(), log.recognition(), calls, failed);

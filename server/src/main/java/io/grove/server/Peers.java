@@ -53,7 +53,7 @@ final class Peers implements AutoCloseable {
                     Fitness.forMembers(config.ensemble().selfAddress().host()),
                     tls::use);
         }
-        dialer = new PeerDialer(tls, () -> log.get().recognition());
+        dialer = new PeerDialer(tls, CoreSettings.route(config), () -> log.get().recognition());
         forwarder = new PeerForwarder(config, id -> member(log.get(), id), dialer, scheduler, ticker);
         calls = new PeerCalls(config.ensemble().cluster(), dialer);
     }

@@ -46,6 +46,14 @@ final class Readiness implements Probe {
         return why.isEmpty() ? new Finding(true, "ready") : new Finding(false, "not ready: " + why);
     }
 
+    /** The answer to {@code /readyz}. Its callers restart the next member when it is good, so it may be later. */
+    Finding probe() {
+        Finding finding = check();
+        return finding.isGood() && core.readyInMs() > 0
+                ? new Finding(false, "not ready: serves, but clients may have its old address (rejoin.ready.delay)")
+                : finding;
+    }
+
     /** Why this member is not ready for clients; empty when it is. */
     synchronized String notReadyReason() {
         if (isStopping) {

@@ -2,6 +2,7 @@ package io.grove.ratis.folder;
 
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
+import io.grove.replication.PeerRoute;
 import io.grove.replication.PeerTls;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param storage where the log and the snapshots are, and how much is kept
  * @param timing timeouts between members
  * @param security how connections between members are secured
+ * @param route further names by which the other members are reached
  */
 public record RatisSettings(
         String cluster,
@@ -30,14 +32,15 @@ public record RatisSettings(
         String listenHost,
         Storage storage,
         Timing timing,
-        PeerTls security) {
+        PeerTls security,
+        PeerRoute route) {
 
     private static final Set<Integer> GROUP_SIZES = Set.of(1, 3, 5);
 
-    /** In plain text. */
+    /** In plain text, and without a route. */
     public RatisSettings(
             String cluster, MemberId self, List<Member> members, String listenHost, Storage storage, Timing timing) {
-        this(cluster, self, members, listenHost, storage, timing, PeerTls.OFF);
+        this(cluster, self, members, listenHost, storage, timing, PeerTls.OFF, PeerRoute.NONE);
     }
 
     /** Checks that the parts fit together. */

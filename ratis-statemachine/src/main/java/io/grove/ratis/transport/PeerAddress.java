@@ -1,6 +1,7 @@
 package io.grove.ratis.transport;
 
 import io.grove.replication.HostPort;
+import io.grove.replication.PeerRoute;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;
@@ -9,7 +10,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,9 +19,6 @@ import org.jspecify.annotations.Nullable;
 final class PeerAddress {
     /** A small part of an election's time. */
     private static final long LOOK_UP_WAIT_MS = 100;
-
-    /** Such a host needs no name server, and so no thread. */
-    private static final Pattern IP_ADDRESS = Pattern.compile("\\d+(\\.\\d+){3}|.*:.*");
 
     private final HostPort name;
     private final Resolver resolver;
@@ -38,7 +35,7 @@ final class PeerAddress {
         this.resolver = resolver;
     }
 
-    /** The host as the list of members gives it. */
+    /** The name that is looked up. */
     String host() {
         return name.host();
     }
@@ -72,7 +69,7 @@ final class PeerAddress {
             return running;
         }
         CompletableFuture<InetSocketAddress> found = new CompletableFuture<>();
-        if (IP_ADDRESS.matcher(name.host()).matches()) {
+        if (PeerRoute.isIpAddress(name.host())) {
             resolve(found);
         } else {
             Thread thread = new Thread(() -> resolve(found), "grove-raft-name");

@@ -4,8 +4,10 @@ import io.grove.replication.HostPort;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
 import io.grove.replication.Membership;
+import io.grove.replication.PeerRoute;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -26,10 +28,11 @@ final class PeerAddresses {
     private static final long REFRESH_MS = 5_000;
 
     private final Supplier<Membership> list;
+    private final PeerRoute route;
     /** For members that the list does not have yet, or no longer. */
     private final Map<RaftPeerId, RaftPeer> told = new ConcurrentHashMap<>();
 
-    private final Map<String, PeerAddress> byName = new ConcurrentHashMap<>();
+    private final Map<String, List<PeerAddress>> byName = new ConcurrentHashMap<>();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(work -> {
         Thread thread = new Thread(work, "grove-raft-names");
         thread.setDaemon(true);
@@ -37,8 +40,9 @@ final class PeerAddresses {
     });
 
     /** With the member list, in which the addresses of the settings take precedence. */
-    PeerAddresses(Supplier<Membership> list) {
+    PeerAddresses(Supplier<Membership> list, PeerRoute route) {
         this.list = list;
+        this.route = route;
     }
 
     void start() {
@@ -46,8 +50,8 @@ final class PeerAddresses {
     }
 
     private void refresh() {
-        list.get().all().forEach(member -> {
-            CompletableFuture<?> unused = named(member.raftAddress()).refresh();
+        list.get().all().flatMap(member -> named(member.raftAddress()).stream()).forEach(address -> {
+            CompletableFuture<?> unused = address.refresh();
         });
     }
 
@@ -57,7 +61,8 @@ final class PeerAddresses {
                 peer.getId(), peer, (first, later) -> Admissions.of(later) > Admissions.of(first) ? later : first));
     }
 
-    PeerAddress of(RaftPeerId peer) throws IOException {
+    /** The ways to a member, in the order of {@link PeerRoute#names}. */
+    List<PeerAddress> of(RaftPeerId peer) throws IOException {
         return list.get()
                 .find(new MemberId(peer.toString()))
                 .map(Member::raftAddress)
@@ -66,8 +71,12 @@ final class PeerAddresses {
                 .orElseThrow(() -> new IOException("the address of " + peer + " is not known"));
     }
 
-    private PeerAddress named(String name) {
-        return byName.computeIfAbsent(name, text -> new PeerAddress(HostPort.parse(text), HostPort::firstAddress));
+    private List<PeerAddress> named(String name) {
+        return byName.computeIfAbsent(
+                name,
+                text -> route.names(HostPort.parse(text)).stream()
+                        .map(way -> new PeerAddress(way, HostPort::firstAddress))
+                        .toList());
     }
 
     void close() {

@@ -9,6 +9,8 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.Empty;
+import org.apache.ratis.thirdparty.com.google.protobuf.Int32Value;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.thirdparty.com.google.protobuf.Parser;
 
@@ -34,6 +36,9 @@ record RaftCall<Q extends MessageLite, A extends MessageLite>(int code, Parser<Q
     /** Sends the commit index, as an append request without entries. It has no answer. */
     static final RaftCall<AppendEntriesRequestProto, AppendEntriesReplyProto> TELL_COMMIT =
             new RaftCall<>(5, AppendEntriesRequestProto.parser(), AppendEntriesReplyProto.parser());
+
+    /** See {@link Standby}. The codes before are those of {@link SocketStream} and {@link Handshake}. */
+    static final RaftCall<Empty, Int32Value> STAND_BY = new RaftCall<>(10, Empty.parser(), Int32Value.parser());
 
     /** Parses the answer; throws an exception if it reports a failure. */
     A answer(Frame frame) throws IOException {

@@ -6,10 +6,15 @@ import io.grove.replication.MemberStreams;
 import io.grove.replication.PeerTls;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.nio.channels.ClosedByInterruptException;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -25,13 +30,19 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpc;
+import org.apache.ratis.thirdparty.com.google.protobuf.Empty;
+import org.apache.ratis.thirdparty.com.google.protobuf.Int32Value;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Ratis's connections to other members, and theirs to this one. Rare requests each have a connection of their own,
  * which the next one may take over; a {@link FollowerAppender} keeps one open. Thread-safe.
  */
 final class SocketTransport implements RaftServerRpc, MemberStreams {
+    private static final Logger LOG = LoggerFactory.getLogger(SocketTransport.class);
+
     private final RpcType type;
     private final TransportSettings settings;
     private final GuardedServer server;
@@ -41,6 +52,7 @@ final class SocketTransport implements RaftServerRpc, MemberStreams {
     private final PeerAddresses addresses;
     private final Map<RaftPeerId, Set<Closeable>> connections = new ConcurrentHashMap<>();
     private final SpareLinks spares;
+    private final Standby standby = new Standby(this::otherVoters, this::prepare, this::askToStandBy);
 
     SocketTransport(RpcType type, RaftServer server, TransportSettings settings) {
         this(type, new GuardedServer(server, new Admissions(settings.admission())), settings);
@@ -55,10 +67,14 @@ final class SocketTransport implements RaftServerRpc, MemberStreams {
         this.type = type;
         this.settings = settings;
         this.server = server;
-        this.calls = new CallServer(answers, settings);
+        this.calls = new CallServer(
+                request -> request.code() == RaftCall.STAND_BY.code()
+                        ? standby.answer().thenApply(Int32Value::of)
+                        : answers.answer(request),
+                settings);
         this.dialer = new Dialer(settings.security(), settings.requestTimeoutMs());
         this.handshake = new Handshake(settings.recognition());
-        this.addresses = new PeerAddresses(settings.recognition()::membership);
+        this.addresses = new PeerAddresses(settings.recognition()::membership, settings.route());
         // Until the next election has begun, for the limit of a request is no shorter than an election timeout.
         this.spares = new SpareLinks(2L * settings.requestTimeoutMs());
     }
@@ -110,7 +126,7 @@ final class SocketTransport implements RaftServerRpc, MemberStreams {
     @Override
     public MemberStream open(MemberId member, byte[] greeting) throws IOException {
         RaftPeerId peer = RaftPeerId.valueOf(member.value());
-        Link link = dial(peer);
+        Link link = takeOrDial(peer);
         try {
             // The other member sends nothing more before the first message, so no data stays in this one's buffer.
             new PeerConnection(link, settings.messageBytesMax())
@@ -132,13 +148,32 @@ final class SocketTransport implements RaftServerRpc, MemberStreams {
         if (settings.security().mode() != PeerTls.Mode.OFF) {
             return spares.takeOrAwait(peer, () -> dial(peer));
         }
+        return takeOrDial(peer);
+    }
+
+    private Link takeOrDial(RaftPeerId peer) throws IOException {
         Link spare = spares.take(peer);
         return spare == null ? dial(peer) : spare;
     }
 
     private Link dial(RaftPeerId peer) throws IOException {
-        PeerAddress address = addresses.of(peer);
-        Link link = dialer.open(address.host(), address.get(settings.requestTimeoutMs()));
+        List<PeerAddress> ways = addresses.of(peer);
+        PeerAddress own = ways.get(ways.size() - 1);
+        if (ways.size() > 1) {
+            try {
+                return dial(peer, own.host(), ways.get(0));
+            } catch (ConnectException | ClosedByInterruptException e) {
+                // After a refusal the route works and the member does not run. Its last address may be silent.
+                throw e;
+            } catch (IOException e) {
+                LOG.debug("event=peer_route_failed peer={} reason=\"{}\"", peer, e.toString());
+            }
+        }
+        return dial(peer, own.host(), own);
+    }
+
+    private Link dial(RaftPeerId peer, String host, PeerAddress address) throws IOException {
+        Link link = dialer.open(host, address.get(settings.requestTimeoutMs()));
         try {
             handshake.greet(link, new MemberId(peer.toString()), settings.requestTimeoutMs());
             return link;
@@ -166,7 +201,11 @@ final class SocketTransport implements RaftServerRpc, MemberStreams {
 
     private <Q extends MessageLite, A extends MessageLite> A ask(
             RaftRpcRequestProto head, RaftCall<Q, A> call, Q request) throws IOException {
-        RaftPeerId peer = RaftPeerId.valueOf(head.getReplyId());
+        return ask(RaftPeerId.valueOf(head.getReplyId()), call, request);
+    }
+
+    private <Q extends MessageLite, A extends MessageLite> A ask(RaftPeerId peer, RaftCall<Q, A> call, Q request)
+            throws IOException {
         PeerConnection connection = connect(peer);
         boolean isAnswered = false;
         try {
@@ -201,6 +240,35 @@ final class SocketTransport implements RaftServerRpc, MemberStreams {
     public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
             throws IOException {
         return ask(request.getServerRequest(), RaftCall.START_ELECTION, request);
+    }
+
+    Standby standby() {
+        return standby;
+    }
+
+    private Collection<RaftPeerId> otherVoters() {
+        MemberId self = settings.recognition().greeting().sender().member().id();
+        return settings.recognition().membership().voters().stream()
+                .filter(voter -> !voter.id().equals(self))
+                .map(voter -> RaftPeerId.valueOf(voter.id().value()))
+                .toList();
+    }
+
+    private CompletableFuture<Void> prepare(RaftPeerId peer) {
+        return spares.prepare(peer, () -> dial(peer));
+    }
+
+    private CompletableFuture<Integer> askToStandBy(RaftPeerId peer) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return ask(peer, RaftCall.STAND_BY, Empty.getDefaultInstance())
+                                .getValue();
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                },
+                SpareLinks::onNewThread);
     }
 
     /** Closes all connections to a member, if requested, so that their users connect again. */

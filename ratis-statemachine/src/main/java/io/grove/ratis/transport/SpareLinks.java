@@ -58,7 +58,8 @@ final class SpareLinks {
     }
 
     /** The kept connection, which belongs to the caller from now on; null if there is none that can be used. */
-    @Nullable Link take(RaftPeerId peer) {
+    @Nullable
+    Link take(RaftPeerId peer) {
         Spare spare = spares.remove(peer);
         if (spare == null || spare.isUsable(ageMaxMs)) {
             return spare == null ? null : spare.link();
@@ -90,6 +91,16 @@ final class SpareLinks {
         return spare == null ? opening.open() : spare;
     }
 
+    /** Completes when a usable connection is kept for the next caller. */
+    CompletableFuture<Void> prepare(RaftPeerId peer, Opening opening) {
+        // An old one could be too old by the time that it is needed.
+        Spare old = spares.remove(peer);
+        if (old != null) {
+            old.close();
+        }
+        return opened(peer, opening);
+    }
+
     /** Completes when a connection is kept; one at a time is opened to each member. */
     private CompletableFuture<Void> opened(RaftPeerId peer, Opening opening) {
         return beingOpened.compute(peer, (id, earlier) -> {
@@ -110,7 +121,7 @@ final class SpareLinks {
         }
     }
 
-    private static void onNewThread(Runnable task) {
+    static void onNewThread(Runnable task) {
         Thread thread = new Thread(task, "grove-raft-connect");
         thread.setDaemon(true);
         thread.start();

@@ -1,5 +1,6 @@
 package io.grove.ratis.transport;
 
+import io.grove.replication.PeerRoute;
 import io.grove.replication.PeerTls;
 import io.grove.replication.Recognition;
 import java.util.function.LongSupplier;
@@ -17,6 +18,7 @@ import org.apache.ratis.conf.Parameters;
  * @param admission supplies this member's admission number, or {@link Admissions#UNKNOWN}
  * @param recognition decides about the other side of each connection
  * @param majority receives the answers of followers
+ * @param route further names of the other members
  */
 public record TransportSettings(
         String host,
@@ -27,7 +29,8 @@ public record TransportSettings(
         PeerTls security,
         LongSupplier admission,
         Recognition recognition,
-        Majority majority) {
+        Majority majority,
+        PeerRoute route) {
     private static final String KEY = "grove.transport";
 
     /** For a member in plain text, without an admission number. */
@@ -47,7 +50,8 @@ public record TransportSettings(
                 PeerTls.OFF,
                 () -> Admissions.UNKNOWN,
                 recognition,
-                new Majority());
+                new Majority(),
+                PeerRoute.NONE);
     }
 
     /** These settings with an admission number. */
@@ -61,7 +65,8 @@ public record TransportSettings(
                 security,
                 newAdmission,
                 recognition,
-                majority);
+                majority,
+                route);
     }
 
     /** These settings with other connections. */
@@ -75,7 +80,8 @@ public record TransportSettings(
                 newSecurity,
                 admission,
                 recognition,
-                majority);
+                majority,
+                route);
     }
 
     /** These settings with another receiver of the followers' answers. */
@@ -89,7 +95,23 @@ public record TransportSettings(
                 security,
                 admission,
                 recognition,
-                newMajority);
+                newMajority,
+                route);
+    }
+
+    /** These settings with another route. */
+    public TransportSettings with(PeerRoute newRoute) {
+        return new TransportSettings(
+                host,
+                port,
+                requestTimeoutMs,
+                messageBytesMax,
+                appendReceived,
+                security,
+                admission,
+                recognition,
+                majority,
+                newRoute);
     }
 
     /** The parameters for {@link SocketRpcType}. */

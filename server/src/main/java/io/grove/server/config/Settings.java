@@ -179,6 +179,13 @@ public final class Settings {
             0,
             86_400_000,
             "Longest time for which a session waits for a successor. Longer requests are lowered to it."));
+    public static final Setting<Long> SESSION_OUTAGE_GRACE = ROWS.add(duration(
+            "session.outage.grace",
+            "0s",
+            0,
+            600_000,
+            "Time from its start for which a leader keeps the sessions of clients that have not returned after"
+                    + " [an outage](../operate/membership.md#members-that-move)."));
     public static final Setting<Integer> SESSION_EPHEMERALS_MAX = ROWS.add(count(
             "session.ephemerals.max",
             "0",
@@ -325,6 +332,20 @@ public final class Settings {
             "Shortest time without a leader before a member starts an election."));
     public static final Setting<Long> ELECTION_TIMEOUT_MAX = ROWS.add(
             duration("election.timeout.max", "800ms", 50, 60_000, "Longest such time; more than the shortest."));
+    public static final Setting<String> PEER_ROUTE = ROWS.add(matching(
+            "peer.route",
+            "",
+            "|[\\w.-]*\\*[\\w.-]*",
+            "a host name with one *, such as *-peer.example.com, or nothing",
+            "A name with a [permanent address](../operate/membership.md#members-that-move) for each member, which"
+                    + " the others try first. `*` is the first label of the member's host."));
+    public static final Setting<Long> REJOIN_READY_DELAY = ROWS.add(duration(
+            "rejoin.ready.delay",
+            "0s",
+            0,
+            600_000,
+            "Time from its start for which `/readyz` fails on a member that [returns to a running ensemble]"
+                    + "(../operate/membership.md#members-that-move). It serves clients meanwhile."));
     public static final Setting<Long> KEEP_ALIVE =
             ROWS.add(duration("keepalive", "10s", 1_000, 600_000, "Silence on a connection after which it is probed."));
     public static final Setting<Long> REAP_INTERVAL = ROWS.add(duration(

@@ -20,6 +20,7 @@ public final class LeaderDuties {
     private final NodeReaper reaper;
     private final ConfigPublisher publisher;
     private final SoftQuotas softQuotas;
+    private final Comeback comeback;
 
     /**
      * The duties of a member that does not lead yet.
@@ -43,6 +44,11 @@ public final class LeaderDuties {
         reaper = new NodeReaper(clock, ZNODES_PER_SWEEP, config.get(Settings.CONTAINER_EMPTY_MAX), proposer);
         publisher = new ConfigPublisher(members, proposer);
         softQuotas = new SoftQuotas(ticker);
+        comeback = new Comeback(config.ensemble().self(), ticker, config);
+    }
+
+    public Comeback comeback() {
+        return comeback;
     }
 
     public SessionExpirer expirer() {
@@ -62,7 +68,7 @@ public final class LeaderDuties {
         // Before any session is opened, so that a client which watches everything gets no event of this.
         publisher.lead(state);
         // Even if it led before: it may have lost leadership and regained it, and missed heartbeats in between.
-        expirer.promote(term, state.sessions());
+        expirer.promote(term, state.sessions(), comeback.graceLeftMs());
     }
 
     /** One pass over the state. Every member reports exceeded soft quotas. */

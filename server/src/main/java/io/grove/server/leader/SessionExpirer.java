@@ -68,7 +68,12 @@ public final class SessionExpirer {
     }
 
     /** This member leads in a term and has applied everything of earlier terms; these are all sessions. */
-    public synchronized void promote(long newTerm, Iterable<Session> sessions) {
+    public void promote(long newTerm, Iterable<Session> sessions) {
+        promote(newTerm, sessions, 0);
+    }
+
+    /** The same, and until its first heartbeat each of these sessions has at least the time of the grace. */
+    synchronized void promote(long newTerm, Iterable<Session> sessions, long graceMs) {
         term = newTerm;
         leases.clear();
         isLeading = true;
@@ -76,7 +81,9 @@ public final class SessionExpirer {
         countedSinceTickMs = 0;
         lastStepNanos = ticker.nanos();
         for (Session session : sessions) {
-            leases.put(session.id(), new Lease(session, countedMs));
+            Lease lease = new Lease(session, countedMs);
+            lease.deadlineMs = Math.max(lease.deadlineMs, graceMs);
+            leases.put(session.id(), lease);
         }
     }
 

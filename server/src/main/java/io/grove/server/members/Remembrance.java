@@ -7,6 +7,7 @@ import io.grove.replication.HostPort;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
 import io.grove.replication.Membership;
+import io.grove.replication.PeerRoute;
 import java.io.IOException;
 import java.net.Proxy;
 import java.net.Socket;
@@ -35,13 +36,15 @@ public final class Remembrance {
     private final List<Member> named;
     private final RatisNode log;
     private final MemberCalls calls;
+    private final PeerRoute route;
 
     /** With the other members in the settings. */
-    public Remembrance(Member self, List<Member> named, RatisNode log, MemberCalls calls) {
+    public Remembrance(Member self, List<Member> named, RatisNode log, MemberCalls calls, PeerRoute route) {
         this.self = self;
         this.named = List.copyOf(named);
         this.log = log;
         this.calls = calls;
+        this.route = route;
     }
 
     /**
@@ -143,7 +146,7 @@ public final class Remembrance {
     }
 
     /** Whether a member accepts connections. */
-    private static CompletableFuture<Boolean> running(Member member) {
+    private CompletableFuture<Boolean> running(Member member) {
         CompletableFuture<Boolean> answer = new CompletableFuture<>();
         Thread looking = new Thread(() -> answer.complete(accepts(member.raftAddress())), "grove-remembrance");
         looking.setDaemon(true);
@@ -151,9 +154,9 @@ public final class Remembrance {
         return answer.completeOnTimeout(false, LOOK_MS, TimeUnit.MILLISECONDS);
     }
 
-    private static boolean accepts(String address) {
+    private boolean accepts(String address) {
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            socket.connect(HostPort.parse(address).firstAddress(), CONNECT_MS);
+            socket.connect(route.addresses(HostPort.parse(address)).get(0), CONNECT_MS);
             return true;
         } catch (IOException e) {
             return false;

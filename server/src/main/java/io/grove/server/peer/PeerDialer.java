@@ -1,6 +1,7 @@
 package io.grove.server.peer;
 
 import io.grove.replication.Greeting;
+import io.grove.replication.PeerRoute;
 import io.grove.replication.PeerTls;
 import io.grove.replication.Recognition;
 import io.grpc.CallOptions;
@@ -26,11 +27,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PeerDialer {
     private final PeerTls tls;
+    private final PeerRoute route;
     private final Supplier<Recognition> recognition;
 
     /** The recognition is needed from the first call on. */
-    public PeerDialer(PeerTls tls, Supplier<Recognition> recognition) {
+    public PeerDialer(PeerTls tls, PeerRoute route, Supplier<Recognition> recognition) {
         this.tls = tls;
+        this.route = route;
         this.recognition = recognition;
     }
 
@@ -42,7 +45,7 @@ public final class PeerDialer {
     ManagedChannel open(String address, UnaryOperator<NettyChannelBuilder> options) {
         CompletableFuture<ManagedChannel> channel = new CompletableFuture<>();
         Runnable reconnect = () -> channel.join().enterIdle();
-        channel.complete(options.apply(PeerTarget.connectionTo(address, tls))
+        channel.complete(options.apply(PeerTarget.connectionTo(address, tls, route))
                 .intercept(new ClientInterceptor() {
                     @Override
                     public <Q, A> ClientCall<Q, A> interceptCall(

@@ -2,11 +2,10 @@ package io.grove.server.peer;
 
 import io.grove.api.internal.net.HostResolver;
 import io.grove.replication.HostPort;
+import io.grove.replication.PeerRoute;
 import io.grove.replication.PeerTls;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
-import java.net.InetSocketAddress;
-import java.util.stream.Stream;
 
 /** Directs a channel to another member. */
 final class PeerTarget {
@@ -24,14 +23,10 @@ final class PeerTarget {
      * @param address host and port; refused with {@link IllegalArgumentException} when it is anything else
      */
     @SuppressWarnings("deprecation") // Its successor is a registry that the whole process shares.
-    static NettyChannelBuilder connectionTo(String address, PeerTls tls) {
+    static NettyChannelBuilder connectionTo(String address, PeerTls tls, PeerRoute route) {
         HostPort target = HostPort.parse(address);
         PeerTls.Mode mode = tls.mode();
-        HostResolver.Lookup lookup = args -> PeerSecurity.ways(
-                mode,
-                Stream.of(target.addresses())
-                        .map(host -> new InetSocketAddress(host, target.port()))
-                        .toList());
+        HostResolver.Lookup lookup = args -> PeerSecurity.ways(mode, route.addresses(target));
         return NettyChannelBuilder.forTarget(HostResolver.TARGET, PeerSecurity.credentials(tls))
                 .nameResolverFactory(HostResolver.provider(target.host(), target.host() + ":" + target.port(), lookup))
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MS);

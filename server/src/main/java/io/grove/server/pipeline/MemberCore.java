@@ -145,6 +145,7 @@ public final class MemberCore {
             timers.add(ports.lifeScheduler().repeat(confirmations.reporter()::tick, config.get(Settings.TICK)));
             timers.add(ports.scheduler().repeat(this::tick, config.get(Settings.TICK)));
             timers.add(ports.scheduler().repeat(this::sweep, config.get(Settings.REAP_INTERVAL)));
+            duties.comeback().started(startedLog.status().term());
             leadershipChanged(startedLog.leadership());
             contact.restoredBy(startedLog::isRestored);
             contact.start(() -> startedLog.status().staleMs());
@@ -158,6 +159,7 @@ public final class MemberCore {
         }
         boolean wasLeading = writes.forwarder().leadership().isReadyHere();
         writes.leadershipChanged(leadership, started);
+        duties.comeback().leadershipChanged(leadership);
         if (leadership.isReadyHere()) {
             duties.lead(leadership.term(), state.current());
         } else if (wasLeading) {
@@ -182,6 +184,11 @@ public final class MemberCore {
     /** Whether a session is one of this member itself, which carries requests of clients. Needs no lock. */
     public boolean isOwnSession(SessionId session) {
         return writes.isOwnSession(session);
+    }
+
+    /** How long the readiness probe still has to fail, because clients may have this member's former address. */
+    public long readyInMs() {
+        return duties.comeback().readyInMs();
     }
 
     private void sweep() {

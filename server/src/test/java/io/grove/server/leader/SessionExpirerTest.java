@@ -51,6 +51,21 @@ class SessionExpirerTest {
         assertThat(proposed).hasSize(1);
     }
 
+    @Test
+    void theGraceKeepsASessionUntilItsFirstHeartbeat() {
+        SessionId away = open();
+        SessionId back = open();
+        expirer.promote(TERM, state.sessions(), 50 * TICK_MS);
+        ticks(20);
+
+        assertThat(expirer.touched(List.of(back))).contains(new SessionExpirer.Renewed(TERM, Set.of()));
+
+        ticks(30);
+        assertThat(proposed).containsOnly(new Command.CloseSession(back, Command.CloseReason.EXPIRED, 1));
+        ticks(1);
+        assertThat(proposed).contains(new Command.CloseSession(away, Command.CloseReason.EXPIRED, 1));
+    }
+
     /** The command may be applied at any later time. */
     @Test
     void aSessionWhoseExpiryWasProposedIsNotRenewed() {

@@ -6,6 +6,7 @@ import io.grove.replication.FixedSelf;
 import io.grove.replication.Leadership;
 import io.grove.replication.LogEnd;
 import io.grove.replication.MemberId;
+import io.grove.replication.PeerRoute;
 import io.grove.replication.PeerTls;
 import io.grove.server.config.ConfigLoader;
 import io.grove.server.config.GroveConfig;
@@ -58,7 +59,7 @@ class LeaderLossTest {
         channels = new PeerChannels(
                 config.get(Settings.KEEP_ALIVE),
                 id -> config.ensemble().address(id).member(),
-                new PeerDialer(PeerTls.OFF, () -> FixedSelf.anyOf("m1")),
+                new PeerDialer(PeerTls.OFF, PeerRoute.NONE, () -> FixedSelf.anyOf("m1")),
                 new PeerLoop());
         loss = new LeaderLoss(config.ensemble(), own, channels);
     }

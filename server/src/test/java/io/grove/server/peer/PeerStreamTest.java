@@ -9,6 +9,7 @@ import io.grove.replication.FixedSelf;
 import io.grove.replication.Leadership;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
+import io.grove.replication.PeerRoute;
 import io.grove.replication.PeerTls;
 import io.grove.server.config.ConfigException;
 import io.grove.server.config.ConfigLoader;
@@ -57,7 +58,7 @@ class PeerStreamTest {
         forwarder = new PeerForwarder(
                 config("m1", "test"),
                 id -> config("m1", "test").ensemble().address(id).member(),
-                new PeerDialer(PeerTls.OFF, () -> FixedSelf.anyOf("m1")),
+                new PeerDialer(PeerTls.OFF, PeerRoute.NONE, () -> FixedSelf.anyOf("m1")),
                 scheduler,
                 new SystemTicker());
         forwarder.onLoss(senderInbox);

@@ -2,6 +2,7 @@ package io.grove.server.peer;
 
 import static org.awaitility.Awaitility.await;
 
+import io.grove.replication.PeerRoute;
 import io.grove.replication.PeerTls;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
@@ -28,7 +29,8 @@ class PeerTargetTest {
                 one.configureBlocking(false);
                 one.connect(silent.getLocalSocketAddress());
             }
-            ManagedChannel channel = PeerTarget.connectionTo("127.0.0.1:" + silent.getLocalPort(), PeerTls.OFF)
+            ManagedChannel channel = PeerTarget.connectionTo(
+                            "127.0.0.1:" + silent.getLocalPort(), PeerTls.OFF, PeerRoute.NONE)
                     .build();
             try {
                 await().atMost(Duration.ofSeconds(20))

@@ -1,0 +1,74 @@
+package io.grove.ratis.transport;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServerRpc;
+
+/**
+ * Prepares the voters for a planned change of the leader, while writes continue. Each connects to all others, so that
+ * the election and the first writes need no handshake, and tells the leader how many it has reached. Thread-safe.
+ */
+public final class Standby {
+    /** The answer of a member that is about to stop. */
+    public static final int STOPPING = -1;
+
+    /** A member that is down must not delay the stop of the leader for long. */
+    private static final long CONNECT_MS = 500;
+
+    private static final long ANSWER_MS = 2 * CONNECT_MS;
+
+    private final Supplier<Collection<RaftPeerId>> otherVoters;
+    private final Function<RaftPeerId, CompletableFuture<Void>> connect;
+    private final Function<RaftPeerId, CompletableFuture<Integer>> ask;
+    private volatile boolean isStopping;
+
+    Standby(
+            Supplier<Collection<RaftPeerId>> otherVoters,
+            Function<RaftPeerId, CompletableFuture<Void>> connect,
+            Function<RaftPeerId, CompletableFuture<Integer>> ask) {
+        this.otherVoters = otherVoters;
+        this.connect = connect;
+        this.ask = ask;
+    }
+
+    /** That of a transport. With a transport other than Grove's, no voter answers. */
+    public static Standby of(RaftServerRpc transport) {
+        return transport instanceof SocketTransport sockets
+                ? sockets.standby()
+                : new Standby(
+                        List::of, peer -> new CompletableFuture<>(), peer -> CompletableFuture.completedFuture(0));
+    }
+
+    /** From now on this member answers {@link #STOPPING}. */
+    public void decline() {
+        isStopping = true;
+    }
+
+    /**
+     * Asks a voter to prepare.
+     *
+     * @return within a second, the number of voters that it reaches, or {@link #STOPPING}. It is 0 for a voter that
+     *     does not answer in time, or runs an earlier version
+     */
+    public CompletableFuture<Integer> ask(RaftPeerId voter) {
+        return ask.apply(voter).exceptionally(unknown -> 0).completeOnTimeout(0, ANSWER_MS, TimeUnit.MILLISECONDS);
+    }
+
+    /** This member's answer. */
+    CompletableFuture<Integer> answer() {
+        if (isStopping) {
+            return CompletableFuture.completedFuture(STOPPING);
+        }
+        return otherVoters.get().stream()
+                .map(voter -> connect.apply(voter)
+                        .handle((connected, failure) -> failure == null ? 1 : 0)
+                        .completeOnTimeout(0, CONNECT_MS, TimeUnit.MILLISECONDS))
+                .reduce(CompletableFuture.completedFuture(0), (sum, one) -> sum.thenCombine(one, Integer::sum))
+                .thenApply(reached -> isStopping ? STOPPING : reached);
+    }
+}

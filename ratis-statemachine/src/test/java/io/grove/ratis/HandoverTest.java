@@ -1,0 +1,69 @@
+package io.grove.ratis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.grove.ratis.folder.RatisSettings;
+import io.grove.ratis.transport.Standby;
+import io.grove.replication.MemberId;
+import io.grove.replication.Progress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The choice of a successor by a leader that stops. */
+@Timeout(120)
+class HandoverTest {
+    private static final MemberId A = new MemberId("a");
+    private static final MemberId B = new MemberId("b");
+
+    @Test
+    void aVoterThatReachesMoreVotersComesFirstUnlessItIsFarBehind() {
+        Progress current = new Progress(A, 0, 0);
+
+        assertThat(Handover.heir(List.of(current, new Progress(B, 5, 50)), Map.of(A, 1, B, 2)))
+                .contains(B);
+        assertThat(Handover.heir(List.of(current, new Progress(B, 5_000, 0)), Map.of(A, 1, B, 2)))
+                .contains(A);
+    }
+
+    @Test
+    void amongEqualsTheVoterWithLessLagComesFirst() {
+        assertThat(Handover.heir(List.of(new Progress(A, 9, 0), new Progress(B, 1, 50)), Map.of(A, 2, B, 2)))
+                .contains(B);
+    }
+
+    @Test
+    void aVoterOfAnEarlierVersionIsChosenRatherThanOneThatStops() {
+        List<Progress> voters = List.of(new Progress(A, 0, 0), new Progress(B, 5, 50));
+
+        assertThat(Handover.heir(voters, Map.of(A, Standby.STOPPING, B, 0))).contains(B);
+        assertThat(Handover.heir(voters, Map.of(A, Standby.STOPPING, B, Standby.STOPPING)))
+                .isEmpty();
+    }
+
+    @Test
+    void leadershipGoesToTheVoterThatDoesNotStop(@TempDir Path folder) throws Exception {
+        try (TestGroup group = new TestGroup(folder, 3)) {
+            // No further election comes by itself.
+            group.timing = new RatisSettings.Timing(3_000, 4_000, 10_000, 20_000, 20_000);
+            TestMember leader = group.start().awaitLeader();
+            TestMember stopping = group.anyFollower();
+            Standby standby = Standby.of(leader.division().getRaftServer().getServerRpc());
+            Callable<Integer> answer =
+                    () -> standby.ask(stopping.division().getId()).get();
+            await().atMost(TestGroup.LIMIT).until(answer, reached -> reached == 2);
+            stopping.node.handOver();
+            await().atMost(TestGroup.LIMIT).until(answer, reached -> reached == Standby.STOPPING);
+
+            leader.node.handOver();
+
+            await().atMost(TestGroup.LIMIT).until(() -> !leader.leads());
+            assertThat(group.awaitLeader()).isNotIn(leader, stopping);
+        }
+    }
+}
