@@ -8,6 +8,7 @@ resources:
   - role.yaml
   - rolebinding.yaml
   - service-members.yaml
+  - service-peers.yaml
   - service.yaml
   - poddisruptionbudget.yaml
   - statefulset.yaml

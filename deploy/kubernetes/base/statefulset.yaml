@@ -114,7 +114,13 @@ spec:
                   name: grove-paused
                   key: paused
                   optional: true
-            # Each new pod has a new address, and is not ready as long as the leader remembers the old one.
+            # Each new pod has a new address. These settings are variables, which the image of an earlier release ignores.
+            - name: GROVE_PEER_ROUTE
+              value: "*-peer.$(POD_NAMESPACE).svc"
+            - name: GROVE_REJOIN_READY_DELAY
+              value: "30s"
+            - name: GROVE_SESSION_OUTAGE_GRACE
+              value: "75s"
             - name: GROVE_JAVA_OPTS
               value: "-Dsun.net.inetaddr.ttl=2 -Dsun.net.inetaddr.negative.ttl=2"
           ports:
@@ -136,9 +142,9 @@ spec:
             httpGet:
               path: /livez
               port: admin
-            periodSeconds: 2
+            periodSeconds: 1
             timeoutSeconds: 5
-            failureThreshold: 300
+            failureThreshold: 600
           livenessProbe:
             httpGet:
               path: /livez
@@ -150,9 +156,10 @@ spec:
             httpGet:
               path: /readyz
               port: admin
-            periodSeconds: 5
+            # After an outage, the service leads to no member before this probe has passed.
+            periodSeconds: 1
             timeoutSeconds: 5
-            failureThreshold: 2
+            failureThreshold: 8
           lifecycle:
             preStop:
               # Lets the client service forget this member before it stops.

@@ -128,7 +128,14 @@ spec:
             - name: GROVE_HEAP
               value: {{ . }}
             {{- end }}
-            # Each new pod has a new address, and is not ready as long as the leader remembers the old one.
+            # Each new pod has a new address. These settings are variables, which the image of an earlier release ignores.
+            {{- $route := "*-peer.$(POD_NAMESPACE).svc" }}
+            {{- range $key, $value := dict "peer.route" $route "rejoin.ready.delay" "30s" "session.outage.grace" "75s" }}
+            {{- if kindIs "invalid" (index $.Values.settings $key) }}
+            - name: GROVE_{{ $key | upper | replace "." "_" }}
+              value: {{ quote $value }}
+            {{- end }}
+            {{- end }}
             - name: GROVE_JAVA_OPTS
               value: {{ print "-Dsun.net.inetaddr.ttl=2 -Dsun.net.inetaddr.negative.ttl=2 " .Values.javaOptions | trim | quote }}
             {{- with include "grove.clientTls" . }}
@@ -170,9 +177,9 @@ spec:
             httpGet:
               path: /livez
               port: admin
-            periodSeconds: 2
+            periodSeconds: 1
             timeoutSeconds: 5
-            failureThreshold: 300
+            failureThreshold: 600
           livenessProbe:
             httpGet:
               path: /livez
@@ -184,9 +191,10 @@ spec:
             httpGet:
               path: /readyz
               port: admin
-            periodSeconds: 5
+            # After an outage, the service leads to no member before this probe has passed.
+            periodSeconds: 1
             timeoutSeconds: 5
-            failureThreshold: 2
+            failureThreshold: 8
           lifecycle:
             preStop:
               # Lets the client service forget this member before it stops.

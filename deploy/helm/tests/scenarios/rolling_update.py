@@ -1,15 +1,21 @@
 """A setting changes, so that all pods are replaced one by one."""
 
 from runner.basics import require
+from runner.rounds import repeat
 from runner.trial import Trial
+from runner.witness import Figures
 
 
 def play(trial: Trial) -> None:
     """Do it once in each round."""
     trial.install()
     witness = trial.witness()
-    for number in range(trial.options.rounds):
+
+    def update(number: int) -> dict[str, Figures]:
         before = trial.uids()
         trial.upgrade(rf"settings.session\.timeout\.max={number + 2}m")
-        trial.check(witness)
+        figures = trial.check(witness)
         require(not before & trial.uids(), "a pod still has the old setting")
+        return figures
+
+    repeat(trial, update)

@@ -103,9 +103,9 @@ class ManifestsTest {
         assertThat(set.getTemplate().getMetadata().getLabels()).containsAllEntriesOf(LABELS);
         assertThat(set.getSelector().getMatchLabels()).isEqualTo(LABELS);
         assertThat(manifests.all(Service.class))
-                .hasSize(2)
+                .hasSize(2 + set.getReplicas())
                 .allSatisfy(
-                        service -> assertThat(service.getSpec().getSelector()).isEqualTo(LABELS));
+                        service -> assertThat(service.getSpec().getSelector()).containsAllEntriesOf(LABELS));
         assertThat(disruptionBudgets(manifests))
                 .singleElement()
                 .satisfies(budget -> assertThat(Serialization.asYaml(budget))
@@ -221,6 +221,9 @@ class ManifestsTest {
 
             assertThat(config.ensemble().self().value()).isEqualTo(pod);
             assertThat(config.ensemble().members()).hasSize(replicas);
+            assertThat(config.get(Settings.PEER_ROUTE)).isEqualTo("*-peer.here.svc");
+            assertThat(manifests.service(pod + "-peer").getSpec().getSelector())
+                    .containsEntry("statefulset.kubernetes.io/pod-name", pod);
             assertFits(manifests, config, pod + "." + set.getSpec().getServiceName() + ".here.svc");
         }
     }

@@ -1,0 +1,27 @@
+{{- $name := include "grove.fullname" . }}
+{{- range $i := until (int .Values.replicas) }}
+---
+# A permanent address by which the other members reach {{ $name }}-{{ $i }}. The name server keeps the old address of a pod
+# for up to 30 s, and members that all have restarted would not find each other meanwhile.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ $name }}-{{ $i }}-peer
+  labels:
+    {{- include "grove.labels" $ | nindent 4 }}
+  {{- include "grove.annotations" (list $) }}
+spec:
+  publishNotReadyAddresses: true
+  selector:
+    {{- include "grove.selector" $ | nindent 4 }}
+    statefulset.kubernetes.io/pod-name: {{ $name }}-{{ $i }}
+  ports:
+    - name: peer
+      protocol: TCP
+      port: 4102
+      targetPort: peer
+    - name: raft
+      protocol: TCP
+      port: 4103
+      targetPort: raft
+{{- end }}
