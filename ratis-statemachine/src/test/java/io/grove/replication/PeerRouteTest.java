@@ -2,6 +2,7 @@ package io.grove.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import org.junit.jupiter.api.Test;
 
@@ -20,6 +21,6 @@ class PeerRouteTest {
     void anIpAddressHasNoRoute() throws Exception {
         assertThat(route.names(new HostPort("[::1]", 1))).hasSize(1);
         assertThat(route.addresses(new HostPort("127.0.0.1", 1)))
-                .containsExactly(new InetSocketAddress("127.0.0.1", 1));
+                .containsExactly(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1));
     }
 }
