@@ -128,11 +128,14 @@ public final class ReplicasWatch {
         long end = ticker.nanos() + TimeUnit.MILLISECONDS.toNanos(LINGER_MS);
         // Twice, because a new connection can take too long on a busy node.
         Optional<Replicas> fresh = own.get().isAdmitted() ? read().or(this::read) : Optional.empty();
-        Optional<Replicas> wanted = fresh;
-        while (wanted.isPresent() && !isReached(wanted.get())) {
+        if (fresh.isEmpty() || isReached(fresh.get())) {
+            return false;
+        }
+        Replicas wanted = fresh.get();
+        while (true) {
             Optional<Description> leader = leader();
             Description known = leader.orElseGet(own);
-            List<ChangeOrder> orders = due(wanted.get(), known);
+            List<ChangeOrder> orders = due(wanted, known);
             Membership list = known.membership();
             if (list.isSettled() && (orders.isEmpty() || !list.contains(self.id()))) {
                 return !list.contains(self.id());
@@ -147,9 +150,8 @@ public final class ReplicasWatch {
                 Optional<?> unused = await(new CompletableFuture<>(), PAUSE_MS);
             }
             fresh = read();
-            wanted = fresh.isPresent() ? fresh : wanted;
+            wanted = fresh.orElse(wanted);
         }
-        return false;
     }
 
     /** By this member's own list, which spares the call to the leader. */
