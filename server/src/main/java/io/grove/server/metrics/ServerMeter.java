@@ -129,7 +129,7 @@ public enum ServerMeter {
     BACKUP_AGE(
             "grove.backup.age",
             "seconds",
-            "Age of the newest backup by schedule; `NaN` without a schedule, `+Inf` until another program reports one."),
+            "Age of the newest backup by schedule; `NaN` without a schedule, `+Inf` until a job reports one."),
     /** Their time. */
     BACKUP_INTERVAL("grove.backup.interval", "seconds", "The planned time between these backups, or `NaN`."),
     /** Records of who did what. */
