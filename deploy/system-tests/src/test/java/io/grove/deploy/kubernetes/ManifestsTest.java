@@ -186,8 +186,7 @@ class ManifestsTest {
                 .filteredOn(volume -> volume.getConfigMap() != null)
                 .filteredOn(volume -> volume.getConfigMap().getOptional() == null)
                 .extracting(volume -> volume.getConfigMap().getName())
-                .isEqualTo(
-                        settingsInPod(manifests).isPresent() ? List.of("grove-backup") : List.of(map, "grove-backup"));
+                .isEqualTo(settingsInPod(manifests).isPresent() ? List.of() : List.of(map));
     }
 
     @ParameterizedTest
