@@ -148,7 +148,7 @@ public final class Handover {
             client = Grove.connect(ClientConfig.of(member));
             client.set("/", new byte[100]).join();
             setUncaughtExceptionHandler((thread, failure) -> {
-                failure.printStackTrace();
+                System.err.println("a write has failed: " + failure);
                 System.exit(1);
             });
         }

@@ -20,7 +20,7 @@ fi
 sync "$part"
 mv "$part" restore.grove
 if [[ -e data ]]; then
-  old="$(mktemp -d "$PWD/before-$(date -u +%Y%m%dT%H%M%SZ)-XXX")"
+  old="$(mktemp -d "$PWD/before-$(date -u +%Y%m%dT%H%M%SZ)-XXXX")"
   find . -maxdepth 1 '(' -name data -o -name data.members ')' -exec mv -t "$old" {} +
   echo "$GROVE_MEMBER keeps its old data in $old/data"
 fi

@@ -71,7 +71,7 @@ final class Witness {
             say("failed: " + e);
         } catch (Throwable e) {
             // The timer would hide it.
-            e.printStackTrace();
+            say("ends: " + e);
             Runtime.getRuntime().halt(1);
         }
     }

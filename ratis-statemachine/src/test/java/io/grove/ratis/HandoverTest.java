@@ -11,11 +11,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The choice of a successor by a leader that stops. */
+@Tag("ensemble")
 @Timeout(120)
 class HandoverTest {
     private static final MemberId A = new MemberId("a");

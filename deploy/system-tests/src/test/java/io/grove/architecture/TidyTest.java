@@ -29,8 +29,9 @@ class TidyTest {
     static final List<Path> FILES = filesOf(ROOT);
 
     private static final String NOWHERE = "";
-    private static final String OWN_CLOCK = ".*/io/grove/(server/time|client|cli|deploy|bench)/.*";
-    private static final String MAY_SLEEP = ".*/src/main/.*/io/grove/(cli|deploy|bench)/.*";
+    private static final String MEASURING = "|deploy/bench/Handover.java|deploy/helm/tests/runner/Witness.java";
+    private static final String OWN_CLOCK = ".*/io/grove/(server/time|client|cli|deploy|bench)/.*" + MEASURING;
+    private static final String MAY_SLEEP = ".*/src/main/.*/io/grove/(cli|deploy|bench)/.*" + MEASURING;
 
     /** A pattern that may occur in the code of the allowed paths only, and what to write instead. */
     private record Ban(String pattern, String allowedPaths, String instead) {}
