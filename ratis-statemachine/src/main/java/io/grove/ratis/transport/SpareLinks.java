@@ -58,8 +58,7 @@ final class SpareLinks {
     }
 
     /** The kept connection, which belongs to the caller from now on; null if there is none that can be used. */
-    @Nullable
-    Link take(RaftPeerId peer) {
+    @Nullable Link take(RaftPeerId peer) {
         Spare spare = spares.remove(peer);
         if (spare == null || spare.isUsable(ageMaxMs)) {
             return spare == null ? null : spare.link();

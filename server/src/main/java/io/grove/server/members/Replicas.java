@@ -83,7 +83,8 @@ record Replicas(Member self, int count) {
     private Optional<MemberChange> removal(Description leader, long silenceMsMax) {
         return surplus(leader.membership())
                 .min(Comparator.comparing((Member member) -> runs(member, leader, silenceMsMax))
-                        .thenComparing(member -> member.id().equals(leader.self().id()))
+                        .thenComparing(
+                                member -> member.id().equals(leader.self().id()))
                         .thenComparing(Replicas::numberOf, Comparator.reverseOrder()))
                 .map(member -> new MemberChange.Remove(member.id()));
     }
