@@ -1,5 +1,6 @@
 {{- $name := include "grove.fullname" . }}
-{{- range $i := until (int .Values.replicas) }}
+{{- /* For the largest ensemble: a pod that has to go is needed until its member is removed. */}}
+{{- range $i := until 5 }}
 ---
 # A permanent address by which the other members reach {{ $name }}-{{ $i }}. The name server keeps the old address of a pod
 # for up to 30 s, and members that all have restarted would not find each other meanwhile.

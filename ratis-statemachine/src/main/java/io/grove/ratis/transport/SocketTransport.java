@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
-import java.nio.channels.ClosedByInterruptException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +50,7 @@ final class SocketTransport implements RaftServerRpc, MemberStreams {
     private final Handshake handshake;
     private final PeerAddresses addresses;
     private final Map<RaftPeerId, Set<Closeable>> connections = new ConcurrentHashMap<>();
+    private final Set<RaftPeerId> routesFailed = ConcurrentHashMap.newKeySet();
     private final SpareLinks spares;
     private final Standby standby = new Standby(this::otherVoters, this::prepare, this::askToStandBy);
 
@@ -156,20 +156,30 @@ final class SocketTransport implements RaftServerRpc, MemberStreams {
         return spare == null ? dial(peer) : spare;
     }
 
+    /** The way that has failed comes last the next time, because an election does not outlast a silent address. */
     private Link dial(RaftPeerId peer) throws IOException {
         List<PeerAddress> ways = addresses.of(peer);
         PeerAddress own = ways.get(ways.size() - 1);
-        if (ways.size() > 1) {
+        boolean isByHost = ways.size() == 1 || routesFailed.contains(peer);
+        for (int left = ways.size(); ; left--) {
             try {
-                return dial(peer, own.host(), ways.get(0));
-            } catch (ConnectException | ClosedByInterruptException e) {
-                // After a refusal the route works and the member does not run. Its last address may be silent.
-                throw e;
+                return dial(peer, own.host(), isByHost ? own : ways.get(0));
             } catch (IOException e) {
-                LOG.debug("event=peer_route_failed peer={} reason=\"{}\"", peer, e.toString());
+                if (isByHost) {
+                    routesFailed.remove(peer);
+                } else if (e instanceof ConnectException) {
+                    // The route works, and the member does not run. Its last address may be silent.
+                    throw e;
+                } else {
+                    routesFailed.add(peer);
+                    LOG.debug("event=peer_route_failed peer={} reason=\"{}\"", peer, e.toString());
+                }
+                if (left == 1 || Thread.currentThread().isInterrupted()) {
+                    throw e;
+                }
+                isByHost = !isByHost;
             }
         }
-        return dial(peer, own.host(), own);
     }
 
     private Link dial(RaftPeerId peer, String host, PeerAddress address) throws IOException {

@@ -103,7 +103,7 @@ class ManifestsTest {
         assertThat(set.getTemplate().getMetadata().getLabels()).containsAllEntriesOf(LABELS);
         assertThat(set.getSelector().getMatchLabels()).isEqualTo(LABELS);
         assertThat(manifests.all(Service.class))
-                .hasSize(2 + set.getReplicas())
+                .hasSize(7)
                 .allSatisfy(
                         service -> assertThat(service.getSpec().getSelector()).containsAllEntriesOf(LABELS));
         assertThat(disruptionBudgets(manifests))
