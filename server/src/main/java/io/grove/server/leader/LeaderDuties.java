@@ -1,6 +1,7 @@
 package io.grove.server.leader;
 
 import io.grove.machine.MachineState;
+import io.grove.replication.MemberId;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
 import io.grove.server.time.LogClock;
@@ -29,6 +30,7 @@ public final class LeaderDuties {
      * @param isTermCurrent whether the log is still in the term that this member has last acted on
      */
     public LeaderDuties(
+            MemberId self,
             Supplier<String> members,
             EnsembleProposer proposer,
             BooleanSupplier isTermCurrent,
@@ -44,7 +46,7 @@ public final class LeaderDuties {
         reaper = new NodeReaper(clock, ZNODES_PER_SWEEP, config.get(Settings.CONTAINER_EMPTY_MAX), proposer);
         publisher = new ConfigPublisher(members, proposer);
         softQuotas = new SoftQuotas(ticker);
-        comeback = new Comeback(config.ensemble().self(), ticker, config);
+        comeback = new Comeback(self, ticker, config);
     }
 
     public Comeback comeback() {

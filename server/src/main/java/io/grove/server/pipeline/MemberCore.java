@@ -104,8 +104,8 @@ public final class MemberCore {
                 roots,
                 new ReadGate(state, writes.barriers(), contact, writes.forwarder(), ports.scheduler()),
                 new CostlyReads(costLimits, ports.reads()));
-        duties =
-                new LeaderDuties(members, this::proposeForEnsemble, this::isTermCurrent, clock, ports.ticker(), config);
+        duties = new LeaderDuties(
+                self, members, this::proposeForEnsemble, this::isTermCurrent, clock, ports.ticker(), config);
         confirmations = new Confirmations(state, registry, writes, duties.expirer(), contact, config, ports);
         Heartbeats heartbeats = new Heartbeats(
                 state,
