@@ -9,7 +9,7 @@ def await_voters(trial: Trial, count: int) -> None:
     trial.settle()
     wanted = {f"grove-{number}": True for number in range(count)}
     until(f"{count} members vote", lambda: {name: it["voter"] for name, it in trial.members().items()} == wanted)
-    trial.grove("create", "--sequential", "/step-", "written")
+    trial.grove("create", "-s", "/step-", "written")
     say(f"voters: {count}")
 
 
