@@ -26,7 +26,7 @@ def play(trial: Trial) -> None:
     trial.install()
     trial.grove("create", "/kept", "yes")
     trial.grove("get", "/kept", "--servers=localhost:4101", pod="grove-1")
-    trial.namespace.kubectl("exec", "grove-1", "--", "sh", "-c", "rm /var/lib/grove/data/raft/*/current/raft-meta.conf")
+    trial.namespace.kubectl("exec", "grove-1", "--", "sh", "-c", "rm /var/lib/grove/data/raft/*/current/raft-meta")
     trial.namespace.kubectl("delete", "pvc", "data-grove-0", "data-grove-2", "--wait=false")
     trial.delete("grove-0", "grove-1", "grove-2")
     until("the survivor fails to start", lambda: has_failed(trial, "grove-1"))
