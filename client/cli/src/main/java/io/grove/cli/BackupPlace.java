@@ -64,7 +64,7 @@ record BackupPlace(Path path) {
                 : Optional.empty();
     }
 
-    /** A descriptor that the caller did not give may be one of the VM's own, and its name would open that jar anew. */
+    /** A descriptor that the caller did not give may be one of the VM's own, and its name would open that jar again. */
     private static boolean isOpenForWriting(Path descriptor) {
         try {
             return Files.getPosixFilePermissions(descriptor, LinkOption.NOFOLLOW_LINKS)
