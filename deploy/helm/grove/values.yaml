@@ -125,6 +125,8 @@ networkPolicy:
 tls:
   # Whether clients and members use TLS. Without an issuer and a secret, the chart makes a certificate for ten years.
   enabled: true
+  # Raise it to have the chart make a new certificate, with a new authority. README.md has the steps.
+  generation: 1
   # Name of an issuer of cert-manager that signs the certificate. Its secrets need to have a ca.crt.
   issuer: ""
   # Its kind: Issuer or ClusterIssuer.

@@ -7,6 +7,11 @@ if [[ ! -s /etc/grove-certificate/tls.key ]]; then
 else
   ln -sf /etc/grove-certificate/{ca.crt,tls.crt,tls.key} /etc/grove-tls
   if [[ "$(cat /etc/grove-connection/ca.crt 2>/dev/null)" != "$(cat /etc/grove-tls/ca.crt)" ]]; then
-    "${certificate[@]}" "$published" || echo "the ConfigMap $CERTIFICATE_CONFIG_MAP has not received ca.crt"
+    # The member does not wait for this: it has to start while the API is away, too.
+    for _ in {1..10}; do
+      "${certificate[@]}" "$published" && break
+      echo "the ConfigMap $CERTIFICATE_CONFIG_MAP has not received ca.crt"
+      sleep 30
+    done &
   fi
 fi

@@ -11,8 +11,12 @@ show no cluster to the chart: then these checks find nothing to refuse.
   {{- include "grove.checkStorage" (list . $set) -}}
   {{- if or (not .Values.changeMembers) (include "grove.hasPodsByHand" (list . $set)) -}}
     {{- include "grove.checkFewerMembers" (list . $set) -}}
+  {{- else -}}
+    {{- include "grove.checkMajorityStays" (list . $set) -}}
   {{- end -}}
   {{- include "grove.checkTlsSteps" (list . $set) -}}
+{{- else if .Values.restore.from -}}
+  {{- include "grove.checkNoVolumes" . -}}
 {{- end -}}
 {{- end -}}
 {{- end }}
@@ -28,12 +32,25 @@ show no cluster to the chart: then these checks find nothing to refuse.
     {{- fail (printf "The StatefulSet %s is not Grove's, and members would get its volumes. Give Grove another name, with another alias or nameOverride: zookeeper.serviceName keeps the name of a service." $name) -}}
   {{- end -}}
 {{- else if $root.Release.IsUpgrade -}}
-  {{- $old := lookup "apps/v1" "StatefulSet" $root.Release.Namespace $root.Release.Name | default dict -}}
-  {{- $settings := dig "spec" "template" "metadata" "annotations" "grove.io/settings" "" $old -}}
-  {{- /* Beside an ensemble that has kept the name of its release, a parent chart may add another one. */ -}}
-  {{- $isKept := dig "metadata" "annotations" "grove.io/name-is-kept" "" $old -}}
-  {{- if and $settings (or $root.Chart.IsRoot (not $isKept)) -}}
-    {{- fail (printf "The ensemble %s would be replaced by an empty one called %s. To keep it, set fullnameOverride to %s in Grove's values." $root.Release.Name $name $root.Release.Name) -}}
+  {{- range (lookup "apps/v1" "StatefulSet" $root.Release.Namespace "").items -}}
+    {{- $isGrove := dig "spec" "template" "metadata" "annotations" "grove.io/settings" "" . -}}
+    {{- $release := dig "metadata" "annotations" "meta.helm.sh/release-name" "" . -}}
+    {{- /* A parent chart may add an ensemble as another dependency. Chart 0.1.0 has not noted which one it is. */ -}}
+    {{- $own := dir $root.Template.BasePath -}}
+    {{- $isSame := eq $own (dig "metadata" "annotations" "grove.io/dependency" $own .) -}}
+    {{- if and $isGrove (eq $release $root.Release.Name) (or $root.Chart.IsRoot $isSame) -}}
+      {{- fail (printf "The ensemble %s would be replaced by an empty one called %s. To keep it, set fullnameOverride to %s in Grove's values." .metadata.name $name .metadata.name) -}}
+    {{- end -}}
+  {{- end -}}
+{{- end -}}
+{{- end }}
+
+{{/* A member would refuse to restore a backup over its data, but only after the installation has succeeded. */}}
+{{- define "grove.checkNoVolumes" -}}
+{{- range $i := until 5 -}}
+  {{- $claim := printf "data-%s-%d" (include "grove.fullname" $) $i -}}
+  {{- if lookup "v1" "PersistentVolumeClaim" $.Release.Namespace $claim -}}
+    {{- fail (printf "restore.from needs empty volumes, but the claim %s has stayed from an earlier ensemble. Empty restore.from to continue with its data, or delete the claims of all its members." $claim) -}}
   {{- end -}}
 {{- end -}}
 {{- end }}
@@ -144,6 +161,22 @@ show no cluster to the chart: then these checks find nothing to refuse.
 {{- end -}}
 {{- end }}
 
+{{/* Members only leave while those that stay are a majority of the new list, but their pods would go all the same. */}}
+{{- define "grove.checkMajorityStays" -}}
+{{- $root := index . 0 -}}
+{{- $set := index . 1 -}}
+{{- $wanted := int $root.Values.replicas -}}
+{{- if lt $wanted (int $set.spec.replicas) -}}
+  {{- $down := list -}}
+  {{- range $i := until $wanted -}}
+    {{- if include "grove.isUnready" (list $root $i) -}}{{- $down = append $down (printf "%s-%d" $set.metadata.name $i) -}}{{- end -}}
+  {{- end -}}
+  {{- if gt (mul 2 (len $down)) $wanted -}}
+    {{- fail (printf "replicas is %d, but too few of the pods that would stay are ready: writes would stop without the others. Keep %d until these are ready: %s. If they never will be, docs/operate/lost-majority.md has the steps." $wanted (int $set.spec.replicas) (join ", " $down)) -}}
+  {{- end -}}
+{{- end -}}
+{{- end }}
+
 {{/* Members are updated one by one, and have to reach each other meanwhile. */}}
 {{- define "grove.checkTlsSteps" -}}
 {{- $root := index . 0 -}}
@@ -166,8 +199,8 @@ show no cluster to the chart: then these checks find nothing to refuse.
     {{- fail (printf "TLS between members can't go from %s to %s in one step, because members are updated one by one. Set tls.enabled to true and tls.members to accept, wait until all pods are updated and ready, and then set what you want. Or leave it as it is, with %s." $now $wanted (ternary "tls.enabled=false" "tls.enabled=true" (eq $now "plain"))) -}}
   {{- end -}}
   {{- $next := include "grove.tlsSecret" $root -}}
-  {{- $own := printf "%s-certificate" (include "grove.fullname" $root) -}}
-  {{- if and (ne $now "plain") (ne $wanted "plain") (ne $secret $next) (has $own (list $secret $next)) -}}
+  {{- $own := printf "^%s-certificate(-[0-9]+)?$" (include "grove.fullname" $root) -}}
+  {{- if and (ne $now "plain") (ne $wanted "plain") (ne (regexMatch $own $secret) (regexMatch $own $next)) -}}
     {{- fail (printf "The certificate can't change from the secret %s to %s while members use it, because they would not trust each other. First set tls.members to accept, and then to plain, each in an upgrade of its own." $secret $next) -}}
   {{- end -}}
 {{- end -}}

@@ -90,7 +90,9 @@ has only the first. The second is one that no pod of another chart has.
 {{- if $root.Values.checkCluster -}}
 {{- if lookup "apps/v1" "StatefulSet" $root.Release.Namespace (include "grove.fullname" $root) -}}
 {{- $pod := lookup "v1" "Pod" $root.Release.Namespace (printf "%s-%d" (include "grove.fullname" $root) (index . 1)) -}}
-{{- if not (dig "status" "containerStatuses" (list dict) $pod | first).ready }}yes{{ end -}}
+{{- $isReady := false -}}
+{{- range dig "status" "containerStatuses" list $pod -}}{{- $isReady = or $isReady (and (eq .name "grove") .ready) -}}{{- end -}}
+{{- if not $isReady }}yes{{ end -}}
 {{- end -}}
 {{- end -}}
 {{- end }}
@@ -141,7 +143,10 @@ has only the first. The second is one that no pod of another chart has.
 {{/* The secret with the certificate; empty without TLS. */}}
 {{- define "grove.tlsSecret" -}}
 {{- if .Values.tls.enabled -}}
-{{ .Values.tls.secret | default (printf "%s-%s" (include "grove.fullname" .) (ternary "certificate" "tls" (empty .Values.tls.issuer))) }}
+{{- $generation := int .Values.tls.generation -}}
+{{- /* Never new content under an old name: the kubelet keeps an immutable secret while any pod of its node mounts it. */ -}}
+{{- $own := gt $generation 1 | ternary (printf "certificate-%d" $generation) "certificate" -}}
+{{ .Values.tls.secret | default (printf "%s-%s" (include "grove.fullname" .) (ternary $own "tls" (empty .Values.tls.issuer))) }}
 {{- end -}}
 {{- end }}
 

@@ -17,7 +17,9 @@ with .svc: every certificate of the members has these names, and they resolve in
   {{- if $port -}}
     {{- $members := list -}}
     {{- range $i := until (int $.Values.replicas) -}}
-      {{- $members = append $members (printf "%s-%d.%s-members.%s.svc:%v" $name $i $name $.Release.Namespace $port) -}}
+      {{- /* The permanent addresses are in no certificate. */ -}}
+      {{- $host := printf "%s-%d%s" $name $i (eq $key "ZOOKEEPER_SERVERS" | ternary "-peer" (printf ".%s-members" $name)) -}}
+      {{- $members = append $members (printf "%s.%s.svc:%v" $host $.Release.Namespace $port) -}}
     {{- end -}}
     {{- $_ := set $strings $key (printf "%s.%s.svc:%v" $name $.Release.Namespace $port) -}}
     {{- $_ := set $strings (printf "%s_BY_MEMBER" $key) (join "," $members) -}}

@@ -24,7 +24,7 @@ spec:
 {{- $hosts := join "," .Values.tls.hosts }}
 {{- $old := lookup "v1" "Secret" .Release.Namespace $secret | default dict }}
 {{- if and (dig "data" "tls.crt" "" $old) (ne $hosts (dig "metadata" "annotations" "grove.io/hosts" "" $old)) }}
-  {{- fail (printf "tls.hosts has changed, but the certificate in the secret %s is made only once. Leave the value, or take another certificate as README.md says under TLS." $secret) }}
+  {{- fail (printf "tls.hosts has changed, but the certificate in the secret %s is made only once. Leave the value, or raise tls.generation as README.md says under TLS." $secret) }}
 {{- end }}
 # The first pod adds a certificate and makes the secret immutable. It stays with the volumes after an uninstall.
 apiVersion: v1

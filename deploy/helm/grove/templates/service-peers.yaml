@@ -25,4 +25,6 @@ spec:
       protocol: TCP
       port: 4103
       targetPort: raft
+    {{- /* ZooKeeper's clients give up their sessions before an old address is forgotten. */}}
+    {{- include "grove.servicePorts" (pick (include "grove.ports" $ | fromYaml) "zookeeper") }}
 {{- end }}

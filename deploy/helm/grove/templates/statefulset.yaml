@@ -6,7 +6,7 @@ metadata:
   name: {{ include "grove.fullname" . }}
   labels:
     {{- include "grove.labels" . | nindent 4 }}
-  {{- include "grove.annotations" (list . (empty .Values.fullnameOverride | ternary dict (dict "grove.io/name-is-kept" true))) }}
+  {{- include "grove.annotations" (list . (.Chart.IsRoot | ternary dict (dict "grove.io/dependency" (dir .Template.BasePath)))) }}
 spec:
   # A new ensemble begins with GROVE_MEMBERS below: before the first start, change both.
   replicas: {{ .Values.replicas }}

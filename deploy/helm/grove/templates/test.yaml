@@ -1,3 +1,5 @@
+{{- /* Helm renders this file first, and older values lack what it reads. */}}
+{{- include "grove.checkKeys" . }}
 {{- $job := dict "name" "test" "script" "test.sh" }}
 {{- $pod := include "grove.commandPod" (list . $job (int .Values.replicas)) | fromYaml }}
 # For `helm test`. `kubectl apply` takes it for an ordinary pod, which can't be changed: so its name changes with it.

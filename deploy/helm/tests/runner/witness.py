@@ -37,12 +37,15 @@ def _clients(namespace: Namespace) -> dict[str, str]:
     ports = {port["name"]: port["port"] for port in namespace.get("service", "grove")["spec"]["ports"]}
     count = namespace.get("statefulset", "grove")["spec"]["replicas"]
     hosts = {"service": ["grove"], "names": [f"grove-{number}.grove-members" for number in range(count)]}
-    return {
+    clients = {
         f"{library}-{way}": ",".join(f"{host}.{namespace.name}.svc:{ports[port]}" for host in hosts[way])
         for library, port in (("grove", "client"), ("zookeeper", "zookeeper"))
         if port in ports
         for way in hosts
     }
+    if peers := namespace.get("configmap", "grove-connection").get("data", {}).get("ZOOKEEPER_SERVERS_BY_MEMBER"):
+        clients["zookeeper-peers"] = peers
+    return clients
 
 
 def _manifest(image: str, clients: dict[str, str]) -> Spec:
@@ -93,7 +96,7 @@ def _deliver(namespace: Namespace, folder: Path) -> None:
 
 
 class Witness:
-    """Grove's and ZooKeeper's Java clients, each by the service and by the members' names. They write all the time."""
+    """Grove's and ZooKeeper's Java clients, in each way in which they can name the ensemble. They write all the time."""
 
     def __init__(self, namespace: Namespace, image: str, folder: Path) -> None:
         """Start the pod, and follow its log."""

@@ -32,6 +32,9 @@ def released_dependency(trial: Trial) -> None:
     namespace.helm("upgrade", "shop", parent(trial.folder / "kept", CHART, KEEP), *flags)
     require(namespace.get("statefulset", "shop")["metadata"]["uid"] == before, "the StatefulSet was replaced")
 
+    said = trial.refusal("upgrade", "shop", trial.folder / "renamed", *flags)
+    require("The ensemble shop would be replaced" in said, said)
+
     classed = (*flags, f"--set=global.storageClass={namespace.all('storageclasses')[0]['metadata']['name']}")
     said = trial.refusal("upgrade", "shop", trial.folder / "kept", *classed)
     require("but the volumes were made with the default class" in said, said)

@@ -1,4 +1,6 @@
-"""The chart's authority is made once, and outlasts uninstall and tools that render twice."""
+"""The chart's authority outlasts uninstall and tools that render twice, until `tls.generation` is raised."""
+
+import base64
 
 from runner.basics import attempt, require, until
 from runner.trial import CHART, Trial
@@ -11,16 +13,20 @@ def rendered(trial: Trial, *values: str) -> str:
     return trial.namespace.helm("template", "grove", CHART, "--no-hooks", *trial.flags(*values))
 
 
-def authorities(trial: Trial) -> tuple[str, str]:
-    """Give ca.crt of the secret, and of the ConfigMap for applications."""
-    secret = trial.namespace.get("secret", "grove-certificate")
-    return secret["data"]["ca.crt"], trial.namespace.get("configmap", "grove-connection")["data"]["ca.crt"]
+def authority(trial: Trial, secret: str = "grove-certificate") -> str:
+    """Give ca.crt of a secret, as soon as the ConfigMap for applications has it, too."""
+    text = base64.b64decode(trial.namespace.get("secret", secret)["data"]["ca.crt"]).decode()
+    until(
+        "the ConfigMap has the authority",
+        lambda: trial.namespace.get("configmap", "grove-connection")["data"].get("ca.crt") == text,
+    )
+    return text
 
 
 def play(trial: Trial) -> None:
     """Three pods race for the secret. They only become ready if all have the same certificate."""
     trial.install()
-    first = authorities(trial)
+    first = authority(trial)
     said = trial.refusal("upgrade", "grove", CHART, *trial.flags(HOSTS))
     require("tls.hosts has changed" in said, said)
     trial.namespace.helm("uninstall", "grove")
@@ -29,6 +35,15 @@ def play(trial: Trial) -> None:
     for _ in range(2):
         trial.namespace.kubectl("apply", "-f", "-", given=rendered(trial))
     trial.settle()
-    require(authorities(trial) == first, "the authority has changed")
+    require(authority(trial) == first, "the authority has changed")
     done = attempt("kubectl", "-n", trial.namespace.name, "apply", "-f", "-", given=rendered(trial, HOSTS))
     require('Secret "grove-certificate" is invalid' in done.stderr, f"other hosts gave: {done.stderr}")
+
+    trial.namespace.kubectl("apply", "-f", "-", given=rendered(trial, HOSTS, "tls.generation=2"))
+    trial.delete(*trial.pods())
+    trial.settle()
+    second = authority(trial, "grove-certificate-2")
+    require(second != first, "the new generation has the old authority")
+    for pod in trial.pods():
+        used = trial.namespace.kubectl("exec", pod, "--", "cat", "/etc/grove-tls/ca.crt")
+        require(used == second, f"{pod} does not use the new certificate")

@@ -59,11 +59,23 @@ def changes(trial: Trial) -> None:
     accepts(trial, "heap=256m")
     refuses(trial, "storage.size=20Gi", "storage.size is 20Gi, but the volumes were made with 10Gi")
     refuses(trial, "replicas=1,changeMembers=false", "grove-0 -- grove members remove grove-2")
-    accepts(trial, "replicas=1")
+    refuses(trial, "replicas=1", "too few of the pods that would stay are ready")
+    accepts(trial, "tls.generation=2")
     refuses(trial, "tls.enabled=false", "TLS between members can't go from required to plain in one step")
     refuses(
         trial, "tls.issuer=authority", "The certificate can't change from the secret grove-certificate to grove-tls"
     )
+
+
+def other_names(trial: Trial) -> None:
+    """No upgrade swaps an ensemble for an empty one, and no backup is put over the claims that it has left."""
+    refuses(trial, "nameOverride=a", "The ensemble grove would be replaced by an empty one called grove-a")
+    trial.namespace.kubectl("wait", "--for=create", "persistentvolumeclaim/data-grove-0", "--timeout=5m")
+    trial.namespace.helm("uninstall", "grove")
+    refuses(trial, "restore.from=old/a.grove", "the claim data-grove-0 has stayed from an earlier ensemble")
+    trial.namespace.helm("install", "grove", CHART, "--no-hooks", *trial.flags(IDLE, "nameOverride=a"))
+    refuses(trial, "heap=256m", "The ensemble grove-a would be replaced by an empty one called grove")
+    accepts(trial, "fullnameOverride=grove-a")
 
 
 def play(trial: Trial) -> None:
@@ -71,3 +83,4 @@ def play(trial: Trial) -> None:
     references(trial)
     after_plain_manifests(trial)
     changes(trial)
+    other_names(trial)
