@@ -109,7 +109,7 @@ zookeeper:
   port: 0
   # The same with TLS, usually 2281. It needs tls.clients. 0: none.
   securePort: 0
-  # Name of one more service with zookeeper.port, for applications that know ZooKeeper by it. It may hold "{{ .Release.Name }}".
+  # Name of one more service with these ports, for applications that know ZooKeeper by it. It may hold "{{ .Release.Name }}".
   serviceName: ""
 
 console:

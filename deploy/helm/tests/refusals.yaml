@@ -60,3 +60,9 @@
   says: but members can't write there
 - set: image.digest=1234abcd
   says: "at '/image/digest'"
+- set: podSecurityContext.enabled=true
+  says: podSecurityContext has the key enabled
+- set: extraEnv[0].name=GROVE_SERVERS
+  says: extraEnv has GROVE_SERVERS, a name that the chart itself uses
+- set: affinity=null
+  says: Use --reset-then-reuse-values instead of --reuse-values

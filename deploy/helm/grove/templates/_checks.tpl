@@ -100,12 +100,17 @@
     {{- end -}}
   {{- end -}}
 {{- end -}}
+{{- range $value := list "podSecurityContext" "containerSecurityContext" -}}
+  {{- if hasKey (get $v $value) "enabled" -}}
+    {{- fail (printf "%s has the key enabled, which Kubernetes does not know: remove it. \"\" removes a default key." $value) -}}
+  {{- end -}}
+{{- end -}}
 {{- $own := dict "extraVolumes" (list "data" "settings" "backup-files" "tmp" "tls" "restore" "grove-account" "grove-tls-files" "grove-published") "extraContainers" (list "grove") "initContainers" (list "grove") -}}
-{{- $_ := set $own "extraEnv" (list "GROVE_MEMBER" "GROVE_MEMBERS" "GROVE_CONFIG" "GROVE_DATA" "GROVE_CLUSTER" "GROVE_HEAP" "GROVE_JAVA_OPTS" "GROVE_BACKUP_PLAN_FILE" "PAUSED" "POD_NAMESPACE") -}}
+{{- $_ := set $own "extraEnv" (list "GROVE_MEMBER" "GROVE_MEMBERS" "GROVE_CONFIG" "GROVE_DATA" "GROVE_CLUSTER" "GROVE_HEAP" "GROVE_JAVA_OPTS" "GROVE_BACKUP_PLAN_FILE" "PAUSED" "POD_NAMESPACE" "GROVE_SERVERS" "GROVE_TLS_CA" "GROVE_TLS_CERT" "GROVE_TLS_KEY" "GROVE_KUBERNETES_API" "GROVE_PEER_ROUTE" "GROVE_REJOIN_READY_DELAY" "GROVE_SESSION_OUTAGE_GRACE") -}}
 {{- range $value, $names := $own -}}
   {{- range get $v $value -}}
     {{- if has .name $names -}}
-      {{- fail (printf "%s has %s, a name that the chart itself uses. Take another name, or the chart's value for it, such as heap or javaOptions." $value .name) -}}
+      {{- fail (printf "%s has %s, a name that the chart itself uses. Take another name, or the chart's value for it, such as heap, javaOptions or settings." $value .name) -}}
     {{- end -}}
   {{- end -}}
 {{- end -}}

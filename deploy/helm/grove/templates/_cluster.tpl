@@ -31,6 +31,11 @@ show no cluster to the chart: then these checks find nothing to refuse.
   {{- if ne (dig "spec" "serviceName" $members $set) $members -}}
     {{- fail (printf "The StatefulSet %s is not Grove's, and members would get its volumes. Give Grove another name, with another alias or nameOverride: zookeeper.serviceName keeps the name of a service." $name) -}}
   {{- end -}}
+  {{- $settings := dig "spec" "template" "metadata" "annotations" "grove.io/settings" "" $set -}}
+  {{- $cluster := regexFind "(?m)^cluster=.*" $settings | trimPrefix "cluster=" -}}
+  {{- if and $cluster (ne $cluster ($root.Values.cluster | default $name)) -}}
+    {{- fail (printf "The data folders have the name %s, and members refuse to start under another: set cluster to it." $cluster) -}}
+  {{- end -}}
 {{- else if $root.Release.IsUpgrade -}}
   {{- range (lookup "apps/v1" "StatefulSet" $root.Release.Namespace "").items -}}
     {{- $isGrove := dig "spec" "template" "metadata" "annotations" "grove.io/settings" "" . -}}

@@ -140,6 +140,11 @@ has only the first. The second is one that no pod of another chart has.
 {{ if or .Values.changeMembers (include "grove.ownsCertificate" .) }}yes{{ end }}
 {{- end }}
 
+{{/* Not empty when the pods copy ca.crt into the ConfigMap for applications. */}}
+{{- define "grove.publishesAuthority" -}}
+{{ if .Values.tls.enabled }}{{ include "grove.usesApi" . }}{{ end }}
+{{- end }}
+
 {{/* The secret with the certificate; empty without TLS. */}}
 {{- define "grove.tlsSecret" -}}
 {{- if .Values.tls.enabled -}}

@@ -11,6 +11,7 @@ metadata:
     {{- include "grove.partLabels" (list . "backup") | nindent 4 }}
   annotations:
     helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
     {{- include "grove.commonAnnotations" . }}
 spec:
   accessModes: [{{ .Values.backup.accessMode }}]

@@ -33,7 +33,8 @@ metadata:
   name: {{ $secret }}
   labels:
     {{- include "grove.labels" . | nindent 4 }}
-  {{- include "grove.annotations" (list . (dict "grove.io/hosts" $hosts "helm.sh/resource-policy" "keep")) }}
+  {{- $kept := dict "helm.sh/resource-policy" "keep" "argocd.argoproj.io/sync-options" "Prune=false,Delete=false" }}
+  {{- include "grove.annotations" (list . (dict "grove.io/hosts" $hosts) $kept) }}
 {{- if eq (dig "type" "" $old) "kubernetes.io/tls" }}
 # An earlier chart has rendered this certificate. Helm would try to delete whatever is not rendered again.
 type: kubernetes.io/tls

@@ -1,3 +1,5 @@
+{{- $name := include "grove.fullname" . }}
+{{- $job := contains "grove" $name | ternary $name (print "grove-" $name) }}
 {{- if .Values.monitoring.serviceMonitor }}
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
@@ -16,7 +18,7 @@ spec:
       relabelings:
         # The alerts find members that answer no scrape by the name of their job.
         - targetLabel: job
-          replacement: {{ if contains "grove" (include "grove.fullname" .) }}{{ include "grove.fullname" . }}{{ else }}grove-{{ include "grove.fullname" . }}{{ end }}
+          replacement: {{ $job }}
 {{- end }}
 {{- if .Values.monitoring.alerts }}
 ---
@@ -28,7 +30,21 @@ metadata:
     {{- merge (include "grove.labels" . | fromYaml) .Values.monitoring.labels | toYaml | nindent 4 }}
   {{- include "grove.annotations" (list .) }}
 spec:
-  {{- .Files.Get "alerts.yaml" | nindent 2 }}
+  {{- .Files.Get "alerts.yaml" | trimSuffix "\n" | nindent 2 }}
+  {{- if .Values.monitoring.serviceMonitor }}
+    - name: grove-release
+      rules:
+        - alert: GroveNotScraped
+          # The rule above knows an ensemble only by its last three days. The chart knows that this one has to exist.
+          expr: absent_over_time(up{job="{{ $job }}", namespace="{{ .Release.Namespace }}"}[3d])
+          for: 10m
+          labels:
+            severity: critical
+          annotations:
+            summary: No member of {{ $job }} is scraped
+            description: Prometheus knows no member of this release. The ensemble may be down, and no other alert can fire.
+            runbook_url: docs/operate/runbook.md#grovenotscraped
+  {{- end }}
 {{- end }}
 {{- if .Values.monitoring.dashboard }}
 ---

@@ -20,6 +20,8 @@ rules:
     resources: ["secrets"]
     resourceNames: [{{ include "grove.tlsSecret" . | quote }}]
     verbs: ["get", "patch"]
+  {{- end }}
+  {{- if include "grove.publishesAuthority" . }}
   - apiGroups: [""]
     resources: ["configmaps"]
     resourceNames: [{{ include "grove.connection" . | quote }}]

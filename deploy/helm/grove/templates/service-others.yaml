@@ -29,5 +29,5 @@ spec:
   selector:
     {{- include "grove.selector" . | nindent 4 }}
   ports:
-    {{- include "grove.servicePorts" (pick $ports "zookeeper") }}
+    {{- include "grove.servicePorts" (omit $ports "console") }}
 {{- end }}

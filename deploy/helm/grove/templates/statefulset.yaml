@@ -80,8 +80,12 @@ spec:
             - /bin/bash
             - -euc
             - |
+              {{- if include "grove.publishesAuthority" . }}
+              {{- .Files.Get "scripts/api.sh" | trimSuffix "\n" | nindent 14 }}
               {{- if include "grove.ownsCertificate" . }}
               {{- .Files.Get "scripts/certificate.sh" | trimSuffix "\n" | nindent 14 }}
+              {{- end }}
+              {{- .Files.Get "scripts/authority.sh" | trimSuffix "\n" | nindent 14 }}
               {{- end }}
               {{- .Files.Get "scripts/prepare.sh" | trimSuffix "\n" | nindent 14 }}
               {{- .Files.Get "scripts/start.sh" | trimSuffix "\n" | nindent 14 }}
@@ -110,6 +114,8 @@ spec:
               value: {{ include "grove.tlsSecret" . }}
             - name: CERTIFICATE_HOSTS
               value: {{ include "grove.certificateHosts" . | quote }}
+            {{- end }}
+            {{- if include "grove.publishesAuthority" . }}
             - name: CERTIFICATE_CONFIG_MAP
               value: {{ include "grove.connection" . }}
             {{- end }}
@@ -230,12 +236,14 @@ spec:
               readOnly: true
             - name: grove-tls-files
               mountPath: /etc/grove-tls
-            - name: grove-published
-              mountPath: /etc/grove-connection
-              readOnly: true
             {{- else if .Values.tls.enabled }}
             - name: tls
               mountPath: /etc/grove-tls
+              readOnly: true
+            {{- end }}
+            {{- if include "grove.publishesAuthority" . }}
+            - name: grove-published
+              mountPath: /etc/grove-connection
               readOnly: true
             {{- end }}
             {{- if .Values.restore.from }}
@@ -285,6 +293,8 @@ spec:
           emptyDir:
             medium: Memory
             sizeLimit: 1Mi
+        {{- end }}
+        {{- if include "grove.publishesAuthority" . }}
         - name: grove-published
           configMap:
             name: {{ include "grove.connection" . }}

@@ -5,14 +5,17 @@ import os
 import re
 import socket
 import subprocess
+import textwrap
 import urllib.parse
 import urllib.request
 from pathlib import Path
 
-from runner.basics import CHECKOUT, Spec, require, say, until
-from runner.trial import Trial
+from runner.basics import Spec, require, say, until
+from runner.trial import CHART, Trial
 
 BROWSER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+# The release that brings the alerts. It never has a pod.
+NEVER = "grove-never"
 
 
 class Prometheus:
@@ -20,7 +23,9 @@ class Prometheus:
 
     def __init__(self, trial: Trial) -> None:
         """Start it on a free port, until the trial ends."""
-        rules = (CHECKOUT / "deploy/monitoring/alerts.yaml").read_text()
+        values = "--set=monitoring.serviceMonitor=true,monitoring.alerts=true"
+        rendered = trial.namespace.helm("template", NEVER, CHART, "--show-only=templates/monitoring.yaml", values)
+        rules = textwrap.dedent(rendered.rpartition("\nspec:\n")[2])
         (trial.folder / "alerts.yaml").write_text(re.sub(r"for: \d+[mh]", "for: 20s", rules))
         discovery = {
             "role": "endpoints",
@@ -86,12 +91,12 @@ def play(trial: Trial) -> None:
     nowhere = {"spec": {"template": {"spec": {"nodeSelector": {"grove.io/nowhere": "true"}}}}}
     namespace.kubectl("patch", "statefulset", "grove", "--patch", json.dumps(nowhere))
     prometheus.expect("up", "grove-other")
-    prometheus.expect(firing("GroveNotScraped"), "grove")
+    prometheus.expect(firing("GroveNotScraped"), "grove", NEVER)
 
     # The member that returns has to know the age of the backup, which is too old for the new schedule.
     namespace.kubectl("patch", "cronjob", "grove-backup", "--patch", '{"spec": {"suspend": true}}')
     trial.upgrade("backup.schedule=* * * * *")
     namespace.kubectl("rollout", "undo", "statefulset/grove")
     trial.delete("grove-0")
-    prometheus.expect(firing("GroveNotScraped"))
+    prometheus.expect(firing("GroveNotScraped"), NEVER)
     prometheus.expect(f"grove_backup_age_seconds < +Inf and on (job) {firing('GroveBackupOld')}", "grove")

@@ -13,12 +13,12 @@ def rendered(trial: Trial, *values: str) -> str:
     return trial.namespace.helm("template", "grove", CHART, "--no-hooks", *trial.flags(*values))
 
 
-def authority(trial: Trial, secret: str = "grove-certificate") -> str:
+def authority(trial: Trial, secret: str = "grove-certificate", release: str = "grove") -> str:
     """Give ca.crt of a secret, as soon as the ConfigMap for applications has it, too."""
     text = base64.b64decode(trial.namespace.get("secret", secret)["data"]["ca.crt"]).decode()
     until(
         "the ConfigMap has the authority",
-        lambda: trial.namespace.get("configmap", "grove-connection")["data"].get("ca.crt") == text,
+        lambda: trial.namespace.get("configmap", f"{release}-connection")["data"].get("ca.crt") == text,
     )
     return text
 
@@ -47,3 +47,6 @@ def play(trial: Trial) -> None:
     for pod in trial.pods():
         used = trial.namespace.kubectl("exec", pod, "--", "cat", "/etc/grove-tls/ca.crt")
         require(used == second, f"{pod} does not use the new certificate")
+
+    trial.install("replicas=1", "tls.secret=grove-certificate-2", release="other")
+    require(authority(trial, "grove-certificate-2", "other") == second, "a given secret has changed")

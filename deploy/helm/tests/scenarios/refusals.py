@@ -60,6 +60,7 @@ def changes(trial: Trial) -> None:
     refuses(trial, "storage.size=20Gi", "storage.size is 20Gi, but the volumes were made with 10Gi")
     refuses(trial, "replicas=1,changeMembers=false", "grove-0 -- grove members remove grove-2")
     refuses(trial, "replicas=1", "too few of the pods that would stay are ready")
+    refuses(trial, "cluster=other", "The data folders have the name grove")
     accepts(trial, "tls.generation=2")
     refuses(trial, "tls.enabled=false", "TLS between members can't go from required to plain in one step")
     refuses(
