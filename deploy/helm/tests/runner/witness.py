@@ -96,7 +96,7 @@ def _deliver(namespace: Namespace, folder: Path) -> None:
 
 
 class Witness:
-    """Grove's and ZooKeeper's Java clients, in each way in which they can name the ensemble. They write all the time."""
+    """Grove's and ZooKeeper's Java clients, by each kind of address of the ensemble. They write all the time."""
 
     def __init__(self, namespace: Namespace, image: str, folder: Path) -> None:
         """Start the pod, and follow its log."""
