@@ -11,7 +11,9 @@ case "${BACKUP_MODE:-}" in
     wait
     ;;
   first)
-    if newest="$(grove get "$mark" --wait=10m)" && [[ -f "$newest" ]]; then
+    # Only a refusal, which has the exit code 1, is an answer. After another failure the job is repeated.
+    newest="$(grove get "$mark" --wait=10m --timeout=1m)" || (($? == 1)) || exit 1
+    if [[ -f "$newest" ]]; then
       echo "there is a backup already: $newest"
       exit
     fi

@@ -43,6 +43,8 @@ def _clients(namespace: Namespace) -> dict[str, str]:
         if port in ports
         for way in hosts
     }
+    if service := clients.get("zookeeper-service"):
+        clients["zookeeper-twice"] = f"{service},{service}"
     if peers := namespace.get("configmap", "grove-connection").get("data", {}).get("ZOOKEEPER_SERVERS_BY_MEMBER"):
         clients["zookeeper-peers"] = peers
     return clients

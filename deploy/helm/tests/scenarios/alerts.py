@@ -97,6 +97,7 @@ def play(trial: Trial) -> None:
     namespace.kubectl("patch", "cronjob", "grove-backup", "--patch", '{"spec": {"suspend": true}}')
     trial.upgrade("backup.schedule=* * * * *")
     namespace.kubectl("rollout", "undo", "statefulset/grove")
-    trial.delete("grove-0")
+    # The StatefulSet may be replacing the pod by itself.
+    namespace.kubectl("delete", "pod", "grove-0", "--wait=false", "--ignore-not-found")
     prometheus.expect(firing("GroveNotScraped"), NEVER)
     prometheus.expect(f"grove_backup_age_seconds < +Inf and on (job) {firing('GroveBackupOld')}", "grove")

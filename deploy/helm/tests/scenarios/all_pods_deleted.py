@@ -6,7 +6,7 @@ from runner.witness import Figures
 
 # ZooKeeper's Java client ends its session by itself after 13.3 s without a connection. It keeps old addresses for
 # longer, and a busy machine needs longer to start three members.
-GIVE_UP = ("zookeeper-names", "zookeeper-service", "zookeeper-peers")
+GIVE_UP = ("zookeeper-names", "zookeeper-service", "zookeeper-twice", "zookeeper-peers")
 
 
 def play(trial: Trial) -> None:

@@ -6,7 +6,7 @@ from runner.basics import CHECKOUT, require, run
 from runner.trial import CHART, Trial
 
 # Members of that release can lose a session when their addresses change.
-ALL_CLIENTS = ("grove-service", "grove-names", "zookeeper-service", "zookeeper-names")
+ALL_CLIENTS = ("grove-service", "grove-names", "zookeeper-service", "zookeeper-twice", "zookeeper-names")
 
 
 def released_chart(folder: Path) -> Path:

@@ -7,7 +7,7 @@ from runner.basics import require, run, until
 from runner.trial import Trial, is_ready
 
 # Until its pod is unready, the service leads new connections to the silent member. The README says so.
-BY_THE_SERVICE = ("grove-service", "zookeeper-service")
+BY_THE_SERVICE = ("grove-service", "zookeeper-service", "zookeeper-twice")
 
 
 def play(trial: Trial) -> None:

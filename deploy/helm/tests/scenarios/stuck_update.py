@@ -5,7 +5,7 @@ from runner.trial import Trial, is_ready
 
 OTHERS = ("grove-0", "grove-1")
 # ZooKeeper's client gives up its session by itself when no member has answered it for 4/3 of the timeout.
-OF_ZOOKEEPER = ("zookeeper-service", "zookeeper-names", "zookeeper-peers")
+OF_ZOOKEEPER = ("zookeeper-service", "zookeeper-twice", "zookeeper-names", "zookeeper-peers")
 
 
 def restarts(trial: Trial, pod: str) -> int:
