@@ -42,8 +42,9 @@ final class ClientEndpoints implements AutoCloseable {
     }
 
     /** Opens the ports. Readiness does not wait for the console. */
-    void start(Readiness readiness) throws ServerStartException {
+    void start(Readiness readiness, EarlyPorts earlyPorts) throws ServerStartException {
         Port.CLIENT.bind(config, grpc::start);
+        earlyPorts.close();
         Port.ZOOKEEPER.bind(config, zookeeper::start);
         Port.SECURE_ZOOKEEPER.bind(config, zookeeper::startSecure);
         readiness.listening();

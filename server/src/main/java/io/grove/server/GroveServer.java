@@ -60,6 +60,7 @@ public final class GroveServer implements AutoCloseable {
     private final Replication replication;
     private final EndpointServices services;
     private final ClientEndpoints endpoints;
+    private EarlyPorts earlyPorts = new EarlyPorts();
     private boolean isStopped;
 
     /**
@@ -126,7 +127,13 @@ public final class GroveServer implements AutoCloseable {
      * @throws ServerStartException when it cannot start; nothing is left running
      */
     public void start() throws ServerStartException {
-        try {
+        start(EarlyPorts.hold(config));
+    }
+
+    /** The same with ports that are held since before this object was created. */
+    void start(EarlyPorts held) throws ServerStartException {
+        earlyPorts = held;
+        try (held) {
             startCore();
             listen();
         } catch (StartRefusedException | TlsFilesException e) {
@@ -157,7 +164,7 @@ public final class GroveServer implements AutoCloseable {
 
     /** The first half of the start: the log, and what applies it. */
     void startCore() throws ServerStartException, StartRefusedException, TlsFilesException {
-        Port.requireFree(config);
+        Port.requireFree(config, earlyPorts::holds);
         certificates.start();
         // Before the log is read, which may take minutes: a member that is starting counts as alive.
         observation.start(services, replication.readiness()::probe, endpoints.commands(), tls);
@@ -168,7 +175,7 @@ public final class GroveServer implements AutoCloseable {
     void listen() throws ServerStartException {
         peers.start(replication, endpoints.grpc());
         replication.peerPortOpened();
-        endpoints.start(replication.readiness());
+        endpoints.start(replication.readiness(), earlyPorts);
     }
 
     private List<OpenPort> openPorts() {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.Locale;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 
 /** The ports of a member. */
@@ -31,15 +32,24 @@ enum Port {
     }
 
     /** Checks that all can be bound, before the member uses its data or joins the ensemble. */
-    static void requireFree(GroveConfig config) throws ServerStartException {
+    static void requireFree(GroveConfig config, Predicate<Port> isHeld) throws ServerStartException {
         for (Port port : values()) {
-            port.bind(config, () -> {
-                try (ServerSocket socket = new ServerSocket()) {
-                    // As the servers do: closed connections that still linger do not count.
-                    socket.setReuseAddress(true);
-                    socket.bind(port.address(config));
-                }
-            });
+            if (!isHeld.test(port)) {
+                port.bind(config, () -> listen(port.address(config)).close());
+            }
+        }
+    }
+
+    static ServerSocket listen(InetSocketAddress address) throws IOException {
+        ServerSocket socket = new ServerSocket();
+        try {
+            // As the servers do: closed connections that still linger do not count.
+            socket.setReuseAddress(true);
+            socket.bind(address);
+            return socket;
+        } catch (IOException e) {
+            socket.close();
+            throw e;
         }
     }
 

@@ -51,6 +51,7 @@ public final class ServerMain {
             e.problems().forEach(LOG::error);
             return EXIT_CONFIGURATION;
         }
+        EarlyPorts earlyPorts = EarlyPorts.hold(loaded.config());
         if (loaded.config().get(Settings.LOG_FORMAT) == LogFormat.JSON
                 && LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
             JsonLog.use(context);
@@ -58,10 +59,10 @@ public final class ServerMain {
         loaded.effective().forEach(line -> LOG.info("event=config {}", line));
         Thread.setDefaultUncaughtExceptionHandler(ServerMain::endWith);
         GroveServer server;
-        try {
+        try (earlyPorts) {
             server = new GroveServer(loaded.config(), ServerMain::halt);
             reloadAtSignal(server);
-            server.start();
+            server.start(earlyPorts);
         } catch (ServerStartException e) {
             LOG.error(e.getMessage());
             LOG.debug("event=start_failed", e);
