@@ -25,7 +25,8 @@ class Prometheus:
         """Start it on a free port, until the trial ends."""
         values = "--set=monitoring.serviceMonitor=true,monitoring.alerts=true"
         rendered = trial.namespace.helm("template", NEVER, CHART, "--show-only=templates/monitoring.yaml", values)
-        rules = textwrap.dedent(rendered.rpartition("\nspec:\n")[2])
+        (manifest,) = (part for part in rendered.split("\n---\n") if "\nkind: PrometheusRule\n" in part)
+        rules = textwrap.dedent(manifest.partition("\nspec:\n")[2])
         (trial.folder / "alerts.yaml").write_text(re.sub(r"for: \d+[mh]", "for: 20s", rules))
         discovery = {
             "role": "endpoints",

@@ -5,8 +5,8 @@ from runner.trial import Trial
 from runner.witness import Figures
 
 # ZooKeeper's Java client ends its session by itself after 13.3 s without a connection. It keeps old addresses for
-# longer, and a busy machine needs longer to start three members.
-GIVE_UP = ("zookeeper-names", "zookeeper-service", "zookeeper-twice", "zookeeper-peers")
+# longer, and the service leads nowhere until a pod is ready. The permanent addresses have neither problem.
+GIVE_UP = ("zookeeper-names", "zookeeper-service", "zookeeper-twice")
 
 
 def play(trial: Trial) -> None:
