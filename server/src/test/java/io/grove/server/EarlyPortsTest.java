@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.grove.server.config.ConfigLoader;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.testing.TestEnsemble;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -27,13 +28,13 @@ class EarlyPortsTest {
             GroveConfig config = ConfigLoader.load(ensemble.flags("m1")).config();
             try (EarlyPorts held = EarlyPorts.hold(config);
                     GroveServer server = new GroveServer(config, end -> {})) {
-                try (Socket early = new Socket("127.0.0.1", ensemble.zookeeperPort("m1"))) {
+                try (Socket early = new Socket(InetAddress.getLoopbackAddress(), ensemble.zookeeperPort("m1"))) {
                     assertThat(early.getInputStream().read()).isEqualTo(-1);
                 }
 
                 server.start(held);
 
-                try (Socket late = new Socket("127.0.0.1", ensemble.zookeeperPort("m1"))) {
+                try (Socket late = new Socket(InetAddress.getLoopbackAddress(), ensemble.zookeeperPort("m1"))) {
                     late.getOutputStream().write("ruok".getBytes(US_ASCII));
                     assertThat(late.getInputStream().readAllBytes())
                             .asString(US_ASCII)
