@@ -48,7 +48,10 @@ final class DifferentialEndpointTest {
         String expected = Files.readString(isOwn ? own : file);
         try (EmbeddedZooKeeper server = EmbeddedZooKeeper.start(folder.resolve("zookeeper"));
                 TestEnsemble ensemble = TestEnsemble.start(
-                        folder.resolve("grove"), 1, "--super.digest=" + EmbeddedZooKeeper.SUPER_DIGEST)) {
+                        folder.resolve("grove"),
+                        1,
+                        "--reap.interval=1h",
+                        "--super.digest=" + EmbeddedZooKeeper.SUPER_DIGEST)) {
             ensemble.awaitConfig();
             try (Target zooKeeper = new ZooKeeperTarget(server, isWatching);
                     Target grove = new ZooKeeperTarget(new Member(ensemble), isWatching)) {
