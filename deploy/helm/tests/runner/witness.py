@@ -55,7 +55,7 @@ def _manifest(image: str, clients: dict[str, str]) -> Spec:
         "name": "witness",
         "image": image,
         "command": ["/bin/bash", "-c", START, "witness", *(f"{name}={servers}" for name, servers in clients.items())],
-        # As much as a member. With less, a handshake of TLS on a busy node can take longer than a session lasts.
+        # As much as a member. A starved witness would measure its own pauses.
         "resources": {"requests": {"cpu": "250m"}},
         "securityContext": {"allowPrivilegeEscalation": False, "capabilities": {"drop": ["ALL"]}},
         "volumeMounts": [{"name": "tmp", "mountPath": "/tmp"}, {"name": "authority", "mountPath": "/authority"}],
