@@ -63,6 +63,7 @@
     <micrometer.version>1.17.2</micrometer.version>
     <netty-pkitesting.version>4.2.15.Final</netty-pkitesting.version>
     <!-- Without its JSpecify mode, which needs a newer javac than that of JDK 17. -->
+    <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
     <nullaway.version>0.14.3</nullaway.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
@@ -392,6 +393,11 @@
         <groupId>com.google.api.grpc</groupId>
         <artifactId>proto-google-common-protos</artifactId>
         <version>${google-common-protos.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.nimbusds</groupId>
+        <artifactId>nimbus-jose-jwt</artifactId>
+        <version>${nimbus-jose-jwt.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.code.gson</groupId>

@@ -38,14 +38,14 @@ final class AccessCodec {
         return new Caller(identities);
     }
 
-    private static IdentityEntry encode(Identity identity) {
+    static IdentityEntry encode(Identity identity) {
         return IdentityEntry.newBuilder()
                 .setScheme(identity.scheme())
                 .setId(identity.id())
                 .build();
     }
 
-    private static Identity identity(IdentityEntry entry) throws FormatException {
+    static Identity identity(IdentityEntry entry) throws FormatException {
         Strict.refuseUnknownFields(entry);
         return new Identity(entry.getScheme(), entry.getId());
     }

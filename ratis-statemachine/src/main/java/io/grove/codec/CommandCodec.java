@@ -55,7 +55,9 @@ final class CommandCodec {
             entry.setPublishConfig(PublishConfigEntry.newBuilder().setData(Strict.bytes(config.data())));
         } else if (command instanceof RaiseFeatureLevel raise) {
             entry.setRaiseFeatureLevel(RaiseFeatureLevelEntry.newBuilder().setLevel(raise.level()));
-        } else if (command instanceof Barrier) {
+        } else if (command instanceof Command.ChangeAccess change) {
+ entry.setChangeAccess(PolicyCodec.encode(change));
+ } else if (command instanceof Barrier) {
             entry.setBarrier(BarrierEntry.getDefaultInstance());
         } else {
             throw new IllegalStateException("no log message for " + command.getClass());
@@ -78,7 +80,8 @@ final class CommandCodec {
                 yield new PublishConfig(entry.getPublishConfig().getData().toByteArray());
             }
             case RAISE_FEATURE_LEVEL -> raise(entry.getRaiseFeatureLevel());
-            case BARRIER -> {
+            case CHANGE_ACCESS -> PolicyCodec.decode(entry.getChangeAccess());
+ case BARRIER -> {
                 Strict.refuseUnknownFields(entry.getBarrier());
                 yield new Barrier();
             }

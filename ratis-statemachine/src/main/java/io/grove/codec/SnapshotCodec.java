@@ -42,7 +42,9 @@ public final class SnapshotCodec {
                     .setCachedResults(footer.writes())
                     .setZnodes(footer.znodes())
                     .setQuotas(footer.quotas()));
-        } else if (item instanceof SnapshotItem.OfQuota quota) {
+        } else if (item instanceof SnapshotItem.OfAccess access) {
+ message.setAccess(PolicyCodec.encode(access.table()));
+ } else if (item instanceof SnapshotItem.OfQuota quota) {
             message.setQuota(PathQuotaRecord.newBuilder()
                     .setPath(quota.path().value())
                     .setQuota(AccessCodec.encode(quota.quota())));
@@ -74,7 +76,8 @@ public final class SnapshotCodec {
             case HEADER -> header(message.getHeader());
             case FOOTER -> footer(message.getFooter());
             case QUOTA -> quota(message.getQuota());
-            case ITEM_NOT_SET -> throw Strict.missing(message, "item");
+            case ACCESS -> new SnapshotItem.OfAccess(PolicyCodec.decode(message.getAccess()));
+ case ITEM_NOT_SET -> throw Strict.missing(message, "item");
         };
         Strict.refuseOtherLength(message, bytes.length);
         return item;

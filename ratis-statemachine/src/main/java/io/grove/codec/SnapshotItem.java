@@ -1,5 +1,6 @@
 package io.grove.codec;
 
+import io.grove.access.AccessTable;
 import io.grove.command.Command;
 import io.grove.command.Result;
 import io.grove.tree.Acl;
@@ -21,6 +22,9 @@ public sealed interface SnapshotItem {
      * @param featureLevel feature level of the ensemble
      */
     record Header(long zxid, long timeMs, long digest, int featureLevel) implements SnapshotItem {}
+
+    /** The access policy, if it was ever changed. */
+    record OfAccess(AccessTable table) implements SnapshotItem {}
 
     /**
      * A quota.

@@ -1,5 +1,6 @@
 package io.grove.command;
 
+import io.grove.access.AccessEdit;
 import io.grove.tree.Acl;
 import io.grove.tree.ChildFilter;
 import io.grove.tree.CreateMode;
@@ -313,6 +314,24 @@ public sealed interface Command {
      * @param level the level, from 1
      */
     record RaiseFeatureLevel(int level) implements Command {}
+
+    /**
+     * Changes the access policy: all edits or none.
+     *
+     * @param edits in the order in which they are applied
+     * @param expectedVersion the version that the policy must have, if given
+     */
+    record ChangeAccess(List<AccessEdit> edits, OptionalLong expectedVersion) implements Command {
+        /** Copies the list. */
+        public ChangeAccess {
+            edits = List.copyOf(edits);
+        }
+
+        @Override
+        public long encodedBytesMax() {
+            return EncodedBytes.FIELDS + edits.stream().mapToLong(EncodedBytes::of).sum();
+        }
+    }
 
     /** Changes only the zxid. Linearizable reads wait until it is applied locally. */
     record Barrier() implements Command {}

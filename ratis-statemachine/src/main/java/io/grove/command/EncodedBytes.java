@@ -1,5 +1,6 @@
 package io.grove.command;
 
+import io.grove.access.AccessEdit;
 import io.grove.tree.Acl;
 import io.grove.tree.AclEntry;
 import io.grove.tree.Caller;
@@ -45,5 +46,13 @@ final class EncodedBytes {
 
     private static long of(Identity identity) {
         return ofText(identity.scheme()) + ofText(identity.id());
+    }
+
+    /** The text of an edit has all its names, but neither the hash of a secret nor that of a password. */
+    static long of(AccessEdit edit) {
+        if (edit instanceof AccessEdit.Bind bind) {
+            return ofText(bind.role() + bind.member());
+        }
+        return ofText(edit instanceof AccessEdit.Unbind unbind ? unbind.role() + unbind.member() : edit.text());
     }
 }

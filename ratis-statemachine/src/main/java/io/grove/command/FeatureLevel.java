@@ -7,11 +7,14 @@ package io.grove.command;
  * level is above its own.
  */
 public final class FeatureLevel {
-    /** The level of every new ensemble, and of the first release. */
+    /** The level of an empty log, and of the first releases. */
     public static final int FIRST = 1;
 
+    /** Adds the access policy, and the schemes {@code user}, {@code sasl} and {@code jwt}. */
+    public static final int ACCESS = 2;
+
     /** The highest level that this program knows. */
-    public static final int KNOWN = 1;
+    public static final int KNOWN = ACCESS;
 
     private FeatureLevel() {}
 
@@ -19,5 +22,10 @@ public final class FeatureLevel {
     public static String tooHigh(int level, int known) {
         return "the ensemble has feature level " + level + ", this program knows levels up to " + known
                 + ": it is too old for this data; start a newer version";
+    }
+
+    /** The message for something that the ensemble's level does not allow yet. */
+    public static String notReached(String what, int needed) {
+        return what + " needs feature level " + needed + ": when all members run this version, run `grove upgrade finish`";
     }
 }

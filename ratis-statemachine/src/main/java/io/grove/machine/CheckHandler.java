@@ -15,7 +15,7 @@ final class CheckHandler {
         if (znode == null) {
             return Refusal.noNode(check.path()).at(draft, check.path());
         }
-        if (!draft.may(Permission.READ, znode)) {
+        if (!draft.isListed(Permission.READ, znode)) {
             return Refusal.noAuth(Permission.READ, check.path()).at(draft, check.path());
         }
         return check.expected().isMetBy(znode)
@@ -28,7 +28,7 @@ final class CheckHandler {
         if (znode == null) {
             return new Result.Checked();
         }
-        return (draft.may(Permission.READ, znode)
+        return (draft.isListed(Permission.READ, znode)
                         ? Refusal.of(ErrorCode.NODE_EXISTS)
                         : Refusal.noAuth(Permission.READ, check.path()))
                 .at(draft, check.path());

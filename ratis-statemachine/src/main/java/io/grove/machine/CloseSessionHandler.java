@@ -1,5 +1,7 @@
 package io.grove.machine;
 
+import io.grove.access.Denial;
+import io.grove.access.Duty;
 import io.grove.command.Command;
 import io.grove.command.ErrorCode;
 import io.grove.command.Result;
@@ -40,7 +42,9 @@ final class CloseSessionHandler {
 
     /** The members' internal sessions cannot be killed: an administrator gets the answer that they do not exist. */
     private static @Nullable ErrorCode refusalOfKill(Draft draft, @Nullable Session session) {
-        if (!draft.may(Permission.ADMIN, draft.existing(SystemPaths.ZOOKEEPER))) {
+        Denial denial = draft.access().lacking(Duty.SESSIONS, draft.tree());
+ if (denial != null) {
+ draft.explain(Refusal.of(denial).explanation());
             return ErrorCode.NO_AUTH;
         }
         return session != null && session.isInternal() ? ErrorCode.SESSION_EXPIRED : null;

@@ -1,5 +1,6 @@
 package io.grove.machine;
 
+import io.grove.access.Denial;
 import io.grove.command.Command;
 import io.grove.command.Command.CreateParents;
 import io.grove.command.Command.IfExists;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Creates a znode, and its missing ancestors if requested, as if one after the other. The checks are, in this order:
- * arguments, owner, path, access control list, parent, CREATE on the parent, name, existing znode, quota.
+ * grant, arguments, owner, path, access control list, parent, CREATE on the parent, name, existing znode, quota.
  */
 final class CreateHandler {
     private static final int NUMBER_DIGITS_MIN = 10;
@@ -50,9 +51,9 @@ final class CreateHandler {
         if (slash < 0 || create.path().indexOf('\0') >= 0) {
             return failure(noPath());
         }
-        Acl acl = AclSchemes.stored(create.acl(), draft.caller());
+        Acl acl = AclSchemes.stored(create.acl(), draft.access().caller(), draft.hasAccessLevel());
         if (acl == null) {
-            return failure(Refusal.invalidAcl(create.acl(), draft.caller()));
+            return failure(Refusal.invalidAcl(create.acl(), draft));
         }
         ZnodePath parent =
                 slash == 0 ? ZnodePath.ROOT : validOrNull(create.path().substring(0, slash));
@@ -90,7 +91,7 @@ final class CreateHandler {
             ZnodePath ancestor = end < 0 ? parent : new ZnodePath(text.substring(0, end));
             if (draft.find(ancestor) == null) {
                 Znode above = draft.existing(ancestor.parent());
-                Refusal refusal = draft.may(Permission.CREATE, above)
+                Refusal refusal = draft.isListed(Permission.CREATE, above)
                         ? refusalOfNew(ancestor, above, null)
                         : Refusal.noAuth(Permission.CREATE, ancestor.parent());
                 if (refusal != null) {
@@ -108,7 +109,7 @@ final class CreateHandler {
     }
 
     private Result applyBelow(ZnodePath parentPath, Znode parent, Acl acl) {
-        if (!draft.may(Permission.CREATE, parent)) {
+        if (!draft.isListed(Permission.CREATE, parent)) {
             return failure(Refusal.noAuth(Permission.CREATE, parentPath));
         }
         ZnodePath path = validOrNull(
@@ -132,6 +133,11 @@ final class CreateHandler {
     }
 
     private @Nullable Refusal refusalOfNew(ZnodePath path, Znode parent, byte @Nullable [] data) {
+        // Missing ancestors and numbered names are not known before.
+        Denial denial = draft.access().ungranted(Permission.CREATE, path);
+        if (denial != null) {
+            return Refusal.of(denial);
+        }
         if (parent.kind() == NodeKind.EPHEMERAL) {
             return Refusal.of(
                     ErrorCode.NO_CHILDREN_FOR_EPHEMERALS, path.parent() + " is ephemeral and can have no children");
@@ -158,12 +164,12 @@ final class CreateHandler {
     private Result applyTo(ZnodePath path, Znode existing) {
         switch (create.ifExists()) {
             case KEEP -> {
-                return draft.may(Permission.READ, existing)
+                return draft.isListed(Permission.READ, existing)
                         ? new Result.Created(path.value(), existing.stat(), CreateOutcome.KEPT)
                         : failure(Refusal.noAuth(Permission.READ, path));
             }
             case SET_DATA -> {
-                if (!draft.may(Permission.WRITE, existing)) {
+                if (!draft.isListed(Permission.WRITE, existing)) {
                     return failure(Refusal.noAuth(Permission.WRITE, path));
                 }
                 Refusal refusal = QuotaCheck.refusalOfData(draft, path, existing, create.data());
@@ -188,7 +194,7 @@ final class CreateHandler {
         return Refusal.of(ErrorCode.BAD_ARGUMENTS, "'" + create.path() + "' is not the path of a znode");
     }
 
-    private static @Nullable ZnodePath validOrNull(String path) {
+    static @Nullable ZnodePath validOrNull(String path) {
         try {
             return new ZnodePath(path);
         } catch (IllegalArgumentException invalid) {

@@ -40,7 +40,7 @@ final class DeleteHandler {
         if (parent == null) {
             return Refusal.noNode(path.parent());
         }
-        if (!draft.may(Permission.DELETE, parent)) {
+        if (!draft.isListed(Permission.DELETE, parent)) {
             return Refusal.noAuth(Permission.DELETE, path.parent());
         }
         Znode znode = parent.child(path.name());

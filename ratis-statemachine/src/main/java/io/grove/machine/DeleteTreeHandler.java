@@ -36,7 +36,7 @@ final class DeleteTreeHandler {
         }
         List<ZnodePath> paths = new ArrayList<>();
         for (TreeWalk walk = draft.walk(top); walk.advance(); ) {
-            if (!draft.may(Permission.DELETE, walk.znode())) {
+            if (!draft.isListed(Permission.DELETE, walk.znode())) {
                 return Refusal.noAuth(Permission.DELETE, walk.path()).at(draft, walk.path());
             }
             if (draft.isOneOfTreeTooMany(walk.path())) {

@@ -1,5 +1,6 @@
 package io.grove.machine;
 
+import io.grove.access.Denial;
 import io.grove.command.Command;
 import io.grove.command.ErrorCode;
 import io.grove.command.Result;
@@ -44,6 +45,9 @@ final class Dispatch {
         if (command instanceof Command.RaiseFeatureLevel raise) {
             return RaiseFeatureLevelHandler.apply(draft, raise);
         }
+        if (command instanceof Command.ChangeAccess change) {
+            return ChangeAccessHandler.apply(draft, change);
+        }
         if (command instanceof Command.PublishConfig config) {
             return PublishConfigHandler.apply(draft, config);
         }
@@ -59,6 +63,10 @@ final class Dispatch {
 
     /** Applies an operation that is allowed in a multi. */
     static Result applyOperation(Draft draft, Command.Operation operation) {
+        Denial denial = GrantCheck.denial(draft.access(), operation);
+        if (denial != null) {
+            return Refusal.of(denial).at(draft, operation.target());
+        }
         if (operation instanceof Command.Create create) {
             return CreateHandler.apply(draft, create);
         }

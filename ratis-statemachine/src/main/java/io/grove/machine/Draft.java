@@ -1,5 +1,8 @@
 package io.grove.machine;
 
+import io.grove.access.Access;
+import io.grove.access.AccessTable;
+import io.grove.command.FeatureLevel;
 import io.grove.command.Change;
 import io.grove.command.Explanation;
 import io.grove.command.Result;
@@ -41,13 +44,13 @@ final class Draft {
     private final MachineState before;
     private final long zxid;
     private final long timeMs;
-    private final Caller caller;
+    private final Access access;
     private ZnodeTree tree;
     private SessionTable sessions;
     private QuotaTable quotas;
+    private AccessTable policy;
     private int bytesRead;
-    private int levelsOfParents;
-    private int levelsOfTrees;
+    private final Levels levels = new Levels();
     private long contentDigest;
     private int featureLevel;
     private Footprint footprint;
@@ -55,11 +58,18 @@ final class Draft {
     private final List<Change> changes = new ArrayList<>(1);
     private Explanation explanation = Explanation.NONE;
 
+    /** The sums of the depths of what the command has created as parents, and deleted as trees. */
+    private static final class Levels {
+ private int ofParents;
+ private int ofTrees;
+ }
+
     Draft(MachineState before, long batchTimeMs, Caller caller) {
         this.before = before;
         this.zxid = before.zxid() + 1;
         this.timeMs = Math.max(before.timeMs(), batchTimeMs);
-        this.caller = caller;
+        this.access = before.accessOf(caller);
+ this.policy = before.access();
         this.tree = before.tree();
         this.sessions = before.sessions();
         this.quotas = before.quotas();
@@ -78,14 +88,27 @@ final class Draft {
         return timeMs;
     }
 
-    /** The caller of the command. */
-    Caller caller() {
-        return caller;
+    /** The rights of the caller, under the policy before the command. */
+    Access access() {
+        return access;
     }
 
-    /** Whether the caller has this permission on a znode. */
-    boolean may(Permission permission, Znode znode) {
-        return caller.may(permission, znode.acl());
+    /** Whether the list of a znode gives the caller this permission. The handler has asked for the grant before. */
+    boolean isListed(Permission permission, Znode znode) {
+        return access.isListed(permission, znode.acl());
+    }
+
+    ZnodeTree tree() {
+        return tree;
+    }
+
+    AccessTable policy() {
+        return policy;
+    }
+
+    /** Whether the feature level allows the policy and its schemes. */
+    boolean hasAccessLevel() {
+        return featureLevel >= FeatureLevel.ACCESS;
     }
 
     SessionTable sessions() {
@@ -104,14 +127,14 @@ final class Draft {
 
     /** Counts a missing parent before its creation; returns true if the command exceeds its limit. */
     boolean isOneParentTooMany(ZnodePath parent) {
-        levelsOfParents += parent.depth();
-        return levelsOfParents > LEVELS_OF_PARENTS_MAX;
+        levels.ofParents += parent.depth();
+ return levels.ofParents > LEVELS_OF_PARENTS_MAX;
     }
 
     /** Counts a znode before it is deleted with its tree; returns true if the command exceeds its limit. */
     boolean isOneOfTreeTooMany(ZnodePath path) {
-        levelsOfTrees += path.depth();
-        return levelsOfTrees > LEVELS_OF_TREES_MAX;
+        levels.ofTrees += path.depth();
+ return levels.ofTrees > LEVELS_OF_TREES_MAX;
     }
 
     /** The command is refused, and this is what it is about. */
@@ -237,6 +260,13 @@ final class Draft {
         contentDigest += StateDigest.quota(path, quotas.find(path));
     }
 
+    void setPolicy(AccessTable table) {
+        contentDigest += StateDigest.access(table) - StateDigest.access(policy);
+        footprint = footprint.plusLasting(HeapBytes.ofAccess(table) - HeapBytes.ofAccess(policy));
+        releasedBytes += HeapBytes.ofAccess(policy);
+        policy = table;
+    }
+
     void open(Session session) {
         sessions = sessions.with(session);
         footprint = footprint.plus(session, 1);
@@ -284,14 +314,15 @@ final class Draft {
         tree = before.tree();
         sessions = before.sessions();
         quotas = before.quotas();
-        contentDigest = before.contentDigest();
-        featureLevel = before.featureLevel();
+ policy = before.access();
+ contentDigest = before.contentDigest();
+ featureLevel = before.featureLevel();
         footprint = before.footprint();
         releasedBytes = 0;
         changes.clear();
     }
 
     MachineState finish() {
-        return new MachineState(tree, sessions, quotas, zxid, timeMs, contentDigest, featureLevel, footprint);
+        return new MachineState(tree, sessions, quotas, policy, zxid, timeMs, contentDigest, featureLevel, footprint);
     }
 }

@@ -1,5 +1,6 @@
 package io.grove.machine;
 
+import io.grove.access.AccessTable;
 import io.grove.session.RecordedWrite;
 import io.grove.session.Session;
 import io.grove.session.SessionTable;
@@ -14,7 +15,7 @@ import java.util.Map;
  * The memory that a state needs, in bytes. It is computed from the content with {@link HeapBytes}, so it is equal on
  * all members and after a restart. It is stored in no file, is not part of the digest, and no command depends on it.
  *
- * @param lasting znodes that stay until a client deletes them or their time to live is over, and quotas
+ * @param lasting znodes that stay until a client deletes them or their time to live is over, quotas, and the policy
  * @param passing ephemerals and containers, of which locks consist
  * @param parents the tables of children, one for each znode that has children
  * @param sessions open sessions
@@ -25,8 +26,8 @@ public record Footprint(long lasting, long passing, long parents, long sessions,
     public static final Footprint NONE = new Footprint(0, 0, 0, 0, 0);
 
     /** The footprint of a whole state. The time is proportional to its size. */
-    static Footprint of(ZnodeTree tree, SessionTable sessions, QuotaTable quotas) {
-        Footprint sum = of(sessions, quotas);
+    static Footprint of(ZnodeTree tree, SessionTable sessions, QuotaTable quotas, AccessTable access) {
+        Footprint sum = of(sessions, quotas, access);
         for (TreeWalk walk = tree.walk(); walk.advance(); ) {
             Znode znode = walk.znode();
             sum = sum.plus(znode.kind(), HeapBytes.ofZnode(walk.path(), znode))
@@ -36,9 +37,9 @@ public record Footprint(long lasting, long passing, long parents, long sessions,
     }
 
     /** The footprint of a state without its znodes. */
-    public static Footprint of(SessionTable sessions, QuotaTable quotas) {
+    public static Footprint of(SessionTable sessions, QuotaTable quotas, AccessTable access) {
         long quotaBytes = quotas.paths().stream().mapToLong(HeapBytes::ofQuota).sum();
-        Footprint sum = NONE.plusLasting(quotaBytes);
+        Footprint sum = NONE.plusLasting(quotaBytes + HeapBytes.ofAccess(access));
         for (Session session : sessions) {
             sum = sum.plus(session, 1);
         }

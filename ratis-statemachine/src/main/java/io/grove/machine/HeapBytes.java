@@ -1,5 +1,6 @@
 package io.grove.machine;
 
+import io.grove.access.AccessTable;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
 import io.grove.command.Result;
@@ -29,6 +30,9 @@ public final class HeapBytes {
 
     /** An entry in an index of paths: the ephemerals of a session, the znodes that expire, the quotas. */
     private static final int INDEXED = 160;
+
+    /** An entry of the policy, with its place in the index. */
+    private static final int POLICY_ENTRY = 240;
 
     private static final int LIST = 56;
     private static final int LIST_ENTRY = 56;
@@ -89,6 +93,10 @@ public final class HeapBytes {
         return INDEXED + ofText(path.value(), 0);
     }
 
+    static long ofAccess(AccessTable table) {
+        return table.entries() * POLICY_ENTRY + Character.BYTES * table.size();
+    }
+
     /** A session without its results. */
     static long ofSession(Command.OpenSession terms) {
         long bytes = SESSION + ofText(terms.clientName(), 0);
@@ -131,7 +139,7 @@ public final class HeapBytes {
         return result instanceof Result.SessionAttached ? 2 * RESULT : RESULT;
     }
 
-    /** The most that a command can add to the footprint of any state. */
+    /** The most that a command can add to the footprint of any state, without the policy: that has its own limit. */
     public static long growthMax(CommandEnvelope envelope) {
         return contentMax(envelope) + RECORDED + LIST + resultMax(envelope.command());
     }

@@ -27,7 +27,7 @@ public final class Invariants {
                 "APPLY_IS_DETERMINISTIC",
                 () -> "the digest kept by the commands is not that of the state");
         require(
-                state.footprint().equals(Footprint.of(state.tree(), state.sessions(), state.quotas())),
+                state.footprint().equals(Footprint.of(state.tree(), state.sessions(), state.quotas(), state.access())),
                 "APPLY_IS_DETERMINISTIC",
                 () -> "the footprint kept by the commands is not that of the state");
     }

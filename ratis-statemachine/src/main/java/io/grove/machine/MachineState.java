@@ -1,5 +1,8 @@
 package io.grove.machine;
 
+import io.grove.access.AccessTable;
+import io.grove.access.Access;
+import io.grove.tree.Caller;
 import io.grove.command.FeatureLevel;
 import io.grove.session.SessionTable;
 import io.grove.tree.QuotaTable;
@@ -12,16 +15,17 @@ import io.grove.tree.ZnodeTree;
  * @param tree the znodes
  * @param sessions the open sessions
  * @param quotas the limits of parts of the tree
+ * @param access the access policy
  * @param zxid zxid of the last applied command, 0 before the first
  * @param timeMs time of the last applied command, milliseconds since 1970 by the log's clock (TIME_MONOTONIC)
  * @param contentDigest digest of tree and sessions, kept up to date by each command; see {@link StateDigest}
  * @param featureLevel what the log may contain, see {@link FeatureLevel}
- * @param footprint the memory that tree, sessions and quotas need, kept up to date by each command
+ * @param footprint the memory that tree, sessions, quotas and policy need, kept up to date by each command
  */
 public record MachineState(
         ZnodeTree tree,
         SessionTable sessions,
-        QuotaTable quotas,
+        QuotaTable quotas, AccessTable access,
         long zxid,
         long timeMs,
         long contentDigest,
@@ -31,19 +35,7 @@ public record MachineState(
     public static final MachineState EMPTY =
             restored(ZnodeTree.initial(), SessionTable.empty(), QuotaTable.EMPTY, 0, 0);
 
-    /** Computes the footprint, in time proportional to the size. */
-    public MachineState(
-            ZnodeTree tree,
-            SessionTable sessions,
-            QuotaTable quotas,
-            long zxid,
-            long timeMs,
-            long contentDigest,
-            int featureLevel) {
-        this(tree, sessions, quotas, zxid, timeMs, contentDigest, featureLevel, Footprint.of(tree, sessions, quotas));
-    }
-
-    /**
+        /**
      * A state from its parts, as a snapshot contains them. Computes the digest, in time proportional to the size.
      *
      * @param tree the znodes
@@ -54,14 +46,19 @@ public record MachineState(
      */
     public static MachineState restored(
             ZnodeTree tree, SessionTable sessions, QuotaTable quotas, long zxid, long timeMs) {
-        return restored(tree, sessions, quotas, zxid, timeMs, FeatureLevel.FIRST);
+        return restored(tree, sessions, quotas, AccessTable.EMPTY, zxid, timeMs, FeatureLevel.FIRST);
     }
 
-    /** The same at another feature level. */
+    /** The same with a policy, at another feature level. */
     public static MachineState restored(
-            ZnodeTree tree, SessionTable sessions, QuotaTable quotas, long zxid, long timeMs, int featureLevel) {
-        long contentDigest = StateDigest.contentOf(tree, sessions, quotas);
-        return new MachineState(tree, sessions, quotas, zxid, timeMs, contentDigest, featureLevel);
+            ZnodeTree tree, SessionTable sessions, QuotaTable quotas, AccessTable access, long zxid, long timeMs, int featureLevel) {
+        long contentDigest = StateDigest.contentOf(tree, sessions, quotas, access);
+        return new MachineState(tree, sessions, quotas, access, zxid, timeMs, contentDigest, featureLevel, Footprint.of(tree, sessions, quotas, access));
+    }
+
+    /** The rights of a caller under the policy of this state. */
+    public Access accessOf(Caller caller) {
+        return Access.of(access, caller);
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.grove.machine;
 
+import io.grove.access.Denial;
+import io.grove.access.Duty;
 import io.grove.command.Command;
 import io.grove.command.ErrorCode;
 import io.grove.command.Result;
@@ -14,8 +16,9 @@ final class RaiseFeatureLevelHandler {
     private RaiseFeatureLevelHandler() {}
 
     static Result apply(Draft draft, Command.RaiseFeatureLevel raise) {
-        if (!draft.may(Permission.ADMIN, draft.existing(SystemPaths.ZOOKEEPER))) {
-            return Result.Failure.of(ErrorCode.NO_AUTH, "");
+        Denial denial = draft.access().lacking(Duty.MEMBERS, draft.tree());
+ if (denial != null) {
+ return Refusal.of(denial).at(draft, "");
         }
         draft.raiseFeatureLevel(raise.level());
         return new Result.Done();

@@ -34,14 +34,14 @@ final class ReadHandler {
         if (znode == null) {
             return answer(draft, read.path(), 0, new Result.StatRead(null));
         }
-        return draft.may(Permission.READ, znode)
+        return draft.isListed(Permission.READ, znode)
                 ? answer(draft, read.path(), 0, new Result.StatRead(znode.stat()))
                 : unreadable(draft, read.path(), false);
     }
 
     static Result apply(Draft draft, Command.ReadData read) {
         Znode znode = draft.find(read.path());
-        if (znode == null || !draft.may(Permission.READ, znode)) {
+        if (znode == null || !draft.isListed(Permission.READ, znode)) {
             return unreadable(draft, read.path(), znode == null);
         }
         return answer(draft, read.path(), znode.dataLength(), new Result.DataRead(znode.data(), znode.stat()));
@@ -49,7 +49,7 @@ final class ReadHandler {
 
     static Result apply(Draft draft, Command.ReadChildren read) {
         Znode znode = draft.find(read.path());
-        if (znode == null || !draft.may(Permission.READ, znode)) {
+        if (znode == null || !draft.isListed(Permission.READ, znode)) {
             return unreadable(draft, read.path(), znode == null);
         }
         List<String> names = new ArrayList<>();

@@ -1,5 +1,7 @@
 package io.grove.machine;
 
+import io.grove.access.Denial;
+import io.grove.command.FeatureLevel;
 import io.grove.command.ErrorCode;
 import io.grove.command.Expected;
 import io.grove.command.Explanation;
@@ -50,14 +52,17 @@ record Refusal(ErrorCode code, Explanation explanation) {
 
     /** A permission that the list of this znode does not give. */
     static Refusal noAuth(Permission permission, ZnodePath listed) {
-        return new Refusal(
-                ErrorCode.NO_AUTH,
-                Explanation.of("the access control list of " + listed + " does not allow " + permission)
-                        .with("permission", permission)
-                        .with("acl_path", listed));
+        return of(Denial.byList(permission, listed));
     }
 
-    static Refusal invalidAcl(Acl acl, Caller caller) {
+    static Refusal of(Denial denial) {
+        return new Refusal(
+                ErrorCode.NO_AUTH,
+                Explanation.of(denial.text()).with("permission", denial.permission()).with(denial.pathFact(), denial.path()));
+    }
+
+    static Refusal invalidAcl(Acl acl, Draft draft) {
+ Caller caller = draft.access().caller();
         int size = acl.entries().size();
         if (size == 0 || size > AclSchemes.ENTRIES_MAX) {
             return of(
@@ -65,7 +70,11 @@ record Refusal(ErrorCode code, Explanation explanation) {
                     "the access control list has " + size + " entries, allowed are 1 to " + AclSchemes.ENTRIES_MAX);
         }
         for (AclEntry entry : acl.entries()) {
-            if (AclSchemes.stored(new Acl(List.of(entry)), caller) == null) {
+            Acl single = new Acl(List.of(entry));
+            if (AclSchemes.stored(single, caller, draft.hasAccessLevel()) == null) {
+                if (AclSchemes.stored(single, caller, true) != null) {
+                    return of(ErrorCode.INVALID_ACL, FeatureLevel.notReached("the scheme " + entry.identity().scheme(), FeatureLevel.ACCESS));
+                }
                 return of(
                         ErrorCode.INVALID_ACL,
                         "the access control list has the entry '"

@@ -61,7 +61,7 @@ public final class Restoration {
         return new MachineState(
                 state.tree(),
                 state.sessions(),
-                state.quotas(),
+                state.quotas(), state.access(),
                 zxid,
                 state.timeMs(),
                 state.contentDigest(),

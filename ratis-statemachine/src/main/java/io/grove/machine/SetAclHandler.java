@@ -1,5 +1,7 @@
 package io.grove.machine;
 
+import io.grove.access.Denial;
+import io.grove.tree.SystemPaths;
 import io.grove.command.Command;
 import io.grove.command.Result;
 import io.grove.tree.Acl;
@@ -9,23 +11,27 @@ import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
 
 /**
- * Sets an access control list. Only {@code aversion} changes, and no watch fires. The checks are, in this order: list,
- * znode, ADMIN on it, version.
+ * Sets an access control list. Only {@code aversion} changes, and no watch fires. The checks are, in this order: grant,
+ * list, znode, ADMIN on it, version.
  */
 final class SetAclHandler {
     private SetAclHandler() {}
 
     static Result apply(Draft draft, Command.SetAcl setAcl) {
         ZnodePath path = setAcl.path();
-        Acl acl = AclSchemes.stored(setAcl.acl(), draft.caller());
+        Denial denial = GrantCheck.denial(draft.access(), setAcl);
+        if (denial != null) {
+            return Refusal.of(denial).at(draft, path);
+        }
+        Acl acl = AclSchemes.stored(setAcl.acl(), draft.access().caller(), draft.hasAccessLevel());
         if (acl == null) {
-            return Refusal.invalidAcl(setAcl.acl(), draft.caller()).at(draft, path);
+            return Refusal.invalidAcl(setAcl.acl(), draft).at(draft, path);
         }
         Znode znode = draft.find(path);
         if (znode == null) {
             return Refusal.noNode(path).at(draft, path);
         }
-        if (!draft.may(Permission.ADMIN, znode)) {
+        if (!draft.isListed(Permission.ADMIN, znode)) {
             return Refusal.noAuth(Permission.ADMIN, path).at(draft, path);
         }
         long expected = setAcl.expectedAversion().orElse(znode.aversion());
@@ -33,6 +39,9 @@ final class SetAclHandler {
             return Refusal.badVersion("aversion", path, znode.aversion(), expected)
                     .at(draft, path);
         }
-        return new Result.AclSet(draft.setAcl(path, acl).stat());
+        boolean isGuarded = path.equals(SystemPaths.ZOOKEEPER) && draft.policy().entries() > 0;
+        Result result = new Result.AclSet(draft.setAcl(path, acl).stat());
+        Refusal unsafe = isGuarded ? Safeguards.refusal(draft) : null;
+        return unsafe == null ? result : unsafe.at(draft, path);
     }
 }

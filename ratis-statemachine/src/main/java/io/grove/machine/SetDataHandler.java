@@ -19,7 +19,7 @@ final class SetDataHandler {
         if (znode == null) {
             return Refusal.noNode(path).at(draft, path);
         }
-        if (!draft.may(Permission.WRITE, znode)) {
+        if (!draft.isListed(Permission.WRITE, znode)) {
             return Refusal.noAuth(Permission.WRITE, path).at(draft, path);
         }
         Refusal exceeded = QuotaCheck.refusalOfData(draft, path, znode, setData.data());

@@ -1,5 +1,6 @@
 package io.grove.machine;
 
+import io.grove.access.Denial;
 import io.grove.command.Command;
 import io.grove.command.Result;
 import io.grove.tree.Permission;
@@ -10,8 +11,9 @@ final class SetQuotaHandler {
     private SetQuotaHandler() {}
 
     static Result apply(Draft draft, Command.SetQuota setQuota) {
-        if (!draft.may(Permission.ADMIN, draft.existing(SystemPaths.QUOTA))) {
-            return Refusal.noAuth(Permission.ADMIN, SystemPaths.QUOTA).at(draft, setQuota.path());
+        Denial denial = draft.access().quotaDenial(setQuota.path(), draft.tree());
+ if (denial != null) {
+ return Refusal.of(denial).at(draft, setQuota.path());
         }
         draft.setQuota(setQuota.path(), setQuota.quota());
         return new Result.Accepted();

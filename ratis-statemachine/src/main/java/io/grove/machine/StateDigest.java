@@ -1,5 +1,6 @@
 package io.grove.machine;
 
+import io.grove.access.AccessTable;
 import io.grove.command.FeatureLevel;
 import io.grove.machine.Fingerprint.Text;
 import io.grove.session.RecordedWrite;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * The digest of a state: it shows that members which applied the same log have the same state (APPLY_IS_DETERMINISTIC).
  *
  * <p>The content digest is the sum, modulo 2^64, of one term for each fact: the metadata of each znode, the data of
- * each znode, each session, each recorded write of a session, each quota. A term is a {@link Fingerprint} of the fact
+ * each znode, each session, each recorded write of a session, each quota, the policy. A term is a {@link Fingerprint} of the fact
  * together with its key (path, session id, write number). Because terms can be subtracted, a command updates the digest
  * by the terms of what it changed, whatever the size of the state. (An additive hash of a set: Bellare, Micciancio, "A
  * New Paradigm for Collision-Free Hashing", 1997; ZooKeeper's tree digest is of the same kind.) The final digest also
@@ -46,6 +47,7 @@ public final class StateDigest {
     private static final long TAG_SESSION = 4;
     private static final long TAG_WRITE = 5;
     private static final long TAG_QUOTA = 6;
+    private static final long TAG_ACCESS = 7;
 
     private static final Text[] KINDS =
             Arrays.stream(NodeKind.values()).map(kind -> Text.of(kind.name())).toArray(Text[]::new);
@@ -57,7 +59,7 @@ public final class StateDigest {
     /** Computes the digest from the whole state, in time proportional to its size. */
     public static long recompute(MachineState state) {
         return of(
-                contentOf(state.tree(), state.sessions(), state.quotas()),
+                contentOf(state.tree(), state.sessions(), state.quotas(), state.access()),
                 state.zxid(),
                 state.timeMs(),
                 state.featureLevel());
@@ -82,15 +84,15 @@ public final class StateDigest {
         }
     }
 
-    static long contentOf(ZnodeTree tree, SessionTable sessions, QuotaTable quotas) {
+    static long contentOf(ZnodeTree tree, SessionTable sessions, QuotaTable quotas, AccessTable access) {
         OfZnodes znodes = new OfZnodes();
         tree.forEach(znodes);
-        return contentOf(znodes, sessions, quotas);
+        return contentOf(znodes, sessions, quotas, access);
     }
 
     /** The content digest of a state whose znodes were all visited, each once. */
-    public static long contentOf(OfZnodes znodes, SessionTable sessions, QuotaTable quotas) {
-        long sum = znodes.sum;
+    public static long contentOf(OfZnodes znodes, SessionTable sessions, QuotaTable quotas, AccessTable access) {
+ long sum = znodes.sum + access(access);
         for (Session session : sessions) {
             sum += session(session) + writes(session);
         }
@@ -156,6 +158,27 @@ public final class StateDigest {
                 .add(quota.hardCount().orElse(-1))
                 .add(quota.hardBytes().orElse(-1))
                 .value();
+    }
+
+    /** The term of the policy; 0 if it was never changed, as on members of earlier versions. */
+    static long access(AccessTable table) {
+        if (table.version() == 0) {
+            return 0;
+        }
+        Fingerprint fingerprint = new Fingerprint(TAG_ACCESS).add(table.version());
+        fingerprint.add(table.users().size());
+        table.users().forEach((name, secrets) -> {
+            fingerprint.add(name).add(secrets.size());
+            secrets.forEach(secret -> fingerprint.add(secret.hash()).add(secret.createdMs()));
+        });
+        fingerprint.add(table.roles().size());
+        table.roles().forEach((name, role) -> {
+            fingerprint.add(name).add(role.duties()).add(role.grants().size()).add(role.members().size());
+            role.grants().forEach((path, mask) -> fingerprint.add(path.value()).add(mask));
+            role.members().forEach((member, unused) -> fingerprint.add(member.scheme()).add(member.id()));
+        });
+        table.paths().forEach((path, mode) -> fingerprint.add(path.value()).add(mode.name()));
+        return fingerprint.value();
     }
 
     private static long data(Text path, byte @Nullable [] data) {

@@ -1,5 +1,6 @@
 package io.grove.snapshot;
 
+import io.grove.access.AccessTable;
 import io.grove.codec.FormatException;
 import io.grove.codec.NewerVersionException;
 import io.grove.codec.SnapshotItem;
@@ -84,9 +85,10 @@ public final class SnapshotReader {
             throw new NewerVersionException(FeatureLevel.tooHigh(header.featureLevel(), knownFeatureLevel));
         }
         item = next();
-        readQuotas();
-        readSessions();
-        footprint = Footprint.of(sessions, quotas);
+        AccessTable access = readAccess(header);
+ readQuotas();
+ readSessions();
+ footprint = Footprint.of(sessions, quotas, access);
         ContentCheck contents = new ContentCheck(header.zxid(), header.timeMs());
         TreeLoader loader = new TreeLoader((path, znode) -> {
             znodeTerms.visit(path, znode);
@@ -105,12 +107,11 @@ public final class SnapshotReader {
             throw new FormatException("something stands behind the end of the snapshot");
         }
         ZnodeTree tree = finished(loader);
-        long contentDigest = StateDigest.contentOf(znodeTerms, sessions, quotas);
+        long contentDigest = StateDigest.contentOf(znodeTerms, sessions, quotas, access);
         MachineState state = new MachineState(
                 tree,
                 sessions,
-                quotas,
-                header.zxid(),
+                quotas, access, header.zxid(),
                 header.timeMs(),
                 contentDigest,
                 header.featureLevel(),
@@ -121,6 +122,17 @@ public final class SnapshotReader {
         }
         checkInvariants(contents);
         return state;
+    }
+
+    private AccessTable readAccess(SnapshotItem.Header header) throws IOException {
+        if (!(item instanceof SnapshotItem.OfAccess access)) {
+            return AccessTable.EMPTY;
+        }
+        if (header.featureLevel() < FeatureLevel.ACCESS || access.table().version() > header.zxid()) {
+            throw new FormatException("the policy does not fit the feature level or the zxid of the snapshot");
+        }
+        item = next();
+        return access.table();
     }
 
     private void readQuotas() throws IOException {

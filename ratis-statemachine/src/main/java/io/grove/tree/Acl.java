@@ -36,11 +36,6 @@ public record Acl(List<AclEntry> entries) {
     }
 
     private static AclEntry masked(AclEntry entry) {
-        Identity identity = entry.identity();
-        int colon = identity.id().indexOf(':');
-        return identity.scheme().equals(Identity.DIGEST) && colon >= 0
-                ? new AclEntry(
-                        new Identity(Identity.DIGEST, identity.id().substring(0, colon + 1) + "x"), entry.permissions())
-                : entry;
+        return new AclEntry(entry.identity().masked(), entry.permissions());
     }
 }

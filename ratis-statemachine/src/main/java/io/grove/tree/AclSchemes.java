@@ -10,16 +10,19 @@ public final class AclSchemes {
     /** Largest number of entries of a list. */
     public static final int ENTRIES_MAX = 100;
 
+    private static final List<String> NEVER_LISTED = List.of(Identity.SUPER, Identity.SECRET, Identity.GROUP);
+
     private AclSchemes() {}
 
     /**
      * The list that is stored when a caller sets this one: {@code auth} is replaced by the caller's proven identities,
      * and duplicates are left out.
      *
+     * @param hasUsers whether the feature level allows the schemes {@code user}, {@code sasl} and {@code jwt}
      * @return null if the list is not valid: empty, too long, an unknown scheme, a malformed id, or {@code auth} from a
      *     caller without a proven identity
      */
-    public static @Nullable Acl stored(Acl acl, Caller caller) {
+    public static @Nullable Acl stored(Acl acl, Caller caller, boolean hasUsers) {
         if (acl.isOpen()) {
             return Acl.OPEN;
         }
@@ -28,21 +31,21 @@ public final class AclSchemes {
         }
         Set<AclEntry> stored = new LinkedHashSet<>();
         for (AclEntry entry : acl.entries()) {
-            if (!addStored(stored, entry, caller)) {
+            if (!addStored(stored, entry, caller, hasUsers)) {
                 return null;
             }
         }
         return new Acl(List.copyOf(stored)).canonical();
     }
 
-    private static boolean addStored(Set<AclEntry> stored, AclEntry entry, Caller caller) {
+    private static boolean addStored(Set<AclEntry> stored, AclEntry entry, Caller caller, boolean hasUsers) {
         if (!entry.identity().scheme().equals(Identity.AUTH)) {
             stored.add(entry);
-            return isValid(entry.identity());
+            return isValid(entry.identity(), hasUsers);
         }
         boolean isAnyProven = false;
         for (Identity identity : caller.identities()) {
-            if (identity.isProven() && !identity.scheme().equals(Identity.SUPER)) {
+            if (identity.isProven() && !NEVER_LISTED.contains(identity.scheme())) {
                 stored.add(new AclEntry(identity, entry.permissions()));
                 isAnyProven = true;
             }
@@ -50,13 +53,17 @@ public final class AclSchemes {
         return isAnyProven;
     }
 
-    private static boolean isValid(Identity identity) {
+    /** Whether a stored list may name an identity; {@code hasUsers} is as for {@link #stored}. */
+    public static boolean isValid(Identity identity, boolean hasUsers) {
         String id = identity.id();
         return switch (identity.scheme()) {
             case Identity.WORLD -> identity.equals(Identity.ANYONE);
             case Identity.DIGEST -> isUserAndDigest(id, id.indexOf(':'));
             case Identity.IP -> IpRange.isValid(id);
             case Identity.X509 -> X509Name.isValid(id);
+            case Identity.USER -> hasUsers && Identity.isName(id);
+            case Identity.SASL -> hasUsers && !id.isEmpty();
+            case Identity.JWT -> hasUsers && Identity.isOfIssuer(id);
             default -> identity.scheme().startsWith(Identity.EXTENSION_PREFIX) && !id.isEmpty();
         };
     }

@@ -49,7 +49,7 @@ public record Caller(List<Identity> identities) {
         return false;
     }
 
-    /** Whether a list gives this permission to the caller. */
+    /** Whether a list gives this permission to the caller. Only {@code Access} calls it. */
     public boolean may(Permission permission, Acl acl) {
         for (AclEntry entry : acl.entries()) {
             if (entry.allows(permission) && is(entry.identity())) {
@@ -59,7 +59,8 @@ public record Caller(List<Identity> identities) {
         return isSuper();
     }
 
-    private boolean is(Identity listed) {
+    /** Whether an identity of a list or a role includes this caller. */
+    public boolean is(Identity listed) {
         if (listed.equals(Identity.ANYONE)) {
             return true;
         }

@@ -4,10 +4,10 @@ package io.grove.tree;
  * An identity within one scheme.
  *
  * @param scheme how the identity is proven: {@code world}, {@code auth}, {@code digest}, {@code ip}, {@code x509},
- *     {@code super}, or a scheme of a plug-in, which begins with {@code x-}
+ *     another constant of this class, or a scheme of a plug-in, which begins with {@code x-}
  * @param id the id, in the form of the scheme
  */
-public record Identity(String scheme, String id) {
+public record Identity(String scheme, String id) implements Comparable<Identity> {
     /** The scheme of {@link #ANYONE}. */
     public static final String WORLD = "world";
 
@@ -23,6 +23,23 @@ public record Identity(String scheme, String id) {
     /** Subjects of client certificates. */
     public static final String X509 = "x509";
 
+    /** Users of the policy, who show a generated secret. */
+    public static final String USER = "user";
+
+    /** Which secret a user has shown, as {@code USER/ID}. This scheme is never in a list or a role. */
+    public static final String SECRET = "secret";
+
+    /** Names that were proven by SASL. */
+    public static final String SASL = "sasl";
+
+    /** Subjects of tokens, as {@code ISSUER/SUBJECT}. */
+    public static final String JWT = "jwt";
+
+    /** Groups in tokens, as {@code ISSUER/GROUP}. This scheme is never in a list. */
+    public static final String GROUP = "group";
+
+    private static final int NAME_CHARS_MAX = 63;
+
     /** Superusers, who pass every check. This scheme is never in a list. */
     public static final String SUPER = "super";
 
@@ -35,6 +52,36 @@ public record Identity(String scheme, String id) {
     /** Whether the caller had to prove this identity. */
     public boolean isProven() {
         return !scheme.equals(WORLD) && !scheme.equals(IP) && !scheme.equals(AUTH);
+    }
+
+    /** This identity as shown to callers without ADMIN: the digest of a password is left out. */
+    public Identity masked() {
+        int colon = id.indexOf(':');
+        return scheme.equals(DIGEST) && colon >= 0 ? new Identity(DIGEST, id.substring(0, colon + 1) + "x") : this;
+    }
+
+    /** Whether a text can name a user, a role or an issuer. */
+    public static boolean isName(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            boolean isLetter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+            if (!isLetter && !(c >= '0' && c <= '9') && c != '.' && c != '-' && c != '_') {
+                return false;
+            }
+        }
+        return !text.isEmpty() && text.length() <= NAME_CHARS_MAX;
+    }
+
+    /** Whether an id has the form of {@link #JWT} and {@link #GROUP}. */
+    public static boolean isOfIssuer(String id) {
+        int slash = id.indexOf('/');
+        return slash > 0 && slash < id.length() - 1 && isName(id.substring(0, slash));
+    }
+
+    @Override
+    public int compareTo(Identity other) {
+        int order = scheme.compareTo(other.scheme);
+        return order != 0 ? order : id.compareTo(other.id);
     }
 
     @Override

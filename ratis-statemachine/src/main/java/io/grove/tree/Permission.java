@@ -31,4 +31,15 @@ public enum Permission {
     public boolean isIn(int mask) {
         return (mask & bit) != 0;
     }
+
+    /** A mask as letters, such as {@code rwc}. */
+    public static String letters(int mask) {
+        StringBuilder letters = new StringBuilder();
+        for (Permission permission : values()) {
+            if (permission.isIn(mask)) {
+                letters.append(Character.toLowerCase(permission.name().charAt(0)));
+            }
+        }
+        return letters.toString();
+    }
 }

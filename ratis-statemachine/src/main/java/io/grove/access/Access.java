@@ -1,0 +1,300 @@
+package io.grove.access;
+
+import io.grove.access.AccessIndex.Node;
+import io.grove.access.AccessIndex.Numbers;
+import io.grove.tree.Acl;
+import io.grove.tree.Caller;
+import io.grove.tree.Identity;
+import io.grove.tree.Permission;
+import io.grove.tree.SystemPaths;
+import io.grove.tree.Znode;
+import io.grove.tree.ZnodePath;
+import io.grove.tree.ZnodeTree;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers every question about the rights of one caller under one policy. Immutable.
+ *
+ * <p>At and below a closed path, a request needs a grant of one of the caller's roles, and also what the access control
+ * lists demand (ROLES_ONLY_RESTRICT). Callers ask for the grant before they look at the tree, so that no error tells
+ * which znodes exist (CLOSED_IS_CLOSED). The superuser passes both checks. A caller whose secret was removed passes
+ * neither (REVOKED_AT_ITS_ZXID).
+ */
+public final class Access {
+    private final AccessTable table;
+    private final Caller caller;
+    private final boolean isSuper;
+    private final boolean isRevoked;
+    private final boolean closesReported;
+
+    /** The roles of each of the caller's identities that has some. */
+    private final List<Numbers> roles;
+
+    private Access(AccessTable table, Caller caller, boolean closesReported) {
+        this.table = table;
+        this.caller = caller;
+        this.closesReported = closesReported;
+        AccessIndex index = table.index();
+        boolean lacksSecret = false;
+        for (Identity identity : caller.identities()) {
+            lacksSecret |= identity.scheme().equals(Identity.SECRET) && !index.hasSecret(identity);
+        }
+        isRevoked = lacksSecret;
+        isSuper = !isRevoked && caller.isSuper();
+        roles = isRevoked || table.roles().isEmpty() ? List.of() : rolesOf(index, caller);
+    }
+
+    /** The rights of a caller. */
+    public static Access of(AccessTable table, Caller caller) {
+        return new Access(table, caller, false);
+    }
+
+    private static List<Numbers> rolesOf(AccessIndex index, Caller caller) {
+        List<Numbers> found = new ArrayList<>(2);
+        addRoles(found, index.rolesOf(Identity.ANYONE));
+        for (Identity identity : caller.identities()) {
+            addRoles(found, identity.scheme().equals(Identity.IP) ? null : index.rolesOf(identity));
+        }
+        for (Identity network : index.networks()) {
+            addRoles(found, caller.is(network) ? index.rolesOf(network) : null);
+        }
+        return found;
+    }
+
+    private static void addRoles(List<Numbers> found, @Nullable Numbers more) {
+        if (more != null) {
+            found.add(more);
+        }
+    }
+
+    /** The rights of this caller under a policy; this object if that is its own. */
+    @SuppressWarnings("ReferenceEquality")
+    public Access under(AccessTable other) {
+        return other == table ? this : of(other, caller);
+    }
+
+    /** The rights that the caller would have if the paths in the mode REPORT were closed. */
+    public Access ifReportedWereClosed() {
+        return new Access(table, caller, true);
+    }
+
+    /** The caller. */
+    public Caller caller() {
+        return caller;
+    }
+
+    /** Whether the caller has shown a secret that the policy no longer has. */
+    public boolean isRevoked() {
+        return isRevoked;
+    }
+
+    /** Whether the policy can refuse this caller anything. If not, there is no need to ask for grants. */
+    public boolean canRefuse() {
+        return isRevoked || (!isSuper && (table.hasClosedPaths() || closesReported));
+    }
+
+    /** The names of the caller's roles. */
+    public SortedSet<String> roleNames() {
+        SortedSet<String> names = new TreeSet<>();
+        for (Numbers some : roles) {
+            for (int i = 0; i < some.size(); i++) {
+                names.add(table.index().name(some.number(i)));
+            }
+        }
+        return names;
+    }
+
+    /** Whether a list gives a permission. That alone allows nothing: the path has to be granted, too. */
+    public boolean isListed(Permission permission, Acl acl) {
+        return !isRevoked && caller.may(permission, acl);
+    }
+
+    /** Whether the caller has a permission for the znode at a path, which has this list. */
+    public boolean may(Permission permission, ZnodePath path, Acl acl) {
+        return isListed(permission, acl) && isGranted(permission, path);
+    }
+
+    /** Whether the policy allows a permission at a path: the path is open, or a role has a grant. */
+    public boolean isGranted(Permission permission, ZnodePath path) {
+        return !isRevoked && closing(permission, path) == null;
+    }
+
+    /** Why the policy refuses a permission at a path; null if it does not. */
+    public @Nullable Denial ungranted(Permission permission, ZnodePath path) {
+        if (isRevoked) {
+            return new Denial("the secret of the caller was removed", permission, false, path);
+        }
+        Node closed = closing(permission, path);
+        return closed == null
+                ? null
+                : new Denial(
+                        closed.path() + " is closed, and no role of the caller grants " + permission + " at " + path,
+                        permission,
+                        false,
+                        closed.path());
+    }
+
+    /**
+     * Why the policy refuses to tell whether a znode exists, and its metadata; null if it does not. Libraries ask that
+     * of all ancestors of their znodes, so any grant at or below the path is enough.
+     */
+    public @Nullable Denial unprobed(ZnodePath path) {
+        if (isGranted(Permission.READ, path)) {
+            return null;
+        }
+        Node node = find(path);
+        boolean leadsToGrant = node != null
+                && (firstRole(node.grantsBelow(), 1) >= 0 || firstRole(node.grants(), Permission.ALL) >= 0);
+        return leadsToGrant ? null : ungranted(Permission.READ, path);
+    }
+
+    /** Why the policy refuses a permission at a path or somewhere below it; null if it does not. */
+    public @Nullable Denial ungrantedInTree(Permission permission, ZnodePath top) {
+        Denial own = ungranted(permission, top);
+        if (own != null || isSuper || grantingRole(permission, top) != null) {
+            return own;
+        }
+        // The denial does not name that path: the caller may have no right to list its ancestors.
+        return hasClosedBelow(top, permission.bit())
+                ? new Denial(
+                        "a path below " + top + " is closed, and no role of the caller grants " + permission + " there",
+                        permission,
+                        false,
+                        top)
+                : null;
+    }
+
+    /** Whether the caller has ADMIN on {@code /zookeeper}, and so may change the policy and has all duties. */
+    public boolean isAdministrator(ZnodeTree tree) {
+        return may(Permission.ADMIN, SystemPaths.ZOOKEEPER, tree);
+    }
+
+    /** Whether the caller has a duty. */
+    public boolean has(Duty duty, ZnodeTree tree) {
+        return roleWith(duty) != null || isAdministrator(tree);
+    }
+
+    /** Why the caller lacks a duty; null if the caller has it. */
+    public @Nullable Denial lacking(Duty duty, ZnodeTree tree) {
+        return has(duty, tree)
+                ? null
+                : new Denial(
+                        "this needs ADMIN on " + SystemPaths.ZOOKEEPER + ", or a role with the duty " + duty,
+                        Permission.ADMIN,
+                        true,
+                        SystemPaths.ZOOKEEPER);
+    }
+
+    /** Why the caller may not set the quota of a path; null if the caller may. A quota can stop a whole subtree. */
+    public @Nullable Denial quotaDenial(ZnodePath path, ZnodeTree tree) {
+        boolean isNearClosed = closedAbove(path) != null || hasClosedBelow(path, 0);
+        if (isNearClosed || roleWith(Duty.QUOTAS) != null) {
+            return lacking(Duty.QUOTAS, tree);
+        }
+        Denial denial = ungranted(Permission.ADMIN, SystemPaths.QUOTA);
+        return denial != null || may(Permission.ADMIN, SystemPaths.QUOTA, tree)
+                ? denial
+                : Denial.byList(Permission.ADMIN, SystemPaths.QUOTA);
+    }
+
+    /** Whether the znode at a path exists, and the caller has a permission for it. */
+    public boolean may(Permission permission, ZnodePath path, ZnodeTree tree) {
+        Znode znode = tree.find(path);
+        return znode != null && may(permission, path, znode.acl());
+    }
+
+    /** The first role of the caller with this duty; null if there is none. */
+    public @Nullable String roleWith(Duty duty) {
+        for (Numbers some : roles) {
+            for (int i = 0; i < some.size(); i++) {
+                if (duty.isIn(table.index().role(some.number(i)).duties())) {
+                    return table.index().name(some.number(i));
+                }
+            }
+        }
+        return null;
+    }
+
+    /** The role of the caller with the highest grant that gives a permission at a path; null if there is none. */
+    @Nullable String grantingRole(Permission permission, ZnodePath path) {
+        for (Node node = table.index().root(); node != null; node = node.towards(path.value())) {
+            int role = firstRole(node.grants(), permission.bit());
+            if (role >= 0) {
+                return table.index().name(role);
+            }
+        }
+        return null;
+    }
+
+    /** The highest closed path at or above a path; null if there is none. */
+    @Nullable ZnodePath closedAbove(ZnodePath path) {
+        for (Node node = table.index().root(); node != null; node = node.towards(path.value())) {
+            if (isClosed(node)) {
+                return node.path();
+            }
+        }
+        return null;
+    }
+
+    /** The highest closed path at or above a path, unless the permission is granted there. */
+    private @Nullable Node closing(Permission permission, ZnodePath path) {
+        if (!canRefuse()) {
+ return null;
+ }
+ Node closed = null;
+        for (Node node = table.index().root(); node != null; node = node.towards(path.value())) {
+            if (firstRole(node.grants(), permission.bit()) >= 0) {
+                return null;
+            }
+            closed = closed == null && isClosed(node) ? node : closed;
+        }
+        // ZooKeeper's clients and Grove's find the members there.
+        return closed != null && permission == Permission.READ && path.equals(SystemPaths.CONFIG) ? null : closed;
+    }
+
+    /** Whether a closed path is below a path, and the caller has no grant with one of these bits on the way to it. */
+    private boolean hasClosedBelow(ZnodePath top, int bits) {
+        Node start = find(top);
+        Deque<Node> open = new ArrayDeque<>(start == null ? List.of() : List.of(start));
+        while (!open.isEmpty()) {
+            for (Node child : open.removeLast().children()) {
+                boolean isUngranted = firstRole(child.grants(), bits) < 0;
+                if (isUngranted && isClosed(child)) {
+                    return true;
+                }
+                if (isUngranted && child.hasModeBelow()) {
+                    open.add(child);
+                }
+            }
+        }
+        return false;
+    }
+
+    private @Nullable Node find(ZnodePath path) {
+        Node node = table.index().root();
+        while (node != null && !node.isAt(path.value())) {
+            node = node.towards(path.value());
+        }
+        return node;
+    }
+
+    private boolean isClosed(Node node) {
+        return node.mode() == PathMode.CLOSED || (closesReported && node.mode() == PathMode.REPORT);
+    }
+
+    private int firstRole(@Nullable Numbers grants, int bits) {
+        for (int i = 0; grants != null && i < roles.size(); i++) {
+            int role = grants.firstOf(roles.get(i), bits);
+            if (role >= 0) {
+                return role;
+            }
+        }
+        return -1;
+    }
+}

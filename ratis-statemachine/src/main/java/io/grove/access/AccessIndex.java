@@ -1,0 +1,236 @@
+package io.grove.access;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.grove.collection.PersistentSortedMap;
+import io.grove.tree.Identity;
+import io.grove.tree.ZnodePath;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A policy in the form in which requests are checked. Roles have numbers, in the order of their names. It is derived
+ * from the policy alone, and never changed after its construction.
+ */
+final class AccessIndex {
+    private final List<String> names = new ArrayList<>();
+    private final List<Role> roles = new ArrayList<>();
+    private final Map<Identity, Numbers> rolesByMember = new LinkedHashMap<>();
+    private final List<Identity> networks = new ArrayList<>();
+    private final Map<String, Secret> secretsById = new LinkedHashMap<>();
+    private final Node root = new Node(ZnodePath.ROOT.value(), 1);
+    private boolean hasClosedPaths;
+    private boolean hasReportedPaths;
+    private long entries;
+    private long textBytes;
+
+    /** Numbers of roles, in ascending order, each with a mask. */
+    static final class Numbers {
+        private int[] numbers = new int[1];
+        private byte[] masks = new byte[1];
+        private int size;
+
+        private void add(int number, int mask) {
+            if (size == numbers.length) {
+                numbers = Arrays.copyOf(numbers, 2 * size);
+                masks = Arrays.copyOf(masks, 2 * size);
+            }
+            numbers[size] = number;
+            masks[size++] = (byte) mask;
+        }
+
+        int size() {
+            return size;
+        }
+
+        int number(int place) {
+            return numbers[place];
+        }
+
+        /** The first of these roles whose mask has one of the bits and that is among the others; -1 for none. */
+        int firstOf(Numbers others, int bits) {
+            boolean isShorter = size <= others.size;
+            for (int i = 0; i < Math.min(size, others.size); i++) {
+                int place = isShorter ? i : Arrays.binarySearch(numbers, 0, size, others.numbers[i]);
+                boolean isShared =
+                        isShorter ? Arrays.binarySearch(others.numbers, 0, others.size, numbers[i]) >= 0 : place >= 0;
+                if (isShared && (masks[place] & bits) != 0) {
+                    return numbers[place];
+                }
+            }
+            return -1;
+        }
+    }
+
+    /** A path that the policy names, or an ancestor of one. */
+    static final class Node {
+        // Its path is the beginning of this text. A copy for each ancestor would grow with the square of the depth.
+        private final String text;
+        private final int length;
+
+        private @Nullable Map<String, Node> children;
+        private @Nullable Numbers grants;
+        private @Nullable Numbers grantsBelow;
+        private PathMode mode = PathMode.OPEN;
+        private boolean hasModeBelow;
+
+        private Node(String text, int length) {
+            this.text = text;
+            this.length = length;
+        }
+
+        ZnodePath path() {
+            return new ZnodePath(text.substring(0, length));
+        }
+
+        PathMode mode() {
+            return mode;
+        }
+
+        /** The roles with a grant at this path, with their permissions. */
+        @Nullable Numbers grants() {
+            return grants;
+        }
+
+        /** The roles with a grant somewhere below this path. */
+        @Nullable Numbers grantsBelow() {
+            return grantsBelow;
+        }
+
+        /** Whether some path below this one is not open. */
+        boolean hasModeBelow() {
+            return hasModeBelow;
+        }
+
+        Iterable<Node> children() {
+            return children == null ? List.of() : children.values();
+        }
+
+        /** The next node on the way to a path that is at or below this one; null if there is none. */
+        @Nullable Node towards(String path) {
+            return children == null || length == path.length() ? null : children.get(nextName(path));
+        }
+
+        /** Whether this node, which is on the way to a path, is that of the path. */
+        boolean isAt(String path) {
+            return length == path.length();
+        }
+
+        private String nextName(String path) {
+            int start = length == 1 ? 1 : length + 1;
+            int slash = path.indexOf('/', start);
+            return path.substring(start, slash < 0 ? path.length() : slash);
+        }
+    }
+
+    AccessIndex(
+            PersistentSortedMap<String, List<Secret>> users,
+            PersistentSortedMap<String, Role> allRoles,
+            PersistentSortedMap<ZnodePath, PathMode> paths) {
+        users.forEach((name, secrets) -> {
+            count(name);
+            for (Secret secret : secrets) {
+                count("");
+                secretsById.put(secret.identity(name).id(), secret);
+            }
+        });
+        allRoles.forEach(this::addRole);
+        paths.forEach((path, mode) -> {
+            count(path.value());
+            Node node = root;
+            for (; !node.isAt(path.value()); node = next(node, path.value())) {
+                node.hasModeBelow = true;
+            }
+            node.mode = mode;
+            hasClosedPaths |= mode == PathMode.CLOSED;
+            hasReportedPaths |= mode == PathMode.REPORT;
+        });
+    }
+
+    private void addRole(String name, Role role) {
+        int number = roles.size();
+        count(name);
+        names.add(name);
+        roles.add(role);
+        role.members().forEach((member, unused) -> {
+            count(member.toString());
+            if (member.scheme().equals(Identity.IP) && !rolesByMember.containsKey(member)) {
+                networks.add(member);
+            }
+            rolesByMember.computeIfAbsent(member, first -> new Numbers()).add(number, 0);
+        });
+        role.grants().forEach((path, mask) -> addGrant(number, path.value(), mask));
+    }
+
+    private void addGrant(int role, String path, int mask) {
+        count(path);
+        Node node = root;
+        for (; !node.isAt(path); node = next(node, path)) {
+            Numbers below = node.grantsBelow == null ? new Numbers() : node.grantsBelow;
+            if (below.size == 0 || below.number(below.size - 1) != role) {
+                below.add(role, 1);
+            }
+            node.grantsBelow = below;
+        }
+        node.grants = node.grants == null ? new Numbers() : node.grants;
+        node.grants.add(role, mask);
+    }
+
+    private Node next(Node node, String path) {
+        entries++;
+        String name = node.nextName(path);
+        node.children = node.children == null ? new LinkedHashMap<>(2) : node.children;
+        int length = (node.length == 1 ? 1 : node.length + 1) + name.length();
+        return node.children.computeIfAbsent(name, first -> new Node(path, length));
+    }
+
+    private void count(String text) {
+        entries++;
+        textBytes += text.getBytes(UTF_8).length;
+    }
+
+    Node root() {
+        return root;
+    }
+
+    String name(int role) {
+        return names.get(role);
+    }
+
+    Role role(int role) {
+        return roles.get(role);
+    }
+
+    @Nullable Numbers rolesOf(Identity member) {
+        return rolesByMember.get(member);
+    }
+
+    /** The members of the scheme {@code ip}. */
+    List<Identity> networks() {
+        return networks;
+    }
+
+    boolean hasSecret(Identity secret) {
+        return secretsById.containsKey(secret.id());
+    }
+
+    boolean hasClosedPaths() {
+        return hasClosedPaths;
+    }
+
+    boolean hasReportedPaths() {
+        return hasReportedPaths;
+    }
+
+    long entries() {
+        return entries;
+    }
+
+    long textBytes() {
+        return textBytes;
+    }
+}

@@ -1,0 +1,146 @@
+package io.grove.access;
+
+import io.grove.collection.PersistentSortedMap;
+import io.grove.tree.Caller;
+import io.grove.tree.Identity;
+import io.grove.tree.ZnodePath;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The policy: users, roles and closed paths. Immutable. {@link Access} says what it means for a caller. */
+public final class AccessTable {
+    /** Largest {@link #size}. Each change takes time in proportion to it, and the policy must fit into one message. */
+    public static final int SIZE_MAX = 3_000_000;
+
+    /** Largest number of {@link #networks}: each write compares its caller with all of them. */
+    public static final int NETWORKS_MAX = 100;
+
+    /** The size of an entry without its text. */
+    private static final int ENTRY_SIZE = 40;
+
+    /** The policy that was never changed. It adds nothing to digest and snapshot. */
+    public static final AccessTable EMPTY =
+            new AccessTable(0, PersistentSortedMap.empty(), PersistentSortedMap.empty(), PersistentSortedMap.empty());
+
+    private final long version;
+    private final PersistentSortedMap<String, List<Secret>> users;
+    private final PersistentSortedMap<String, Role> roles;
+    private final PersistentSortedMap<ZnodePath, PathMode> paths;
+    private final AccessIndex index;
+
+    AccessTable(
+            long version,
+            PersistentSortedMap<String, List<Secret>> users,
+            PersistentSortedMap<String, Role> roles,
+            PersistentSortedMap<ZnodePath, PathMode> paths) {
+        this.version = version;
+        this.users = users;
+        this.roles = roles;
+        this.paths = paths;
+        this.index = new AccessIndex(users, roles, paths);
+    }
+
+    /** The policy after these edits, with a new version. */
+    public AccessTable with(List<AccessEdit> edits, long newVersion) throws EditRefusedException {
+        return new Editor(this).apply(edits, newVersion);
+    }
+
+    /** Zxid of the last change; 0 before the first. */
+    public long version() {
+        return version;
+    }
+
+    /** The secrets of each user, the older one first. */
+    public PersistentSortedMap<String, List<Secret>> users() {
+        return users;
+    }
+
+    /** The roles by name. */
+    public PersistentSortedMap<String, Role> roles() {
+        return roles;
+    }
+
+    /** The paths that are not open. */
+    public PersistentSortedMap<ZnodePath, PathMode> paths() {
+        return paths;
+    }
+
+    AccessIndex index() {
+        return index;
+    }
+
+    /** Whether some path has the mode CLOSED. */
+    public boolean hasClosedPaths() {
+        return index.hasClosedPaths();
+    }
+
+    /** Whether some path has the mode REPORT. */
+    public boolean hasReportedPaths() {
+        return index.hasReportedPaths();
+    }
+
+    /** Whether some role has exactly this member. */
+    public boolean names(Identity member) {
+        return index.rolesOf(member) != null;
+    }
+
+    /** The caller without the groups that no role names: they decide nothing, and would only fill the log. */
+    public Caller withoutUnnamedGroups(Caller caller) {
+        for (Identity identity : caller.identities()) {
+            if (isUnnamedGroup(identity)) {
+                return new Caller(caller.identities().stream()
+                        .filter(other -> !isUnnamedGroup(other))
+                        .toList());
+            }
+        }
+        return caller;
+    }
+
+    private boolean isUnnamedGroup(Identity identity) {
+        return identity.scheme().equals(Identity.GROUP) && !names(identity);
+    }
+
+    /** The edits that build this policy from nothing. Digest and snapshot depend on their order. */
+    public List<AccessEdit> edits() {
+        List<AccessEdit> edits = new ArrayList<>();
+        users.forEach((name, secrets) -> {
+            edits.add(new AccessEdit.AddUser(name));
+            secrets.forEach(secret -> edits.add(new AccessEdit.AddSecret(name, secret)));
+        });
+        roles.forEach((name, role) -> {
+            edits.add(new AccessEdit.AddRole(name));
+            if (role.duties() != 0) {
+                edits.add(new AccessEdit.SetDuties(name, role.duties()));
+            }
+            role.grants().forEach((path, mask) -> edits.add(new AccessEdit.SetGrant(name, path, mask)));
+            role.members().forEach((member, unused) -> edits.add(new AccessEdit.Bind(name, member)));
+        });
+        paths.forEach((path, mode) -> edits.add(new AccessEdit.SetMode(path, mode)));
+        return edits;
+    }
+
+    /** A measure that is above the number of its bytes in the answer to a client. */
+    public long size() {
+        return index.entries() * ENTRY_SIZE + index.textBytes();
+    }
+
+    /** Number of the names in its paths, and of its users, secrets, roles, members and grants. */
+    public long entries() {
+        return index.entries();
+    }
+
+    /** Number of the different members of the scheme {@code ip}. */
+    public int networks() {
+ return index.networks().size();
+ }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof AccessTable table && version == table.version && edits().equals(table.edits());
+    }
+
+    @Override
+    public int hashCode() {
+        return Long.hashCode(version);
+    }
+}

@@ -1,0 +1,25 @@
+package io.grove.access;
+
+import io.grove.tree.Permission;
+import io.grove.tree.ZnodePath;
+
+/**
+ * Why a caller may not do something.
+ *
+ * @param text a human-readable sentence
+ * @param permission the missing permission
+ * @param isByList whether an access control list refuses it, and not the policy
+ * @param path the znode with that list; otherwise the closed path, or the path of the request if the closed one is
+ *     below it
+ */
+public record Denial(String text, Permission permission, boolean isByList, ZnodePath path) {
+    /** The list of this znode does not give the permission. */
+    public static Denial byList(Permission permission, ZnodePath path) {
+        return new Denial("the access control list of " + path + " does not allow " + permission, permission, true, path);
+    }
+
+    /** The name under which a refusal reports {@link #path}. */
+    public String pathFact() {
+        return isByList ? "acl_path" : "closed_path";
+    }
+}

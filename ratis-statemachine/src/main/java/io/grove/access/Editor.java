@@ -1,0 +1,162 @@
+package io.grove.access;
+
+import io.grove.access.EditRefusedException.Kind;
+import io.grove.collection.PersistentSortedMap;
+import io.grove.tree.Identity;
+import io.grove.tree.ZnodePath;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The policy while edits are applied to it. */
+final class Editor {
+    private PersistentSortedMap<String, List<Secret>> users;
+    private PersistentSortedMap<String, Role> roles;
+    private PersistentSortedMap<ZnodePath, PathMode> paths;
+
+    /** Users whose bindings still have to be removed. One pass over the roles serves a run of removals. */
+    private final Set<Identity> removed = new TreeSet<>();
+
+    private int index;
+
+    Editor(AccessTable table) {
+        users = table.users();
+        roles = table.roles();
+        paths = table.paths();
+    }
+
+    AccessTable apply(List<AccessEdit> edits, long version) throws EditRefusedException {
+        for (index = 0; index < edits.size(); index++) {
+            AccessEdit edit = edits.get(index);
+            if (!applyToUsers(edit) && !applyToRoles(edit)) {
+                setMode((AccessEdit.SetMode) edit);
+            }
+        }
+        unbindRemoved();
+        return new AccessTable(version, users, roles, paths);
+    }
+
+    private boolean applyToUsers(AccessEdit edit) throws EditRefusedException {
+        if (edit instanceof AccessEdit.AddUser add) {
+            require(!users.containsKey(add.user()), Kind.EXISTS, "the user " + add.user() + " exists");
+            if (removed.contains(new Identity(Identity.USER, add.user()))) {
+                unbindRemoved();
+            }
+            users = users.plus(add.user(), List.of());
+        } else if (edit instanceof AccessEdit.RemoveUser remove) {
+            secretsOf(remove.user());
+            users = users.minus(remove.user());
+            removed.add(new Identity(Identity.USER, remove.user()));
+        } else if (edit instanceof AccessEdit.AddSecret add) {
+            addSecret(add.user(), add.secret());
+        } else if (edit instanceof AccessEdit.RemoveSecret remove) {
+            List<Secret> secrets = new ArrayList<>(secretsOf(remove.user()));
+            boolean existed = secrets.removeIf(secret -> secret.id().equals(remove.id()));
+            require(existed, Kind.MISSING, "the user " + remove.user() + " has no secret " + remove.id());
+            users = users.plus(remove.user(), List.copyOf(secrets));
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    private void addSecret(String user, Secret secret) throws EditRefusedException {
+        List<Secret> secrets = new ArrayList<>(secretsOf(user));
+        require(
+                secrets.stream().noneMatch(other -> other.id().equals(secret.id())),
+                Kind.EXISTS,
+                "the user " + user + " has a secret " + secret.id());
+        require(
+                secrets.size() < Secret.PER_USER_MAX,
+                Kind.LIMIT,
+                "the user " + user + " has " + Secret.PER_USER_MAX + " secrets: remove one first");
+        secrets.add(secret);
+        users = users.plus(user, List.copyOf(secrets));
+    }
+
+    private boolean applyToRoles(AccessEdit edit) throws EditRefusedException {
+        if (edit instanceof AccessEdit.AddRole add) {
+            roles = roles.containsKey(add.role()) ? roles : roles.plus(add.role(), Role.EMPTY);
+        } else if (edit instanceof AccessEdit.RemoveRole remove) {
+            role(remove.role());
+            roles = roles.minus(remove.role());
+        } else if (edit instanceof AccessEdit.SetGrant grant) {
+            setGrant(grant);
+        } else if (edit instanceof AccessEdit.Bind bind) {
+            Role role = role(bind.role());
+            if (bind.member().scheme().equals(Identity.USER)) {
+                secretsOf(bind.member().id());
+            }
+            roles = roles.plus(bind.role(), role.withMembers(role.members().plus(bind.member(), true)));
+        } else if (edit instanceof AccessEdit.Unbind unbind) {
+            Role role = role(unbind.role());
+            require(
+                    role.members().containsKey(unbind.member()),
+                    Kind.MISSING,
+                    unbind.member().masked() + " is no member of the role " + unbind.role());
+            roles = roles.plus(unbind.role(), role.withMembers(role.members().minus(unbind.member())));
+        } else if (edit instanceof AccessEdit.SetDuties set) {
+            Role role = role(set.role());
+            roles = roles.plus(set.role(), new Role(role.members(), role.grants(), set.duties()));
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    private void setGrant(AccessEdit.SetGrant grant) throws EditRefusedException {
+        Role role = role(grant.role());
+        require(
+                grant.permissions() != 0 || role.grants().containsKey(grant.path()),
+                Kind.MISSING,
+                "the role " + grant.role() + " has no grant at " + grant.path());
+        PersistentSortedMap<ZnodePath, Integer> grants = grant.permissions() == 0
+                ? role.grants().minus(grant.path())
+                : role.grants().plus(grant.path(), grant.permissions());
+        roles = roles.plus(grant.role(), new Role(role.members(), grants, role.duties()));
+    }
+
+    private void setMode(AccessEdit.SetMode set) throws EditRefusedException {
+        boolean opens = set.mode() == PathMode.OPEN;
+        require(!opens || paths.containsKey(set.path()), Kind.MISSING, set.path() + " is not a closed path");
+        paths = opens ? paths.minus(set.path()) : paths.plus(set.path(), set.mode());
+    }
+
+    private void unbindRemoved() {
+        if (removed.isEmpty()) {
+            return;
+        }
+        for (Map.Entry<String, Role> role : roles) {
+            PersistentSortedMap<Identity, Boolean> members = role.getValue().members();
+            for (Map.Entry<Identity, Boolean> member : members) {
+                members = removed.contains(member.getKey()) ? members.minus(member.getKey()) : members;
+            }
+            roles = roles.plus(role.getKey(), role.getValue().withMembers(members));
+        }
+        removed.clear();
+    }
+
+    private List<Secret> secretsOf(String user) throws EditRefusedException {
+        List<Secret> secrets = users.get(user);
+        if (secrets == null) {
+            throw new EditRefusedException(Kind.MISSING, index, "there is no user " + user);
+        }
+        return secrets;
+    }
+
+    private Role role(String name) throws EditRefusedException {
+        Role role = roles.get(name);
+        if (role == null) {
+            throw new EditRefusedException(Kind.MISSING, index, "there is no role " + name);
+        }
+        return role;
+    }
+
+    private void require(boolean holds, Kind kind, String otherwise) throws EditRefusedException {
+        if (!holds) {
+            throw new EditRefusedException(kind, index, otherwise);
+        }
+    }
+}

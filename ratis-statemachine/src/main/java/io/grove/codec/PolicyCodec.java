@@ -1,0 +1,181 @@
+package io.grove.codec;
+
+import com.google.protobuf.Message;
+import io.grove.access.AccessEdit;
+import io.grove.access.AccessTable;
+import io.grove.access.EditRefusedException;
+import io.grove.access.PathMode;
+import io.grove.access.Secret;
+import io.grove.command.Command.ChangeAccess;
+import io.grove.log.v1.AccessEditEntry;
+import io.grove.log.v1.AccessRecord;
+import io.grove.log.v1.AddSecretEntry;
+import io.grove.log.v1.BindingEntry;
+import io.grove.log.v1.ChangeAccessEntry;
+import io.grove.log.v1.PathModeEntry;
+import io.grove.log.v1.RemoveSecretEntry;
+import io.grove.log.v1.SetDutiesEntry;
+import io.grove.log.v1.SetGrantEntry;
+import io.grove.log.v1.SetModeEntry;
+import io.grove.tree.Identity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+
+/** Converts the access policy and its changes to messages and back. */
+final class PolicyCodec {
+    private PolicyCodec() {}
+
+    static ChangeAccessEntry encode(ChangeAccess change) {
+        ChangeAccessEntry.Builder entry = ChangeAccessEntry.newBuilder();
+        change.edits().forEach(edit -> entry.addEdits(encode(edit)));
+        change.expectedVersion().ifPresent(entry::setExpectedVersion);
+        return entry.build();
+    }
+
+    static ChangeAccess decode(ChangeAccessEntry entry) throws FormatException {
+        Strict.refuseUnknownFields(entry);
+        return new ChangeAccess(
+                edits(entry.getEditsList()),
+                entry.hasExpectedVersion() ? OptionalLong.of(entry.getExpectedVersion()) : OptionalLong.empty());
+    }
+
+    static AccessRecord encode(AccessTable table) {
+        AccessRecord.Builder message = AccessRecord.newBuilder().setVersion(table.version());
+        table.edits().forEach(edit -> message.addEdits(encode(edit)));
+        return message.build();
+    }
+
+    static AccessTable decode(AccessRecord message) throws FormatException {
+        Strict.refuseUnknownFields(message);
+        List<AccessEdit> edits = edits(message.getEditsList());
+        AccessTable table;
+        try {
+            table = AccessTable.EMPTY.with(edits, Strict.positive(message, "version", message.getVersion()));
+        } catch (EditRefusedException e) {
+            throw new FormatException("bad policy: " + e.getMessage(), e);
+        }
+        if (!table.edits().equals(edits)) {
+            throw new FormatException("the entries of the policy are out of order, or repeated");
+        }
+        return table;
+    }
+
+    private static AccessEditEntry.Builder encode(AccessEdit edit) {
+        AccessEditEntry.Builder entry = AccessEditEntry.newBuilder();
+        if (edit instanceof AccessEdit.AddUser add) {
+            return entry.setAddUser(add.user());
+        }
+        if (edit instanceof AccessEdit.RemoveUser remove) {
+            return entry.setRemoveUser(remove.user());
+        }
+        if (edit instanceof AccessEdit.AddSecret add) {
+            return entry.setAddSecret(AddSecretEntry.newBuilder()
+                    .setUser(add.user())
+                    .setHash(add.secret().hash())
+                    .setCreatedMs(add.secret().createdMs()));
+        }
+        if (edit instanceof AccessEdit.RemoveSecret remove) {
+            return entry.setRemoveSecret(RemoveSecretEntry.newBuilder().setUser(remove.user()).setId(remove.id()));
+        }
+        if (edit instanceof AccessEdit.SetMode set) {
+            return entry.setSetMode(SetModeEntry.newBuilder().setPath(set.path().value()).setMode(encode(set.mode())));
+        }
+        return encodeOfRole(edit, entry);
+    }
+
+    private static AccessEditEntry.Builder encodeOfRole(AccessEdit edit, AccessEditEntry.Builder entry) {
+        if (edit instanceof AccessEdit.AddRole add) {
+            return entry.setAddRole(add.role());
+        }
+        if (edit instanceof AccessEdit.RemoveRole remove) {
+            return entry.setRemoveRole(remove.role());
+        }
+        if (edit instanceof AccessEdit.SetGrant grant) {
+            return entry.setSetGrant(SetGrantEntry.newBuilder()
+                    .setRole(grant.role())
+                    .setPath(grant.path().value())
+                    .setPermissions(grant.permissions()));
+        }
+        if (edit instanceof AccessEdit.Bind bind) {
+            return entry.setBind(binding(bind.role(), bind.member()));
+        }
+        if (edit instanceof AccessEdit.Unbind unbind) {
+            return entry.setUnbind(binding(unbind.role(), unbind.member()));
+        }
+        AccessEdit.SetDuties set = (AccessEdit.SetDuties) edit;
+        return entry.setSetDuties(SetDutiesEntry.newBuilder().setRole(set.role()).setDuties(set.duties()));
+    }
+
+    private static BindingEntry.Builder binding(String role, Identity member) {
+        return BindingEntry.newBuilder().setRole(role).setMember(AccessCodec.encode(member));
+    }
+
+    private static PathModeEntry encode(PathMode mode) {
+        return switch (mode) {
+            case OPEN -> PathModeEntry.PATH_MODE_ENTRY_OPEN_UNSPECIFIED;
+            case REPORT -> PathModeEntry.PATH_MODE_ENTRY_REPORT;
+            case CLOSED -> PathModeEntry.PATH_MODE_ENTRY_CLOSED;
+        };
+    }
+
+    private static List<AccessEdit> edits(List<AccessEditEntry> entries) throws FormatException {
+        List<AccessEdit> edits = new ArrayList<>(entries.size());
+        try {
+            for (AccessEditEntry entry : entries) {
+                edits.add(edit(known(entry)));
+            }
+        } catch (IllegalArgumentException e) {
+            throw new FormatException("bad edit of the policy: " + e.getMessage(), e);
+        }
+        return edits;
+    }
+
+    private static AccessEdit edit(AccessEditEntry entry) throws FormatException {
+        return switch (entry.getEditCase()) {
+            case ADD_USER -> new AccessEdit.AddUser(entry.getAddUser());
+            case REMOVE_USER -> new AccessEdit.RemoveUser(entry.getRemoveUser());
+            case ADD_SECRET -> {
+                AddSecretEntry add = known(entry.getAddSecret());
+                yield new AccessEdit.AddSecret(add.getUser(), new Secret(add.getHash(), add.getCreatedMs()));
+            }
+            case REMOVE_SECRET -> {
+                RemoveSecretEntry remove = known(entry.getRemoveSecret());
+                yield new AccessEdit.RemoveSecret(remove.getUser(), remove.getId());
+            }
+            case ADD_ROLE -> new AccessEdit.AddRole(entry.getAddRole());
+            case REMOVE_ROLE -> new AccessEdit.RemoveRole(entry.getRemoveRole());
+            case SET_GRANT -> {
+                SetGrantEntry grant = known(entry.getSetGrant());
+                yield new AccessEdit.SetGrant(grant.getRole(), Strict.path(grant, grant.getPath()), grant.getPermissions());
+            }
+            case BIND -> new AccessEdit.Bind(entry.getBind().getRole(), member(entry.getBind()));
+            case UNBIND -> new AccessEdit.Unbind(entry.getUnbind().getRole(), member(entry.getUnbind()));
+            case SET_DUTIES -> {
+                SetDutiesEntry set = known(entry.getSetDuties());
+                yield new AccessEdit.SetDuties(set.getRole(), set.getDuties());
+            }
+            case SET_MODE -> setMode(known(entry.getSetMode()));
+            case EDIT_NOT_SET -> throw Strict.missing(entry, "edit");
+        };
+    }
+
+    private static Identity member(BindingEntry entry) throws FormatException {
+        return AccessCodec.identity(known(entry).getMember());
+    }
+
+    private static AccessEdit setMode(SetModeEntry entry) throws FormatException {
+        PathMode mode = switch (entry.getMode()) {
+            case PATH_MODE_ENTRY_OPEN_UNSPECIFIED -> PathMode.OPEN;
+            case PATH_MODE_ENTRY_REPORT -> PathMode.REPORT;
+            case PATH_MODE_ENTRY_CLOSED -> PathMode.CLOSED;
+            case UNRECOGNIZED -> throw Strict.missing(entry, "mode");
+        };
+        return new AccessEdit.SetMode(Strict.path(entry, entry.getPath()), mode);
+    }
+
+    private static <M extends Message> M known(M message) throws FormatException {
+        Strict.refuseUnknownFields(message);
+        return message;
+    }
+}

@@ -1,0 +1,69 @@
+package io.grove.machine;
+
+import io.grove.access.AccessTable;
+import io.grove.access.EditRefusedException;
+import io.grove.command.Command;
+import io.grove.command.ErrorCode;
+import io.grove.command.Explanation;
+import io.grove.command.FeatureLevel;
+import io.grove.command.Result;
+import io.grove.tree.SystemPaths;
+import org.jspecify.annotations.Nullable;
+
+/** Changes the policy. The checks are, in this order: feature level, caller, version, edits, size, safeguards. */
+final class ChangeAccessHandler {
+    private ChangeAccessHandler() {}
+
+    static Result apply(Draft draft, Command.ChangeAccess change) {
+        Refusal refusal = refusalOfChange(draft, change);
+        return refusal == null ? new Result.Accepted() : refusal.at(draft, "");
+    }
+
+    private static @Nullable Refusal refusalOfChange(Draft draft, Command.ChangeAccess change) {
+        if (!draft.hasAccessLevel()) {
+            return Refusal.of(ErrorCode.BAD_ARGUMENTS, FeatureLevel.notReached("the policy", FeatureLevel.ACCESS));
+        }
+        if (!draft.access().isAdministrator(draft.tree())) {
+            return Refusal.of(ErrorCode.NO_AUTH, "changing the policy needs ADMIN on " + SystemPaths.ZOOKEEPER);
+        }
+        AccessTable before = draft.policy();
+        long expected = change.expectedVersion().orElse(before.version());
+        if (expected != before.version()) {
+            return new Refusal(
+                    ErrorCode.BAD_VERSION,
+                    Explanation.of("the version of the policy is " + before.version() + ", not " + expected)
+                            .with("actual", before.version())
+                            .with("expected", expected));
+        }
+        AccessTable after;
+        try {
+            after = before.with(change.edits(), draft.zxid());
+        } catch (EditRefusedException e) {
+            return new Refusal(code(e.kind()), Explanation.of(String.valueOf(e.getMessage())).with("edit", e.index()));
+        }
+        if (after.size() > AccessTable.SIZE_MAX) {
+            return Refusal.limited(
+                    ErrorCode.TOO_LARGE,
+                    "the policy would have " + after.size() + " bytes, allowed are " + AccessTable.SIZE_MAX,
+                    after.size(),
+                    AccessTable.SIZE_MAX);
+        }
+        if (after.networks() > AccessTable.NETWORKS_MAX) {
+            return Refusal.limited(
+                    ErrorCode.TOO_LARGE,
+                    "the roles would name " + after.networks() + " networks, allowed are " + AccessTable.NETWORKS_MAX,
+                    after.networks(),
+                    AccessTable.NETWORKS_MAX);
+        }
+        draft.setPolicy(after);
+        return Safeguards.refusal(draft);
+    }
+
+    private static ErrorCode code(EditRefusedException.Kind kind) {
+        return switch (kind) {
+            case MISSING -> ErrorCode.NO_NODE;
+            case EXISTS -> ErrorCode.NODE_EXISTS;
+            case LIMIT -> ErrorCode.BAD_ARGUMENTS;
+        };
+    }
+}

@@ -1,0 +1,43 @@
+package io.grove.machine;
+
+import io.grove.access.Access;
+import io.grove.command.ErrorCode;
+import io.grove.tree.Caller;
+import io.grove.tree.Identity;
+import io.grove.tree.SystemPaths;
+import org.jspecify.annotations.Nullable;
+
+/** What must hold after a change of the policy, or of the list that names its administrators. */
+final class Safeguards {
+    private Safeguards() {}
+
+    /** Why the changed draft must be discarded; null if it is safe. */
+    static @Nullable Refusal refusal(Draft draft) {
+        if (!isAdministrator(draft, draft.access().caller())) {
+            return Refusal.of(
+                    ErrorCode.BAD_ARGUMENTS,
+                    "the caller would lose ADMIN on " + SystemPaths.ZOOKEEPER
+                            + ", and could not undo this change: let another administrator make it, or use your other"
+                            + " secret");
+        }
+        // Only a list or a role that includes every address has both ends of the range.
+        boolean isEveryone = areAdministrators(draft, "0.0.0.1", "255.255.255.254")
+                || areAdministrators(draft, "::2", "ffff::1");
+        return isEveryone && draft.policy().hasClosedPaths()
+                ? Refusal.of(
+                        ErrorCode.BAD_ARGUMENTS,
+                        "a path would be closed while everyone has ADMIN on " + SystemPaths.ZOOKEEPER
+                                + " and could open it again: restrict that first, by `grove acl set "
+                                + SystemPaths.ZOOKEEPER + "`")
+                : null;
+    }
+
+    private static boolean areAdministrators(Draft draft, String address, String other) {
+        return isAdministrator(draft, Caller.ANONYMOUS.with(new Identity(Identity.IP, address)))
+                && isAdministrator(draft, Caller.ANONYMOUS.with(new Identity(Identity.IP, other)));
+    }
+
+    private static boolean isAdministrator(Draft draft, Caller caller) {
+        return Access.of(draft.policy(), caller).isAdministrator(draft.tree());
+    }
+}

@@ -1,0 +1,20 @@
+package io.grove.server.security;
+
+import io.grove.server.shares.Owner;
+import java.util.concurrent.CompletableFuture;
+
+/** Checks the tokens of clients. Thread-safe; it never blocks. */
+@FunctionalInterface
+public interface TokenVerifier {
+    /** That of a member without issuers. */
+    TokenVerifier NONE = (owner, token) -> CompletableFuture.completedFuture(
+            TokenVerdict.refused(TokenVerdict.Outcome.INVALID, "this member knows no issuer of tokens"));
+
+    /**
+     * Checks a token. The future completes in limited time and never exceptionally; for a token that was accepted
+     * recently it is already complete.
+     *
+     * @param owner the client, which takes turns with others
+     */
+    CompletableFuture<TokenVerdict> verify(Owner owner, String token);
+}
