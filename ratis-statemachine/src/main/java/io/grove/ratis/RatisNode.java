@@ -381,4 +381,9 @@ public final class RatisNode implements ReplicatedLog, MembershipLog, Succession
     public void handOver() {
         log.handOver();
     }
+
+    @Override
+    public int knownFeatureLevel() {
+        return folder.knownFeatureLevel();
+    }
 }

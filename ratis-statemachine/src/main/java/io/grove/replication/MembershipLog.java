@@ -1,5 +1,6 @@
 package io.grove.replication;
 
+import io.grove.command.FeatureLevel;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -89,4 +90,9 @@ public interface MembershipLog extends Recognition.Self {
      * there again.
      */
     void markRemoved();
+
+    /** The highest feature level that this member's program knows. */
+    default int knownFeatureLevel() {
+        return FeatureLevel.KNOWN;
+    }
 }

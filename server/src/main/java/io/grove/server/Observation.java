@@ -66,7 +66,8 @@ final class Observation implements AutoCloseable {
         return audit;
     }
 
-    @Nullable Spans spans() {
+    @Nullable
+    Spans spans() {
         return spans;
     }
 
@@ -78,6 +79,9 @@ final class Observation implements AutoCloseable {
         }
         AuditedRequests requests = new AuditedRequests(audit, self, core::state, ticker);
         core.passwords().onWrong(requests::wrongPassword);
+        if (audit.isEnabled()) {
+            core.grantReports().sendTo(requests::wouldRefuse);
+        }
         return requests;
     }
 

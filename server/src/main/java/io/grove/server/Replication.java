@@ -69,6 +69,7 @@ final class Replication implements AutoCloseable {
                 () -> log.groupId().toString(), marks, knownFeatureLevel, config.get(Settings.STATE_BYTES_MAX));
         membership = new MembershipParts(
                 config, log, peers.calls(), ticker, scheduler, failed, () -> failStop.accept(MemberEnd.removed(self)));
+        core.beginAt(membership.newcomer()::foundersLevel);
         readiness = new Readiness(core, log, digests, membership.newcomer(), log.recognition());
         backups = new ScheduledBackups(
                 config,

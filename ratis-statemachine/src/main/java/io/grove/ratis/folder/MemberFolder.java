@@ -142,4 +142,9 @@ public final class MemberFolder {
             LOG.error("event=removal_not_recorded", e);
         }
     }
+
+    /** The highest feature level that this member's program knows. */
+    public int knownFeatureLevel() {
+        return knownFeatureLevel;
+    }
 }

@@ -29,6 +29,9 @@ public record AuditRecord(
     /** The outcome of what was not refused. */
     public static final String OK = "OK";
 
+    /** The outcome of a request that lacks a grant at a path in the mode REPORT. */
+    public static final String WOULD_REFUSE = "WOULD_REFUSE";
+
     /** The ensemble closed a session whose client was silent. */
     public static final String EXPIRE_SESSION = "expire_session";
 
@@ -73,10 +76,11 @@ public record AuditRecord(
             return "";
         }
 
-        /** The proven identities, without the hashes of passwords: those would let others guess the passwords. */
+        /** The proven identities, without groups, and without the hashes from which passwords could be guessed. */
         public List<Identity> users() {
             return caller.identities().stream()
-                    .filter(Identity::isProven)
+                    .filter(identity ->
+                            identity.isProven() && !identity.scheme().equals(Identity.GROUP))
                     .map(Client::withoutHash)
                     .toList();
         }

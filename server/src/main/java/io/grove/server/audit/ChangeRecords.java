@@ -1,5 +1,6 @@
 package io.grove.server.audit;
 
+import io.grove.access.AccessEdit;
 import io.grove.command.Change;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
@@ -14,10 +15,13 @@ import io.grove.server.request.Operation;
 import io.grove.session.Session;
 import io.grove.tree.SessionId;
 import io.grove.tree.Znode;
+import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 record ChangeRecords(String member) {
     /** A longer list continues in a further record. */
     private static final int PATHS_MAX = 100;
+
+    private static final int EDITS_MAX = 10;
 
     /** The records; none if the command has changed nothing that users know of. */
     List<AuditRecord> of(MachineState before, Applied applied) {
@@ -47,8 +53,14 @@ record ChangeRecords(String member) {
         if (command instanceof Command.SetAcl || command instanceof Command.SetQuota) {
             return List.of(record(applied, client, operation, List.of(command.target()), ""));
         }
+        if (command instanceof Command.ChangeAccess change) {
+            return ofEdits(applied, client, change.edits());
+        }
         if (command instanceof Command.RaiseFeatureLevel raise) {
-            return List.of(record(applied, client, operation, List.of(), "level " + raise.level()));
+            // The ensemble raises the level by itself only when it begins.
+            return client.isService()
+                    ? List.of()
+                    : List.of(record(applied, client, operation, List.of(), "level " + raise.level()));
         }
         if (isAboutSession(command) || command instanceof Command.Reap) {
             List<String> paths = applied.changes().stream()
@@ -57,6 +69,28 @@ record ChangeRecords(String member) {
             return records(applied, client, operation, paths, detail(before, command));
         }
         return ofChanges(applied, client);
+    }
+
+    private List<AuditRecord> ofEdits(Applied applied, Client client, List<AccessEdit> edits) {
+        List<AuditRecord> records = new ArrayList<>();
+        for (int from = 0; from < edits.size(); from += EDITS_MAX) {
+            List<AccessEdit> part = edits.subList(from, Math.min(edits.size(), from + EDITS_MAX));
+            List<String> paths = part.stream()
+                    .flatMap(ChangeRecords::path)
+                    .map(ZnodePath::value)
+                    .distinct()
+                    .toList();
+            String detail = part.stream().map(AccessEdit::text).collect(Collectors.joining("; "));
+            records.add(record(applied, client, Operation.CHANGE_ACCESS.label(), paths, detail));
+        }
+        return records;
+    }
+
+    private static Stream<ZnodePath> path(AccessEdit edit) {
+        if (edit instanceof AccessEdit.SetGrant grant) {
+            return Stream.of(grant.path());
+        }
+        return edit instanceof AccessEdit.SetMode set ? Stream.of(set.path()) : Stream.empty();
     }
 
     private List<AuditRecord> ofChanges(Applied applied, Client client) {

@@ -214,6 +214,10 @@ public final class Settings {
                             + " Must be the same on all members.")
             .secret());
 
+    public static final Setting<Boolean> AUTHENTICATION_REQUIRED = ROWS.add(yesOrNo(
+            "authentication.required",
+            "false",
+            "Whether clients that have [not authenticated](../operate/access.md#require-authentication) are refused."));
     public static final Setting<Integer> CONNECTIONS_PER_ADDRESS_MAX = ROWS.add(count(
             "connections.per.address.max",
             "10000",

@@ -3,6 +3,7 @@ package io.grove.server.console;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.grove.access.Duty;
 import io.grove.api.v1.AuditRecord;
 import io.grove.api.v1.ListAuditRecordsRequest;
 import io.grove.replication.Member;
@@ -58,7 +59,7 @@ final class AuditPage implements Page {
             receiver.accept(refusals.badArguments(visit.question(), "since_ms and until_ms are times in milliseconds"));
         } else if (!limit.matches("[1-9][0-9]{0,3}") || Integer.parseInt(limit) > LIMIT_MAX) {
             receiver.accept(refusals.badArguments(visit.question(), "limit is 1 to " + LIMIT_MAX));
-        } else if (calls.viewer(visit).isAdministrator(core.state())) {
+        } else if (calls.viewer(visit).has(Duty.OBSERVE, core.state())) {
             ListAuditRecordsRequest request = ListAuditRecordsRequest.newBuilder()
                     .setPath(visit.parameter("path", ""))
                     .setUser(visit.parameter("user", ""))

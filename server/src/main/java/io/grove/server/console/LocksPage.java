@@ -4,6 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.protobuf.ByteString;
+import io.grove.access.Duty;
 import io.grove.api.v1.ScannedNode;
 import io.grove.api.v1.Stat;
 import io.grove.machine.MachineState;
@@ -65,7 +66,7 @@ final class LocksPage implements Page {
             }
         });
         // As for the list of sessions.
-        SessionTable sessions = viewer.isAdministrator(state) ? state.sessions() : SessionTable.empty();
+        SessionTable sessions = viewer.has(Duty.OBSERVE, state) ? state.sessions() : SessionTable.empty();
         JsonArray locks = new JsonArray();
         byQueue.forEach((queue, contenders) -> {
             contenders.sort(ORDER);

@@ -80,6 +80,16 @@ public final class AuditedRequests {
         refused(caller, session, Operation.AUTHENTICATE, PasswordRefusals.WRONG);
     }
 
+    /** A request lacks a grant at a path in the mode REPORT. Returns false if there is no room for its record now. */
+    public boolean wouldRefuse(Caller caller, SessionId session, Operation operation, String path, String why) {
+        if (!hasRoom()) {
+            log.leaveOut();
+            return false;
+        }
+        add(client(caller, session), operation.label(), List.of(path), AuditRecord.WOULD_REFUSE, why);
+        return true;
+    }
+
     /** Whether refusals for this reason are recorded. */
     public boolean isForbidden(String reason) {
         return log.isEnabled() && FORBIDDEN.contains(reason);

@@ -1,5 +1,7 @@
 package io.grove.server.leader;
 
+import io.grove.command.Command;
+import io.grove.command.FeatureLevel;
 import io.grove.machine.MachineState;
 import io.grove.replication.MemberId;
 import io.grove.server.config.GroveConfig;
@@ -7,6 +9,7 @@ import io.grove.server.config.Settings;
 import io.grove.server.time.LogClock;
 import io.grove.server.time.Ticker;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -22,6 +25,8 @@ public final class LeaderDuties {
     private final ConfigPublisher publisher;
     private final SoftQuotas softQuotas;
     private final Comeback comeback;
+    private final EnsembleProposer proposer;
+    private volatile IntSupplier foundersLevel = () -> FeatureLevel.FIRST;
 
     /**
      * The duties of a member that does not lead yet.
@@ -46,6 +51,7 @@ public final class LeaderDuties {
         reaper = new NodeReaper(clock, ZNODES_PER_SWEEP, config.get(Settings.CONTAINER_EMPTY_MAX), proposer);
         publisher = new ConfigPublisher(members, proposer);
         softQuotas = new SoftQuotas(ticker);
+        this.proposer = proposer;
         comeback = new Comeback(self, ticker, config);
     }
 
@@ -65,8 +71,22 @@ public final class LeaderDuties {
         return softQuotas;
     }
 
+    /** Sets the source of the feature level that all founders know, if this process has begun the ensemble. */
+    public void beginAt(IntSupplier level) {
+        foundersLevel = level;
+    }
+
+    /** A new ensemble has no version to return to, so it needs no administrator to finish an upgrade. */
+    private void raiseLevel(MachineState state) {
+        int level = foundersLevel.getAsInt();
+        if (level > state.featureLevel()) {
+            proposer.propose(new Command.RaiseFeatureLevel(level));
+        }
+    }
+
     /** This member leads in this term. */
     public void lead(long term, MachineState state) {
+        raiseLevel(state);
         // Before any session is opened, so that a client which watches everything gets no event of this.
         publisher.lead(state);
         // Even if it led before: it may have lost leadership and regained it, and missed heartbeats in between.
@@ -77,6 +97,7 @@ public final class LeaderDuties {
     public void sweep(MachineState state, boolean isLeading) {
         softQuotas.check(state);
         if (isLeading) {
+            raiseLevel(state);
             reaper.sweep(state);
             publisher.check(state);
         }

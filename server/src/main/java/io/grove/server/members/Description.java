@@ -24,6 +24,7 @@ import java.util.UUID;
  * @param admissions numbers of the members that were added while the ensemble ran
  * @param folders numbers of data folders, see {@link MembershipLog#folders}
  * @param committed how far the others have had the log, see {@link MembershipLog#committed}
+ * @param knownFeatureLevel the highest feature level that its program knows
  */
 public record Description(
         Identity identity,
@@ -34,7 +35,8 @@ public record Description(
         List<Progress> progress,
         Map<MemberId, Long> admissions,
         Map<MemberId, Long> folders,
-        Map<MemberId, Long> committed) {
+        Map<MemberId, Long> committed,
+        int knownFeatureLevel) {
     /** Copies the collections. */
     public Description {
         progress = List.copyOf(progress);

@@ -1,5 +1,6 @@
 package io.grove.server.members;
 
+import io.grove.command.FeatureLevel;
 import io.grove.ratis.folder.Introduction;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
@@ -113,6 +114,14 @@ final class FirstStart {
         Map<MemberId, Long> folders = new HashMap<>(self.folders());
         others.forEach(other -> folders.putAll(other.folders()));
         return new Step.Begin(folders);
+    }
+
+    /** The highest feature level that all founders know; the first if one of them has not answered. */
+    static int commonLevel(int own, List<Answer> answers) {
+        return answers.stream()
+                .map(Answer::description)
+                .mapToInt(other -> other == null ? FeatureLevel.FIRST : other.knownFeatureLevel())
+                .reduce(own, Math::min);
     }
 
     /** Why an ensemble cannot begin with this member; empty when it can. */

@@ -80,7 +80,8 @@ public final class MemberAdministration {
                 members.progress(),
                 members.admissions(),
                 members.folders(),
-                members.committed());
+                members.committed(),
+                members.knownFeatureLevel());
     }
 
     /** The leader's description, or this member's when the leader does not answer. */

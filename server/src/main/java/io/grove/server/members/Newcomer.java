@@ -1,5 +1,6 @@
 package io.grove.server.members;
 
+import io.grove.command.FeatureLevel;
 import io.grove.ratis.RatisNode;
 import io.grove.ratis.folder.MemberFolder;
 import io.grove.ratis.folder.StartRefusedException;
@@ -72,6 +73,7 @@ public final class Newcomer implements AutoCloseable {
     private long requestMs = REQUEST_FIRST_MS;
 
     private long begunNanos;
+    private volatile int foundersLevel = FeatureLevel.FIRST;
 
     /**
      * What the settings say about an empty folder.
@@ -125,6 +127,7 @@ public final class Newcomer implements AutoCloseable {
                     .toList();
         }
         if (noted().isEmpty() && rules.named().isEmpty() && listed.isEmpty() && !listensFirst()) {
+            foundersLevel = rules.entry() == Entry.BEGIN ? log.knownFeatureLevel() : FeatureLevel.FIRST;
             log.start();
             return;
         }
@@ -257,7 +260,13 @@ public final class Newcomer implements AutoCloseable {
                             + " that needs bootstrap, and 1, 3 or 5 members");
         }
         LOG.info("grove member {} begins an ensemble", self.id());
+        foundersLevel = FirstStart.commonLevel(log.knownFeatureLevel(), answers);
         log.begin(begin.folders());
+    }
+
+    /** The feature level that all founders know, if this process has begun the ensemble; otherwise the first. */
+    public int foundersLevel() {
+        return foundersLevel;
     }
 
     private void join(Step.Join join) throws StartRefusedException {

@@ -94,7 +94,8 @@ public final class Remembrance {
                 List.of(),
                 Map.of(),
                 Map.of(),
-                Map.of());
+                Map.of(),
+                log.knownFeatureLevel());
         Belonging.refusal(own, answers).ifPresent(reason -> {
             throw new CompletionException(new StartRefusedException(Reason.OTHER_CLUSTER, reason));
         });

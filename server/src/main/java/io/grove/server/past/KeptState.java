@@ -1,5 +1,6 @@
 package io.grove.server.past;
 
+import io.grove.access.Access;
 import io.grove.collection.PersistentSortedMap;
 import io.grove.machine.MachineState;
 import io.grove.server.past.Deletions.Deletion;
@@ -50,20 +51,35 @@ public final class KeptState {
         return state;
     }
 
-    /** Whether a caller has a permission for the znode that this state has at a path. */
-    public boolean allows(Caller caller, Permission permission, ZnodePath path, Znode znode) {
-        if (!caller.may(permission, znode.acl())) {
+    /** The rights of a caller. The present policy applies to past states, too. */
+    public Access accessOf(Caller caller) {
+        return present.accessOf(caller);
+    }
+
+    /** The present state. */
+    public MachineState now() {
+        return present;
+    }
+
+    /** Whether a caller has a permission for the znode that this state has at a path, by grants and lists. */
+    public boolean allows(Access access, Permission permission, ZnodePath path, Znode znode) {
+        return access.isGranted(permission, path) && isListed(access, permission, path, znode);
+    }
+
+    /** The same by the lists alone. */
+    public boolean isListed(Access access, Permission permission, ZnodePath path, Znode znode) {
+        if (!access.isListed(permission, znode.acl())) {
             return false;
         }
         if (state.zxid() == present.zxid()) {
             return true;
         }
         Znode now = findInPresent(path);
-        if (now != null && !caller.may(permission, now.acl())) {
+        if (now != null && !access.isListed(permission, now.acl())) {
             return false;
         }
         boolean stillExists = now != null && now.czxid() == znode.czxid();
-        return stillExists || caller.may(permission, lastList(path));
+        return stillExists || access.isListed(permission, lastList(path));
     }
 
     private @Nullable Znode findInPresent(ZnodePath path) {

@@ -1,5 +1,6 @@
 package io.grove.server.peer;
 
+import io.grove.command.FeatureLevel;
 import io.grove.peer.v1.AddPeer;
 import io.grove.peer.v1.ChangeMembersRequest;
 import io.grove.peer.v1.ChangeMembersResponse;
@@ -40,6 +41,7 @@ final class MemberMessages {
                 .setGroup(description.groupId().toString())
                 .setGreeting(new Greeting(description.identity(), Optional.empty()).encode())
                 .setAdmitted(description.isAdmitted())
+                .setKnownFeatureLevel(description.knownFeatureLevel())
                 .setLeader(description.leader().map(MemberId::value).orElse(""))
                 .setMembership(message(description.membership(), description.admissions()));
         for (Progress progress : description.progress()) {
@@ -68,7 +70,8 @@ final class MemberMessages {
                         .toList(),
                 admissions(message.getMembership()),
                 numbers(message.getFoldersMap()),
-                numbers(message.getCommittedMap()));
+                numbers(message.getCommittedMap()),
+                Math.max(FeatureLevel.FIRST, message.getKnownFeatureLevel()));
     }
 
     /** A founder names the folders from which the id follows. */

@@ -12,6 +12,7 @@ import io.grove.server.session.SessionRegistry;
 import io.grove.server.shares.Owner;
 import io.grove.server.state.LocalState;
 import io.grove.server.write.InternalSession;
+import io.grove.tree.Caller;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -109,7 +110,8 @@ final class ClientSessions {
                 : new Command.Linger(connection.sessionId(), allowedMs, connection.attachEpoch());
         // The registry ends the stream when it sees the session closed, for any reason, or left behind. Asking twice is
         // harmless: a session is closed once, and left behind only at this epoch.
-        internal.submit(new InternalSession.Write(connection.caller(), close, applied -> {}, () -> {
+        Caller caller = state.current().access().withoutUnnamedGroups(connection.caller());
+        internal.submit(new InternalSession.Write(caller, close, applied -> {}, () -> {
             if (!connection.isReleased()) {
                 close(connection, lingerMs);
             }

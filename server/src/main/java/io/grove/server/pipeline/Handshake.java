@@ -40,7 +40,12 @@ final class Handshake {
             limit.cancel();
             completion.applied(applied);
         };
-        write = new InternalSession.Write(owner, caller, command, done, () -> failed.accept(unknown()));
+        write = new InternalSession.Write(
+                owner,
+                state.current().access().withoutUnnamedGroups(caller),
+                command,
+                done,
+                () -> failed.accept(unknown()));
         internal.submit(write);
         if (write != null) {
             limit = ports.scheduler().schedule(() -> state.locked(() -> giveUp(failed)), timeoutMs);

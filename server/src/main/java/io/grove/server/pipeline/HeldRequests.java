@@ -6,23 +6,24 @@ import io.grove.server.request.Overload;
 import io.grove.server.request.Reply;
 import io.grove.server.request.Request;
 import io.grove.server.security.PasswordGuard;
-import io.grove.server.security.Verdict;
 import io.grove.server.session.SessionConnection;
 import io.grove.server.state.LocalState;
 import io.grove.server.time.Scheduler;
+import io.grove.tree.Identity;
 import java.util.ArrayDeque;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the requests of one stream until its session is attached, and while its password waits for its turn. Guarded by
+ * Holds the requests of one stream until its session is attached, and while its credential is examined. Guarded by
  * the state lock, unless a method says otherwise.
  */
 final class HeldRequests {
     private static final long RETRY_AFTER_MS = 100;
 
     private final LocalState state;
-    private final PasswordGuard passwords;
+    private final Credentials credentials;
     private final Scheduler scheduler;
     private final GroveConfig config;
     private final AdmissionController.Share share;
@@ -35,19 +36,20 @@ final class HeldRequests {
 
     HeldRequests(
             LocalState state,
-            PasswordGuard passwords,
+            Credentials credentials,
             Scheduler scheduler,
             GroveConfig config,
             AdmissionController.Share share) {
         this.state = state;
-        this.passwords = passwords;
+        this.credentials = credentials;
         this.scheduler = scheduler;
         this.config = config;
         this.share = share;
     }
 
     /** Where requests go now; null while they are held, so that no lock-free read overtakes them. Needs no lock. */
-    @Nullable StreamRequests open() {
+    @Nullable
+    StreamRequests open() {
         return open;
     }
 
@@ -81,19 +83,26 @@ final class HeldRequests {
             next.step().accept(attached);
         }
         open = isPasswordWaiting ? null : attached;
+        attached.connection().holdBack(isPasswordWaiting || attached.identity().awaitsToken());
     }
 
-    /** Checks a password. If it has to wait for its turn, all later requests wait behind it. Needs no lock. */
-    void authenticate(StreamRequests attached, long xid, Request.Authenticate proof) {
+    /** Examines a credential. If that takes time, all later requests wait behind it. Needs no lock. */
+    void authenticate(StreamRequests attached, long xid, Request request) {
         SessionConnection from = attached.connection();
         if (from.isReleased() || from.outbox().isEnded()) {
             return;
         }
         from.touch();
-        PasswordGuard.Origin origin = new PasswordGuard.Origin(from.caller(), from.sessionId(), null);
-        Verdict verdict = passwords.authenticate(origin, proof.scheme(), proof.credential());
-        if (verdict.waitMs() == 0) {
-            attached.authenticate(xid, verdict);
+        boolean isToken =
+                request instanceof Request.Authenticate shown && shown.scheme().equals(Identity.JWT);
+        CompletableFuture<Proof> proof = examine(from, request);
+        if (proof.isDone()) {
+            state.locked(() -> {
+                attached.authenticated(xid, proof.join(), isToken);
+                if (open != null) {
+                    from.holdBack(attached.identity().awaitsToken());
+                }
+            });
             return;
         }
         attached.flush();
@@ -102,16 +111,27 @@ final class HeldRequests {
             from.holdBack(true);
             open = null;
         });
-        scheduler.schedule(() -> state.locked(() -> resume(attached, xid, verdict)), verdict.waitMs());
+        // The proof may complete in the middle of an apply, or of the held steps.
+        CompletableFuture<Void> unused = proof.thenAccept(done ->
+                scheduler.schedule(() -> state.locked(() -> resume(attached, xid, done, isToken)), 0));
     }
 
-    private void resume(StreamRequests attached, long xid, Verdict verdict) {
-        isPasswordWaiting = false;
-        if (!attached.connection().isReleased()) {
-            attached.authenticate(xid, verdict);
+    private CompletableFuture<Proof> examine(SessionConnection from, Request request) {
+        if (request instanceof Request.Identified identified) {
+            return credentials.identified(identified.proven());
         }
+        Request.Authenticate shown = (Request.Authenticate) request;
+        if (shown.scheme().equals(Identity.JWT) && !from.kind().renewsTokens()) {
+            return CompletableFuture.completedFuture(Proof.failed("ZooKeeper's port takes no tokens"));
+        }
+        PasswordGuard.Origin origin = new PasswordGuard.Origin(from.caller(), from.sessionId(), null);
+        return credentials.examine(origin, shown.scheme(), shown.credential());
+    }
+
+    private void resume(StreamRequests attached, long xid, Proof proof, boolean isToken) {
+        isPasswordWaiting = false;
+        attached.authenticated(xid, proof, isToken);
         run(attached);
-        attached.connection().holdBack(isPasswordWaiting);
     }
 
     /** Forgets the held steps. */

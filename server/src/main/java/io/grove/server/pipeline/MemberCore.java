@@ -42,6 +42,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -120,6 +121,7 @@ public final class MemberCore {
         inbox = new PeerMessages(writes, heartbeats, confirmations, duties.expirer());
         state.observe(new ApplyFanout(writes, registry, duties, clock));
         state.observe(sessions.places());
+        state.observe(pipeline.revocations());
     }
 
     /** The listener for the commands that the log applies. */
@@ -236,7 +238,22 @@ public final class MemberCore {
 
     /** The guard that each port asks about a password. */
     public PasswordGuard passwords() {
-        return pipeline.passwords();
+        return pipeline.credentials().passwords();
+    }
+
+    /** Examines the credentials of all ports. */
+    public Credentials credentials() {
+        return pipeline.credentials();
+    }
+
+    /** Finds the requests that lack a grant at a path in the mode REPORT. */
+    public GrantReports grantReports() {
+        return pipeline.reports();
+    }
+
+    /** See {@link LeaderDuties#beginAt}. */
+    public void beginAt(IntSupplier level) {
+        duties.beginAt(level);
     }
 
     /** How far the state may grow. */

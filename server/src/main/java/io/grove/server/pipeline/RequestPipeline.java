@@ -1,5 +1,6 @@
 package io.grove.server.pipeline;
 
+import io.grove.command.Command;
 import io.grove.server.collection.FairQueue;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
@@ -14,7 +15,6 @@ import io.grove.server.request.ReadOptions;
 import io.grove.server.request.RefusalReason;
 import io.grove.server.request.Reply;
 import io.grove.server.request.Request;
-import io.grove.server.security.PasswordGuard;
 import io.grove.server.session.AnswerEncoder;
 import io.grove.server.session.OutboxLimits;
 import io.grove.server.session.OutboxRoom;
@@ -92,7 +92,8 @@ public final class RequestPipeline {
     private final GroveConfig config;
     private final CorePorts ports;
     private final RequestRules rules;
-    private final PasswordGuard passwords;
+    private final Credentials credentials;
+    private final GrantReports reports;
     private final AdmissionController admission;
     private final OutboxRoom outboxes;
     private final UnaryCalls unaryCalls;
@@ -117,15 +118,25 @@ public final class RequestPipeline {
         this.config = config;
         this.ports = ports;
         rules = new RequestRules(config, ports.authenticator().extensions());
-        passwords = new PasswordGuard(ports.authenticator(), ports.ticker());
+        reports = new GrantReports(ports.ticker());
         admission = new AdmissionController(
                 config.get(Settings.REQUESTS_IN_FLIGHT_MAX), config.get(Settings.BYTES_IN_FLIGHT_MAX));
+        credentials = new Credentials(state, reads.gate(), admission, config, ports);
         outboxes = new OutboxRoom(config.get(Settings.OUTBOXES_BYTES_MAX));
         unaryCalls = new UnaryCalls(state, rules, admission, writes, reads, sessions, heartbeats, ports.scheduler());
     }
 
-    PasswordGuard passwords() {
-        return passwords;
+    Credentials credentials() {
+        return credentials;
+    }
+
+    GrantReports reports() {
+        return reports;
+    }
+
+    /** The observer that ends streams when the policy changes. */
+    Revocations revocations() {
+        return new Revocations(state, sessions.registry(), () -> List.copyOf(watchStreams));
     }
 
     AdmissionController admission() {
@@ -165,7 +176,7 @@ public final class RequestPipeline {
                 rules.of(kind),
                 new SessionStream.Client(kind, caller, owner, outbox, share),
                 new Handshake(state, writes.internal(), ports, config.get(Settings.REQUEST_TIMEOUT)),
-                new HeldRequests(state, passwords, ports.scheduler(), config, share),
+                new HeldRequests(state, credentials, ports.scheduler(), config, share),
                 (connection, lastWriteNumber, end) -> attach(connection, share, lastWriteNumber, end));
     }
 
@@ -179,7 +190,8 @@ public final class RequestPipeline {
         StreamOrder order =
                 new StreamOrder(state, reads.gate(), heartbeats, config, connection, share, ownWrites.lane());
         StreamReads ownReads = new StreamReads(state, reads, ports.scheduler(), connection, share, order, watches);
-        return new StreamRequests(state, connection, order, ownWrites, ownReads, watches);
+        StreamIdentity identity = new StreamIdentity(state, credentials, connection, ownWrites::endBehindWrites);
+        return new StreamRequests(state, connection, order, ownWrites, ownReads, watches, identity, reports);
     }
 
     /**
@@ -191,6 +203,7 @@ public final class RequestPipeline {
      * @param timeoutMs how long the client waits
      */
     public CompletableFuture<Answer> submitUnary(Request request, Caller caller, Object connection, long timeoutMs) {
+        reports.check(state.current(), caller, SessionId.NONE, request);
         return unaryCalls.submit(request, new UnaryCalls.Client(caller, connection), timeoutMs);
     }
 
@@ -216,6 +229,11 @@ public final class RequestPipeline {
         return unaryCalls.raiseFeatureLevel(level, new UnaryCalls.Client(caller), timeoutMs);
     }
 
+    /** Changes the access policy: answers {@link Reply.Written}. Completes as above. */
+    public CompletableFuture<Answer> changeAccess(Command.ChangeAccess change, Caller caller, long timeoutMs) {
+        return unaryCalls.changeAccess(change, new UnaryCalls.Client(caller), timeoutMs);
+    }
+
     /** Processes a heartbeat: answers {@link Reply.KeptAlive} when a leader has confirmed it. Completes as above. */
     public CompletableFuture<Answer> keepAlive(Credential credential, long timeoutMs) {
         return unaryCalls.keepAlive(credential, timeoutMs);
@@ -238,6 +256,7 @@ public final class RequestPipeline {
         OutboxRoom room = outboxes.of(Owner.of(caller, Owner.ANY_CONNECTION));
         SessionOutbox outbox = new SessionOutbox(outboxLimits(), room, executor, drain);
         WatchStream stream = new WatchStream(state, outbox, watch, caller, this::closed);
+        reports.check(state.current(), caller, SessionId.NONE, new Request.AddWatch(watch, fromZxid));
         state.locked(() -> begin(stream, fromZxid));
         return stream;
     }

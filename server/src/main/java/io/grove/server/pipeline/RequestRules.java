@@ -1,5 +1,6 @@
 package io.grove.server.pipeline;
 
+import io.grove.access.Secret;
 import io.grove.command.Command;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
@@ -126,7 +127,7 @@ final class RequestRules {
     }
 
     /** Rejects commands larger than a log entry; they would be retried forever. */
-    private Reply.@Nullable Refusal checkSize(Command command) {
+    Reply.@Nullable Refusal checkSize(Command command) {
         long bytes = command.encodedBytesMax();
         return bytes > requestBytesMax
                 ? Reply.Refusal.tooLarge(
@@ -158,6 +159,9 @@ final class RequestRules {
             if (isLong && kind.hasCountLimits()) {
                 return invalidAcl("an identity of the access control list has more than " + Authenticator.ID_CHARS_MAX
                         + " characters");
+            }
+            if (entry.identity().toString().contains(Secret.PREFIX)) {
+                return invalidAcl("the access control list contains a user's secret: name the user as user:NAME");
             }
             if (scheme.startsWith(Identity.EXTENSION_PREFIX) && !extensions.contains(scheme)) {
                 return invalidAcl("the scheme " + scheme + " of the access control list is not one that this member"

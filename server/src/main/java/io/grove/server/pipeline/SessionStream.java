@@ -43,6 +43,7 @@ public final class SessionStream {
     // The state lock guards the following fields; the volatile one is also read without it.
     private boolean isBegun;
     private boolean isEnded;
+    private Proof initial = Proof.NONE;
     private volatile @Nullable StreamRequests requests;
 
     /** The client of a stream, with the identities that it had at first, and its room at this member. */
@@ -76,6 +77,11 @@ public final class SessionStream {
     /** The frames to send to the client. */
     public SessionOutbox outbox() {
         return client.outbox();
+    }
+
+    /** The identities with which the stream began expire with this proof. Must be called before the first frame. */
+    public void expireWith(Proof proof) {
+        state.locked(() -> initial = proof);
     }
 
     /** The first frame: opens a session. */
@@ -142,6 +148,10 @@ public final class SessionStream {
                     "the session was closed, or attached elsewhere, meanwhile"));
             return;
         }
+        if (root.accessOf(client.caller()).isRevoked()) {
+            end(Revocations.REMOVED);
+            return;
+        }
         sessions.places().release(this);
         sessions.places().own(attached.sessionId(), client.owner());
         if (lastZxidSeen > root.zxid()) {
@@ -156,6 +166,7 @@ public final class SessionStream {
         StreamRequests begun = attacher.attach(connection, session.lastWriteNumber(), this::end);
         requests = begun;
         sessions.registry().attach(connection);
+        begun.identity().expireWith(initial);
         outbox.offer(new OutboundFrame.Opened(
                 attached.sessionId(), secret, attached.timeoutMs(), session.ephemeralsMax(), root.zxid()));
         if (!heartbeats.contact().applied(handshake.begunNanos())) {
@@ -188,7 +199,8 @@ public final class SessionStream {
             alive(); // Its pings wait behind this request.
             return PasswordRefusals.BUSY;
         }
-        if (request.request() instanceof Request.Authenticate proof && writeNumber == 0) {
+        Request proof = request.request();
+        if ((proof instanceof Request.Authenticate || proof instanceof Request.Identified) && writeNumber == 0) {
             whenAttached(to -> held.authenticate(to, xid, proof), request.weight());
             return null;
         }

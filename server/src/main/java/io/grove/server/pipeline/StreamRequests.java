@@ -1,7 +1,5 @@
 package io.grove.server.pipeline;
 
-import io.grove.command.Command;
-import io.grove.command.CommandEnvelope;
 import io.grove.server.request.Answer;
 import io.grove.server.request.CheckedRequest;
 import io.grove.server.request.Consistency;
@@ -11,10 +9,8 @@ import io.grove.server.request.RefusalReason;
 import io.grove.server.request.Reply;
 import io.grove.server.request.Request;
 import io.grove.server.request.RequestWeight;
-import io.grove.server.security.Verdict;
 import io.grove.server.session.SessionConnection;
 import io.grove.server.state.LocalState;
-import io.grove.tree.Caller;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,9 +21,6 @@ import org.jspecify.annotations.Nullable;
  * submits it again later, and reads nothing more from the client meanwhile.
  */
 final class StreamRequests {
-    /** Most identities of a stream: they travel with each of its writes. */
-    static final int IDENTITIES_MAX = 32;
-
     private static final ReadOptions SYNC = new ReadOptions(Consistency.LINEARIZABLE, 0);
     private static final ReadOptions ANY_STATE = new ReadOptions(Consistency.STALE, 0);
     private static final long RETRY_AFTER_MS = 100;
@@ -38,6 +31,8 @@ final class StreamRequests {
     private final StreamWrites writes;
     private final StreamReads reads;
     private final StreamWatches watches;
+    private final StreamIdentity identity;
+    private final GrantReports reports;
 
     /** Guarded by the state lock. */
     private boolean isCloseRequested;
@@ -48,7 +43,11 @@ final class StreamRequests {
             StreamOrder order,
             StreamWrites writes,
             StreamReads reads,
-            StreamWatches watches) {
+            StreamWatches watches,
+            StreamIdentity identity,
+            GrantReports reports) {
+        this.identity = identity;
+        this.reports = reports;
         this.state = state;
         this.connection = connection;
         this.order = order;
@@ -69,7 +68,15 @@ final class StreamRequests {
             return null;
         }
         Request request = checked.request();
+        Reply.Refusal unknown = identity.refusalOfRequests();
+        if (unknown != null && (identity.awaitsToken() || !(request instanceof Request.WhoAmI))) {
+            state.locked(() -> writes.endBehindWrites(unknown));
+            return null;
+        }
         Reply.Refusal refusal = checked.refusal();
+        if (refusal == null) {
+            reports.check(state.current(), connection.caller(), connection.sessionId(), request);
+        }
         if (writeNumber != 0 || request instanceof Request.Write) {
             Reply.Refusal actual = refusal == null && !(request instanceof Request.Write)
                     ? Reply.Refusal.badArguments("only writes have a write_number")
@@ -148,25 +155,15 @@ final class StreamRequests {
                 : Reply.Refusal.of(RefusalReason.UNIMPLEMENTED, "the operation is not known");
     }
 
-    /**
-     * Proves an identity, in order with the requests around it. When it is refused the stream ends at once, so that
-     * nothing after it is done in another's name than its client believes.
-     */
-    void authenticate(long xid, Verdict verdict) {
-        Caller caller = connection.caller().with(verdict.proven());
-        boolean isTooMuch = connection.kind().hasCountLimits()
-                ? caller.identities().size() > IDENTITIES_MAX
-                : CommandEnvelope.ofEnsemble(caller, new Command.Barrier()).encodedBytesMax()
-                        > RequestPipeline.ENVELOPE_BYTES_MAX;
-        if (!verdict.passes() || isTooMuch) {
-            Reply.Refusal refusal = verdict.passes()
-                    ? Reply.Refusal.of(RefusalReason.AUTH_FAILED, "the stream has too many identities")
-                    : PasswordRefusals.of(verdict);
-            state.locked(() -> writes.endBehindWrites(refusal));
-            return;
+    /** See {@link StreamIdentity#authenticated}. Guarded by the state lock. */
+    void authenticated(long xid, Proof proof, boolean isToken) {
+        if (!connection.isReleased()) {
+            identity.authenticated(xid, proof, isToken);
         }
-        connection.authenticated(caller);
-        state.locked(() -> connection.answer(xid, new Reply.Authenticated(caller.identities())));
+    }
+
+    StreamIdentity identity() {
+        return identity;
     }
 
     void hold() {
@@ -206,6 +203,7 @@ final class StreamRequests {
     /** The stream is gone: what waits is forgotten. Guarded by the state lock. */
     void release() {
         connection.released();
+        identity.release();
         writes.release();
     }
 }

@@ -1,5 +1,7 @@
 package io.grove.server.pipeline;
 
+import io.grove.access.Access;
+import io.grove.access.Denial;
 import io.grove.command.Result;
 import io.grove.machine.MachineState;
 import io.grove.server.config.GroveConfig;
@@ -24,6 +26,7 @@ import io.grove.server.watch.Turn;
 import io.grove.server.watch.Watch;
 import io.grove.server.watch.WatchEvent;
 import io.grove.server.watch.WatchEventType;
+import io.grove.server.watch.WatchMode;
 import io.grove.server.watch.WatchSelection;
 import io.grove.server.watch.WatchSink;
 import io.grove.server.watch.WatchTable;
@@ -154,15 +157,21 @@ final class StreamWatches {
     private boolean isReadable(MachineState current, ZnodePath path, long czxid) {
         Znode znode = current.tree().find(path);
         Znode parent = current.tree().find(path.parent());
+        Access access = current.accessOf(connection.caller());
         return znode != null
                 && parent != null
                 && znode.czxid() == czxid
-                && connection.caller().may(Permission.READ, znode.acl())
-                && connection.caller().may(Permission.READ, parent.acl());
+                && access.may(Permission.READ, path, znode.acl())
+                && access.may(Permission.READ, path.parent(), parent.acl());
     }
 
     /** Registers a watch; the events that it has missed are added to the outbox before the answer. */
     Answer add(MachineState current, Request.AddWatch add) {
+        Denial denial = add.watch().denial(current.accessOf(connection.caller()));
+        if (denial != null) {
+            return Answer.at(
+                    current.zxid(), Reply.Refusal.of(denial, add.watch().path()));
+        }
         Reply.Refusal refusal;
         if (add.fromZxid().isPresent()) {
             refusal = checkRoom(add.watch());
@@ -182,10 +191,9 @@ final class StreamWatches {
     Answer rearm(MachineState current, Request.RearmWatches rearm) {
         List<WatchEvent> missed = new ArrayList<>();
         List<Watch> forgotten = new ArrayList<>();
+        Access access = current.accessOf(connection.caller());
         for (Watch asked : rearm.watches()) {
-            WatchEventType type = asked.mode().isOneShot()
-                    ? asked.mode().missed(current.tree().find(asked.path()), rearm.seenZxid())
-                    : null;
+            WatchEventType type = asked.mode().isOneShot() ? missedBy(asked, current, access, rearm.seenZxid()) : null;
             if (type != null) {
                 missed.add(new WatchEvent(UNKNOWN_ZXID, type, asked.path(), List.of(), null));
                 continue;
@@ -200,6 +208,17 @@ final class StreamWatches {
         }
         Reply.Refusal refusal = forgotten.isEmpty() ? null : catchUp(current, forgotten, rearm.seenZxid());
         return Answer.at(current.zxid(), refusal == null ? new Reply.WatchAdded() : refusal);
+    }
+
+    /** A watch without a grant always fires, which tells nothing: its client reads again, and gets the refusal. */
+    private static @Nullable WatchEventType missedBy(
+            Watch oneShot, MachineState current, Access access, long seenZxid) {
+        if (oneShot.denial(access) == null) {
+            return oneShot.mode().missed(current.tree().find(oneShot.path()), seenZxid);
+        }
+        return oneShot.mode() == WatchMode.ONE_SHOT_CHILDREN
+                ? WatchEventType.NODE_CHILDREN_CHANGED
+                : WatchEventType.NODE_DATA_CHANGED;
     }
 
     private Reply.@Nullable Refusal leaveAgain(

@@ -12,6 +12,7 @@ import io.grove.server.session.SessionConnection;
 import io.grove.server.state.LocalState;
 import io.grove.server.write.SessionLane;
 import io.grove.server.write.WritePath;
+import io.grove.tree.Caller;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -98,7 +99,8 @@ final class StreamWrites {
         nextWriteNumber = writeNumber + 1;
         Command sent = RequestRules.owned(write.command(), connection.sessionId());
         Request.TurnWatch turn = write.turn();
-        lane.write(state.current(), writeNumber, connection.caller(), sent, applied -> {
+        Caller caller = state.current().access().withoutUnnamedGroups(connection.caller());
+        lane.write(state.current(), writeNumber, caller, sent, applied -> {
             share.release(bytes);
             if (!clientNumbers) {
                 lane.acknowledged(writeNumber);

@@ -1,6 +1,7 @@
 package io.grove.server.pipeline;
 
 import io.grove.command.Command;
+import io.grove.command.FeatureLevel;
 import io.grove.command.Result;
 import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
@@ -205,11 +206,33 @@ final class UnaryCalls {
                 client,
                 new Command.RaiseFeatureLevel(level),
                 timeoutMs,
-                applied -> applied.result() instanceof Result.Done ? new Reply.Synced() : Reply.of(applied.result()));
+                applied -> applied.result() instanceof Result.Done ? new Reply.Synced() : Reply.of(applied));
+    }
+
+    /** Members of earlier versions cannot read this command, so it must not reach the log before its level. */
+    CompletableFuture<Answer> changeAccess(Command.ChangeAccess change, Client client, long timeoutMs) {
+        Reply.Refusal refusal = rules.checkSize(change);
+        if (refusal != null) {
+            return answered(refusal);
+        }
+        return atRoot(
+                        LINEARIZABLE,
+                        ordinary(client, change.encodedBytesMax()),
+                        timeoutMs,
+                        root -> Answer.at(
+                                root.zxid(),
+                                root.featureLevel() >= FeatureLevel.ACCESS
+                                        ? new Reply.Synced()
+                                        : Reply.Refusal.of(
+                                                RefusalReason.UPGRADE_NOT_FINISHED,
+                                                FeatureLevel.notReached("the access policy", FeatureLevel.ACCESS))))
+                .thenCompose(checked -> checked.isRefused()
+                        ? CompletableFuture.completedFuture(checked)
+                        : propose(writes.internal(), client, change, timeoutMs, Reply::of));
     }
 
     private static Reply closed(Applied applied) {
-        return applied.result() instanceof Result.Done ? new Reply.SessionClosed() : Reply.of(applied.result());
+        return applied.result() instanceof Result.Done ? new Reply.SessionClosed() : Reply.of(applied);
     }
 
     /**
@@ -246,7 +269,7 @@ final class UnaryCalls {
         CompletableFuture<Answer> future = new CompletableFuture<>();
         InternalSession.Write write = new InternalSession.Write(
                 client.owner(),
-                client.caller(),
+                state.current().access().withoutUnnamedGroups(client.caller()),
                 command,
                 applied ->
                         future.complete(new Answer(applied.next().zxid(), applied.writeZxid(), replyTo.apply(applied))),

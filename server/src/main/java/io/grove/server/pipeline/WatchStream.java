@@ -1,10 +1,12 @@
 package io.grove.server.pipeline;
 
+import io.grove.access.Denial;
 import io.grove.machine.MachineState;
 import io.grove.server.request.Reply;
 import io.grove.server.session.OutboundFrame;
 import io.grove.server.session.SessionOutbox;
 import io.grove.server.state.LocalState;
+import io.grove.server.time.ScheduledTask;
 import io.grove.server.watch.Watch;
 import io.grove.server.watch.WatchEvent;
 import io.grove.server.watch.WatchSink;
@@ -29,6 +31,8 @@ public final class WatchStream implements WatchSink {
     /** Guarded by the state lock. */
     private boolean isLeft;
 
+    private ScheduledTask expiry = () -> {};
+
     WatchStream(LocalState state, SessionOutbox outbox, Watch watch, Caller caller, Consumer<WatchStream> onClose) {
         this.state = state;
         this.outbox = outbox;
@@ -40,6 +44,11 @@ public final class WatchStream implements WatchSink {
     /** Registers the watch, and delivers the missed events. Guarded by the state lock. */
     void begin(MachineState current, OptionalLong fromZxid) {
         if (outbox.isEnded()) {
+            return;
+        }
+        Denial denial = watch.denial(current.accessOf(caller));
+        if (denial != null) {
+            end(Reply.Refusal.of(denial, watch.path()));
             return;
         }
         isLeft = true;
@@ -90,9 +99,16 @@ public final class WatchStream implements WatchSink {
         });
     }
 
+    /** Ends the stream when the token of its caller expires. */
+    public void expireWith(Proof proof, Credentials credentials) {
+        state.locked(() ->
+                expiry = outbox.isEnded() ? expiry : credentials.atExpiry(proof, () -> end(Credentials.EXPIRED)));
+    }
+
     /** Removes the watch. May be called repeatedly. */
     public void close() {
         state.locked(() -> {
+            expiry.cancel();
             outbox.discard();
             state.watches().removeAll(this);
             onClose.accept(this);

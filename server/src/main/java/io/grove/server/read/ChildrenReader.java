@@ -1,5 +1,6 @@
 package io.grove.server.read;
 
+import io.grove.access.Denial;
 import io.grove.collection.PersistentSortedMap;
 import io.grove.server.request.PageToken;
 import io.grove.server.request.Query;
@@ -7,6 +8,7 @@ import io.grove.server.request.Reply;
 import io.grove.server.request.ReplyWeight;
 import io.grove.tree.Permission;
 import io.grove.tree.Znode;
+import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +55,9 @@ final class ChildrenReader {
             }
             last = name;
             if (isListed && !mayList(name, child)) {
-                return Reply.Refusal.noAuth(Permission.READ, query.path().child(name));
+                ZnodePath path = query.path().child(name);
+                Denial denial = reading.access().ungranted(Permission.READ, path);
+                return Reply.Refusal.of(denial == null ? Denial.byList(Permission.READ, path) : denial, path);
             }
             if (isListed) {
                 add(name, child);

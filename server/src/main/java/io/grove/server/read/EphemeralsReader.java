@@ -6,15 +6,13 @@ import io.grove.server.request.Query;
 import io.grove.server.request.RefusalReason;
 import io.grove.server.request.Reply;
 import io.grove.server.request.ReplyWeight;
-import io.grove.tree.Permission;
 import io.grove.tree.SessionId;
-import io.grove.tree.SystemPaths;
 import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Lists the ephemerals of a session: one's own, or any one's for administrators. */
+/** Lists the ephemerals of a session: one's own, or any one's for the duty OBSERVE. */
 final class EphemeralsReader {
     private EphemeralsReader() {}
 
@@ -24,8 +22,9 @@ final class EphemeralsReader {
         if (reading.state().sessions().find(session) == null) {
             return Reply.Refusal.of(RefusalReason.SESSION_EXPIRED, "session " + session + " does not exist");
         }
-        if (!session.equals(own) && !reading.isAdministrator()) {
-            return Reply.Refusal.noAuth(Permission.ADMIN, SystemPaths.ZOOKEEPER);
+        Reply.Refusal refusal = session.equals(own) ? null : reading.refusalOfObserver();
+        if (refusal != null) {
+            return refusal;
         }
         PersistentSortedMap<ZnodePath, SessionId> all =
                 reading.state().sessions().ephemeralsByPath(session);

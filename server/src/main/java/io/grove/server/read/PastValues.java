@@ -40,7 +40,7 @@ public final class PastValues {
                 }
                 shown = null;
             } else if ((shown == null || znode.mzxid() != shown.mzxid())
-                    && kept.allows(viewer.caller(), Permission.READ, path, znode)) {
+                    && kept.allows(kept.accessOf(viewer.caller()), Permission.READ, path, znode)) {
                 values.add(new Past(znode.mzxid(), znode.mtimeMs(), znode));
                 shown = znode;
             }

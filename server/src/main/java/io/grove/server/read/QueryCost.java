@@ -1,8 +1,10 @@
 package io.grove.server.read;
 
 import io.grove.machine.MachineState;
+import io.grove.server.past.KeptState;
 import io.grove.server.request.Query;
 import io.grove.tree.ChildFilter;
+import io.grove.tree.Permission;
 import io.grove.tree.SessionId;
 import io.grove.tree.Znode;
 import org.jspecify.annotations.Nullable;
@@ -23,17 +25,23 @@ public final class QueryCost {
 
     private QueryCost() {}
 
-    /** The cost of a query on a state. */
-    public static long of(MachineState state, Query query, Viewer viewer) {
+    /** The cost of a query on the present state. */
+    public static long of(MachineState present, Query query, Viewer viewer) {
+        return of(KeptState.present(present), query, viewer);
+    }
+
+    /** The same on a state that may be a past one. */
+    public static long of(KeptState kept, Query query, Viewer viewer) {
+        MachineState state = kept.state();
         if (query instanceof Query.ListChildren list) {
-            return ofChildren(state, list, viewer);
+            return ofChildren(kept, list, viewer);
         }
         if (query instanceof Query.ChildNames names) {
-            Znode znode = readable(state, names, viewer);
+            Znode znode = readable(kept, names, viewer);
             return znode == null ? SINGLE : SINGLE + znode.children().size();
         }
         if (query instanceof Query.Scan scan) {
-            Znode znode = readable(state, scan, viewer);
+            Znode znode = readable(kept, scan, viewer);
             return znode == null ? SINGLE : Math.min(SINGLE + znode.descendants(), PageBudget.Effort.ENTRIES_MAX);
         }
         if (query instanceof Query.EphemeralPaths) {
@@ -42,22 +50,27 @@ public final class QueryCost {
         if (query instanceof Query.ListEphemerals list) {
             return ofEphemerals(state, list.session().isNone() ? viewer.session() : list.session());
         }
+        if (query instanceof Query.GetAccess) {
+            return SINGLE + state.access().entries();
+        }
         if (query instanceof Query.ListQuotas) {
             return SINGLE + state.quotas().quotas().size();
         }
         if (query instanceof Query.ListSessions) {
             return SINGLE + Math.min(state.sessions().clientCount(), SessionsReader.SESSIONS_MAX);
         }
-        return query instanceof Query.Batch batch ? ofBatch(state, batch, viewer) : SINGLE;
+        return query instanceof Query.Batch batch ? ofBatch(kept, batch, viewer) : SINGLE;
     }
 
-    private static @Nullable Znode readable(MachineState state, Query.OfPath query, Viewer viewer) {
-        Znode znode = state.tree().find(query.path());
-        return znode != null && viewer.isListedAsReader(znode) ? znode : null;
+    private static @Nullable Znode readable(KeptState kept, Query.OfPath query, Viewer viewer) {
+        Znode znode = kept.state().tree().find(query.path());
+        return znode != null && kept.accessOf(viewer.caller()).may(Permission.READ, query.path(), znode.acl())
+                ? znode
+                : null;
     }
 
-    private static long ofChildren(MachineState state, Query.ListChildren list, Viewer viewer) {
-        Znode znode = readable(state, list, viewer);
+    private static long ofChildren(KeptState kept, Query.ListChildren list, Viewer viewer) {
+        Znode znode = readable(kept, list, viewer);
         if (znode == null) {
             return SINGLE;
         }
@@ -69,15 +82,15 @@ public final class QueryCost {
         return SINGLE + state.sessions().ephemeralCount(session);
     }
 
-    private static long ofBatch(MachineState state, Query.Batch batch, Viewer viewer) {
+    private static long ofBatch(KeptState kept, Query.Batch batch, Viewer viewer) {
         int count = batch.queries().size();
         if (count > BATCH_LOOK_MAX) {
             return (long) count + PageBudget.Effort.ENTRIES_MAX;
         }
         long cost = SINGLE;
         for (Query query : batch.queries()) {
-            cost += of(state, query, viewer);
-            Znode znode = query instanceof Query.Get get ? readable(state, get, viewer) : null;
+            cost += of(kept, query, viewer);
+            Znode znode = query instanceof Query.Get get ? readable(kept, get, viewer) : null;
             cost += znode == null ? 0 : znode.dataLength() / DATA_BYTES_PER_ZNODE;
         }
         return cost;

@@ -1,5 +1,6 @@
 package io.grove.server.read;
 
+import io.grove.access.Denial;
 import io.grove.machine.MachineState;
 import io.grove.server.past.KeptState;
 import io.grove.server.request.Query;
@@ -31,10 +32,16 @@ public final class QueryReader {
 
     /** The same on a state that may be a past one. */
     public static Reply read(KeptState kept, Query query, Viewer viewer) {
-        return read(new Reading(kept, viewer, new PageBudget.Effort()), query);
+        return read(new Reading(kept, viewer, kept.accessOf(viewer.caller()), new PageBudget.Effort()), query);
     }
 
     private static Reply read(Reading reading, Query query) {
+        if (query instanceof Query.OfPath one) {
+            Denial denial = ReadGrants.denial(reading.access(), one);
+            if (denial != null) {
+                return Reply.Refusal.of(denial, one.path());
+            }
+        }
         if (query instanceof Query.Exists exists) {
             return exists(reading, exists);
         }
@@ -70,6 +77,19 @@ public final class QueryReader {
         if (query instanceof Query.CountDescendants count) {
             return reading.ifReadable(count.path(), QueryReader::descendants);
         }
+        return readOther(reading, query);
+    }
+
+    private static Reply readOther(Reading reading, Query query) {
+        if (query instanceof Query.GetAccess) {
+            return AccessReader.policy(reading);
+        }
+        if (query instanceof Query.CheckPermission check) {
+            return AccessReader.check(reading, check);
+        }
+        if (query instanceof Query.CheckDuty check) {
+            return AccessReader.check(reading, check);
+        }
         if (query instanceof Query.ListSessions list) {
             return SessionsReader.read(reading, list);
         }
@@ -81,7 +101,7 @@ public final class QueryReader {
         if (znode == null) {
             return new Reply.Existence(null);
         }
-        return reading.mayRead(query.path(), znode)
+        return reading.isListedAsReader(query.path(), znode)
                 ? new Reply.Existence(znode.stat())
                 : Reply.Refusal.noAuth(Permission.READ, query.path());
     }

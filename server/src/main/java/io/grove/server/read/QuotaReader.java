@@ -46,6 +46,9 @@ final class QuotaReader {
      * way from {@code top}, because the path contains the names of their children.
      */
     private static boolean isReadable(Reading reading, ZnodePath top, ZnodePath path) {
+        if (reading.access().ungrantedInTree(Permission.READ, path) != null) {
+            return false;
+        }
         ZnodePath place = ZnodePath.ROOT;
         Znode znode = reading.state().tree().root();
         for (String name : path.names()) {
@@ -53,13 +56,13 @@ final class QuotaReader {
             if (child == null) {
                 break;
             }
-            if (place.isWithin(top) && !reading.mayRead(place, znode)) {
+            if (place.isWithin(top) && !reading.isListedAsReader(place, znode)) {
                 return false;
             }
             place = place.child(name);
             znode = child;
         }
-        return reading.mayRead(place, znode);
+        return reading.isListedAsReader(place, znode);
     }
 
     private static Reply.QuotaUsage usage(Reading reading, ZnodePath path, Quota quota) {

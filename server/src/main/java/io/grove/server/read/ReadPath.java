@@ -48,7 +48,7 @@ public final class ReadPath {
                 : new AimedRead(
                         kept.state(),
                         isPast,
-                        QueryCost.of(kept.state(), read.query(), viewer),
+                        QueryCost.of(kept, read.query(), viewer),
                         settled -> reply(kept, read.query(), viewer, owner));
     }
 

@@ -1,11 +1,15 @@
 package io.grove.server.read;
 
+import io.grove.access.Access;
+import io.grove.access.Denial;
+import io.grove.access.Duty;
 import io.grove.machine.MachineState;
 import io.grove.server.past.KeptState;
 import io.grove.server.request.Page;
 import io.grove.server.request.Query;
 import io.grove.server.request.Reply;
 import io.grove.tree.Permission;
+import io.grove.tree.SystemPaths;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
 import java.util.function.Function;
@@ -16,9 +20,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kept the state
  * @param viewer the caller
+ * @param access the rights of the caller
  * @param effort the number of znodes that it may still visit
  */
-record Reading(KeptState kept, Viewer viewer, PageBudget.Effort effort) {
+record Reading(KeptState kept, Viewer viewer, Access access, PageBudget.Effort effort) {
 
     MachineState state() {
         return kept.state();
@@ -26,30 +31,38 @@ record Reading(KeptState kept, Viewer viewer, PageBudget.Effort effort) {
 
     /** Whether data, metadata and children of the znode at this path may be read. */
     boolean mayRead(ZnodePath path, Znode znode) {
-        return kept.allows(viewer.caller(), Permission.READ, path, znode);
+        return kept.allows(access, Permission.READ, path, znode);
+    }
+
+    /** The same by the lists alone, for a path that is granted. */
+    boolean isListedAsReader(ZnodePath path, Znode znode) {
+        return kept.isListed(access, Permission.READ, path, znode);
     }
 
     /** Whether the caller may set the access control list, and so read it completely. */
     boolean mayAdministrate(ZnodePath path, Znode znode) {
-        return kept.allows(viewer.caller(), Permission.ADMIN, path, znode);
+        return kept.allows(access, Permission.ADMIN, path, znode);
     }
 
-    /** Whether the caller may see sessions of others. */
-    boolean isAdministrator() {
-        return viewer.isAdministrator(kept);
+    /** Why the caller may not see the sessions of others or the policy, in this state or now; null if the caller may. */
+    Reply.@Nullable Refusal refusalOfObserver() {
+        Denial denial = access.lacking(Duty.OBSERVE, kept.now().tree());
+        denial = denial == null ? access.lacking(Duty.OBSERVE, state().tree()) : denial;
+        return denial == null ? null : Reply.Refusal.of(denial, SystemPaths.ZOOKEEPER);
     }
 
-    @Nullable Znode find(ZnodePath path) {
+    @Nullable
+    Znode find(ZnodePath path) {
         return state().tree().find(path);
     }
 
-    /** The answer about a znode that exists and that the caller may read; the refusal otherwise. */
+    /** The answer about a granted znode that exists and that the caller may read; the refusal otherwise. */
     Reply ifReadable(ZnodePath path, Function<Znode, Reply> answer) {
         Znode znode = find(path);
         if (znode == null) {
             return Reply.Refusal.noNode(path);
         }
-        return mayRead(path, znode) ? answer.apply(znode) : Reply.Refusal.noAuth(Permission.READ, path);
+        return isListedAsReader(path, znode) ? answer.apply(znode) : Reply.Refusal.noAuth(Permission.READ, path);
     }
 
     PageBudget budget(Query.Paged query) {

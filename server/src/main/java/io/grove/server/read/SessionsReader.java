@@ -5,13 +5,11 @@ import io.grove.server.request.Query;
 import io.grove.server.request.Reply;
 import io.grove.server.request.ReplyWeight;
 import io.grove.session.Session;
-import io.grove.tree.Permission;
 import io.grove.tree.SessionId;
-import io.grove.tree.SystemPaths;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Lists the sessions of clients for administrators. The members' own sessions are excluded. */
+/** Lists the sessions of clients for the duty OBSERVE. The members' own sessions are excluded. */
 final class SessionsReader {
     /** Most sessions of a page. */
     static final int SESSIONS_MAX = 1_000;
@@ -19,8 +17,9 @@ final class SessionsReader {
     private SessionsReader() {}
 
     static Reply read(Reading reading, Query.ListSessions query) {
-        if (!reading.isAdministrator()) {
-            return Reply.Refusal.noAuth(Permission.ADMIN, SystemPaths.ZOOKEEPER);
+        Reply.Refusal refusal = reading.refusalOfObserver();
+        if (refusal != null) {
+            return refusal;
         }
         PageToken token = query.page().token();
         if (token == null) {

@@ -1,13 +1,14 @@
 package io.grove.server.read;
 
+import io.grove.access.Denial;
+import io.grove.access.Duty;
 import io.grove.machine.MachineState;
-import io.grove.server.past.KeptState;
+import io.grove.server.request.Reply;
 import io.grove.tree.Caller;
 import io.grove.tree.Permission;
 import io.grove.tree.SessionId;
 import io.grove.tree.SystemPaths;
-import io.grove.tree.Znode;
-import io.grove.tree.ZnodePath;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The caller of a read.
@@ -16,28 +17,19 @@ import io.grove.tree.ZnodePath;
  * @param caller the identities of the caller
  */
 public record Viewer(SessionId session, Caller caller) {
-
     /** Whether the caller may read the znode with the member list. */
     public boolean mayReadMembers(MachineState state) {
-        return may(KeptState.present(state), Permission.READ, SystemPaths.CONFIG);
+        return state.accessOf(caller).may(Permission.READ, SystemPaths.CONFIG, state.tree());
     }
 
-    /** Whether the caller may see sessions of others, and change the membership. */
-    public boolean isAdministrator(MachineState state) {
-        return isAdministrator(KeptState.present(state));
+    /** Whether the caller has a duty. */
+    public boolean has(Duty duty, MachineState state) {
+        return state.accessOf(caller).has(duty, state.tree());
     }
 
-    boolean isAdministrator(KeptState kept) {
-        return may(kept, Permission.ADMIN, SystemPaths.ZOOKEEPER);
-    }
-
-    private boolean may(KeptState kept, Permission permission, ZnodePath path) {
-        Znode znode = kept.state().tree().find(path);
-        return znode != null && kept.allows(caller, permission, path, znode);
-    }
-
-    /** Whether a znode's own list allows reading it. That suffices in the present state only. */
-    boolean isListedAsReader(Znode znode) {
-        return caller.may(Permission.READ, znode.acl());
+    /** Why the caller lacks a duty; null if the caller has it. */
+    public Reply.@Nullable Refusal lacking(Duty duty, MachineState state) {
+        Denial denial = state.accessOf(caller).lacking(duty, state.tree());
+        return denial == null ? null : Reply.Refusal.of(denial, SystemPaths.ZOOKEEPER);
     }
 }

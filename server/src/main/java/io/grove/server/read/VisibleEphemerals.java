@@ -1,6 +1,8 @@
 package io.grove.server.read;
 
+import io.grove.access.Access;
 import io.grove.machine.MachineState;
+import io.grove.tree.Permission;
 import io.grove.tree.SessionId;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
@@ -15,20 +17,21 @@ public final class VisibleEphemerals {
      * way to them.
      */
     public static void forEach(MachineState state, ZnodePath top, Viewer viewer, BiConsumer<ZnodePath, Znode> action) {
+        Access access = state.accessOf(viewer.caller());
         for (SessionId owner : state.sessions().ephemeralOwners()) {
             for (ZnodePath path : state.sessions().ephemerals(owner)) {
                 Znode znode = state.tree().find(path);
-                if (znode != null && path.isWithin(top) && isVisible(state, top, path, viewer)) {
+                if (znode != null && path.isWithin(top) && isVisible(state, top, path, access)) {
                     action.accept(path, znode);
                 }
             }
         }
     }
 
-    private static boolean isVisible(MachineState state, ZnodePath top, ZnodePath path, Viewer viewer) {
+    private static boolean isVisible(MachineState state, ZnodePath top, ZnodePath path, Access access) {
         for (ZnodePath at = path; ; at = at.parent()) {
             Znode znode = state.tree().find(at);
-            if (znode == null || !viewer.isListedAsReader(znode)) {
+            if (znode == null || !access.may(Permission.READ, at, znode.acl())) {
                 return false;
             }
             if (at.equals(top)) {

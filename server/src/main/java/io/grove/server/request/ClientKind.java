@@ -20,6 +20,11 @@ public enum ClientKind {
         return this == GROVE;
     }
 
+    /** Whether the client can replace a credential. Otherwise it repeats all old ones on each new stream. */
+    public boolean renewsTokens() {
+        return this == GROVE;
+    }
+
     /** Whether the client understands the event RESYNC. */
     public boolean knowsResync() {
         return this == GROVE;

@@ -87,6 +87,12 @@ public enum Operation {
     REPLACE_MEMBER(Kind.OTHER),
     /** Transfers leadership. */
     TRANSFER_LEADERSHIP(Kind.OTHER),
+    /** Reads the access policy. */
+    GET_ACCESS(Kind.INQUIRY),
+    /** Changes the access policy. */
+    CHANGE_ACCESS(Kind.ADMIN_COMMAND, Command.ChangeAccess.class),
+    /** Asks whether an operation would be allowed. */
+    CHECK_ACCESS(Kind.INQUIRY),
     /** A request without a known operation. */
     UNKNOWN(Kind.OTHER);
 

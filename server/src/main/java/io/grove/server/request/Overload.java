@@ -38,6 +38,8 @@ public enum Overload {
     AUDIT_SEARCHES,
     /** Attempts that wait behind wrong passwords. */
     PASSWORDS,
+    /** Tokens that wait for the check of their signature. */
+    TOKENS,
     /** Data that waits to be sent to one client. */
     OUTBOX;
 

@@ -1,12 +1,16 @@
 package io.grove.server.request;
 
+import io.grove.access.Duty;
+import io.grove.tree.Caller;
 import io.grove.tree.ChildFilter;
 import io.grove.tree.ChildOrder;
+import io.grove.tree.Permission;
 import io.grove.tree.SessionId;
 import io.grove.tree.SystemPaths;
 import io.grove.tree.ZnodePath;
 import java.util.List;
 import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
 
 /** A query on one state. The request says how fresh that state must be. */
 public sealed interface Query {
@@ -109,7 +113,7 @@ public sealed interface Query {
     }
 
     /**
-     * Lists the sessions of clients, for administrators.
+     * Lists the sessions of clients, for the duty OBSERVE.
      *
      * @param page the requested page
      */
@@ -125,6 +129,24 @@ public sealed interface Query {
             return new ListSessions(other);
         }
     }
+
+    /** Reads the access policy. */
+    record GetAccess() implements Query {}
+
+    /**
+     * Asks whether an operation on a znode would be allowed.
+     *
+     * @param other the client that the question is about; null for the caller
+     */
+    record CheckPermission(
+            Permission permission, ZnodePath path, @Nullable Caller other) implements OfPath {}
+
+    /**
+     * Asks whether a client has a duty.
+     *
+     * @param other the client that the question is about; null for the caller
+     */
+    record CheckDuty(Duty duty, @Nullable Caller other) implements Query {}
 
     /**
      * Several queries on the same state; each is answered or refused on its own.

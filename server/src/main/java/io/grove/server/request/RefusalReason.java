@@ -44,7 +44,7 @@ public enum RefusalReason {
     UNIMPLEMENTED,
     /** A bug in the member. */
     INTERNAL,
-    /** The access control list does not give the permission. */
+    /** The access control list or the policy does not give the permission. */
     NO_AUTH,
     /** The access control list is malformed. */
     INVALID_ACL,
@@ -63,7 +63,13 @@ public enum RefusalReason {
     /** After the change, the running voters would be no majority. */
     QUORUM_AT_RISK,
     /** Another change of the membership is in progress. */
-    CHANGE_IN_PROGRESS;
+    CHANGE_IN_PROGRESS,
+    /** The request needs a higher feature level. */
+    UPGRADE_NOT_FINISHED,
+    /** The token has expired. */
+    TOKEN_EXPIRED,
+    /** The key of the token cannot be fetched now. */
+    ISSUER_UNAVAILABLE;
 
     /** The reason of the same name. */
     public static RefusalReason of(ErrorCode code) {

@@ -1,5 +1,8 @@
 package io.grove.server.request;
 
+import io.grove.access.AccessTable;
+import io.grove.access.Decision;
+import io.grove.access.Denial;
 import io.grove.command.Command;
 import io.grove.command.ErrorCode;
 import io.grove.command.Explanation;
@@ -182,6 +185,16 @@ public sealed interface Reply {
         }
     }
 
+    /**
+     * The access policy.
+     *
+     * @param isComplete whether the caller may see the hashes of passwords in it
+     */
+    record Policy(AccessTable table, boolean isComplete) implements Reply {}
+
+    /** The answer to a question about rights. */
+    record Decided(Decision decision) implements Reply {}
+
     /** The member has caught up. */
     record Synced() implements Reply {}
 
@@ -272,11 +285,18 @@ public sealed interface Reply {
 
         /** The access control list does not grant this permission. */
         public static Refusal noAuth(Permission permission, ZnodePath path) {
-            return new Refusal(
-                    RefusalReason.NO_AUTH,
-                    "the access control list of " + path + " does not allow " + permission,
-                    Map.of("path", path.value(), "permission", permission.name()),
-                    -1);
+            return of(Denial.byList(permission, path), path);
+        }
+
+        /** The caller lacks a right for a request about this path. */
+        public static Refusal of(Denial denial, ZnodePath path) {
+            Map<String, String> facts = new HashMap<>();
+            facts.put("path", path.value());
+            facts.put("permission", denial.permission().name());
+            if (!denial.isByList()) {
+                facts.put(denial.pathFact(), denial.path().value());
+            }
+            return new Refusal(RefusalReason.NO_AUTH, denial.text(), facts, -1);
         }
 
         /** There are more of something than are allowed. */

@@ -34,6 +34,9 @@ public final class ReplyWeight {
         if (reply instanceof Reply.AccessList list) {
             return STAT_BYTES + of(list.acl());
         }
+        if (reply instanceof Reply.Policy policy) {
+            return STAT_BYTES + policy.table().size();
+        }
         if (reply instanceof Reply.Batch batch) {
             return sum(batch.replies(), part -> ENTRY_BYTES + of(part));
         }

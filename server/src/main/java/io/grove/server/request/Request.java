@@ -147,6 +147,13 @@ public sealed interface Request {
     record Authenticate(String scheme, byte[] credential) implements Request {}
 
     /**
+     * Adds identities that the endpoint has verified itself, by SASL. It is answered like {@link Authenticate}.
+     *
+     * @param proven the identities
+     */
+    record Identified(Caller proven) implements Request {}
+
+    /**
      * A request that the endpoint could not translate. With a write number it still has its position in the session's
      * order.
      *

@@ -28,6 +28,7 @@ public final class Authenticator {
     private static final String SCHEME_FORM = Identity.EXTENSION_PREFIX + "[A-Za-z0-9_.-]{1,60}";
 
     private final DigestAuthentication digest;
+    private final TokenVerifier tokens;
     private final Map<String, AuthenticationProvider> providersByScheme;
 
     /**
@@ -49,6 +50,23 @@ public final class Authenticator {
             }
         }
         providersByScheme = Collections.unmodifiableMap(byScheme);
+        tokens = TokenVerifier.NONE;
+    }
+
+    private Authenticator(Authenticator other, TokenVerifier tokens) {
+        this.digest = other.digest;
+        this.providersByScheme = other.providersByScheme;
+        this.tokens = tokens;
+    }
+
+    /** The same with a check of tokens. */
+    public Authenticator withTokens(TokenVerifier verifier) {
+        return new Authenticator(this, verifier);
+    }
+
+    /** The check of tokens. */
+    public TokenVerifier tokens() {
+        return tokens;
     }
 
     /** The ways that stand on the class path. */

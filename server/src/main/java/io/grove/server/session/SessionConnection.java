@@ -252,6 +252,11 @@ public final class SessionConnection implements WatchSink, Renewal {
                 RefusalReason.SESSION_MOVED, "session " + sessionId + " was attached again, elsewhere or here")));
     }
 
+    /** The client has lost rights. The session continues. Guarded by the state lock. */
+    public void revoked(Reply.Refusal refusal) {
+        end(new OutboundFrame.Ended(refusal));
+    }
+
     private void end(OutboundFrame lastFrame) {
         outbox.offer(lastFrame);
         onEnd.run();

@@ -116,6 +116,11 @@ public final class SessionRegistry {
                 .toList();
     }
 
+    /** All connections. A copy. */
+    public List<SessionConnection> connections() {
+        return List.copyOf(connections.values());
+    }
+
     /** Notifies all connections whether this member has contact with a leader. */
     public void contactChanged(boolean inContact) {
         for (SessionConnection connection : List.copyOf(connections.values())) {

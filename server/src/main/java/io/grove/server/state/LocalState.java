@@ -201,7 +201,10 @@ public final class LocalState implements AppliedListener {
      */
     public List<WatchEvent> resume(WatchSink sink, Watch watch, long fromZxid, int eventsMax) {
         assert lock.isHeldByCurrentThread();
-        return leave(sink, watch, history.replay(sink, watch, fromZxid, current.zxid(), eventsMax));
+        return leave(
+                sink,
+                watch,
+                history.replay(sink, watch, fromZxid, current.zxid(), current.accessOf(sink.caller()), eventsMax));
     }
 
     /** Registers a watch that may have missed events, without a search. Needs the lock. */

@@ -1,5 +1,6 @@
 package io.grove.server.watch;
 
+import io.grove.access.Access;
 import io.grove.machine.MachineState;
 import io.grove.tree.Caller;
 import io.grove.tree.Permission;
@@ -16,7 +17,7 @@ import java.util.List;
  */
 public final class CatchUp {
     private final MachineState state;
-    private final Caller caller;
+    private final Access access;
     private final long seenZxid;
     private final List<WatchEvent> events = new ArrayList<>();
     private long bytesLeft;
@@ -24,7 +25,7 @@ public final class CatchUp {
     private CatchUp(MachineState state, Caller caller, long seenZxid, long bytesMax) {
         this.bytesLeft = bytesMax;
         this.state = state;
-        this.caller = caller;
+        this.access = state.accessOf(caller);
         this.seenZxid = seenZxid;
     }
 
@@ -69,7 +70,7 @@ public final class CatchUp {
     }
 
     private void check(ZnodePath path, Znode znode) {
-        if (!caller.may(Permission.READ, znode.acl())) {
+        if (!access.may(Permission.READ, path, znode.acl())) {
             return;
         }
         if (znode.czxid() > seenZxid) {
@@ -90,7 +91,9 @@ public final class CatchUp {
             at = at.parent();
             nearest = state.tree().find(at);
         }
-        if (nearest.pzxid() > seenZxid && caller.may(Permission.READ, nearest.acl())) {
+        if (nearest.pzxid() > seenZxid
+                && access.isListed(Permission.READ, nearest.acl())
+                && access.isGranted(Permission.READ, path)) {
             add(WatchEventType.NODE_DELETED, path, nearest.pzxid());
         }
     }

@@ -1,11 +1,11 @@
 package io.grove.server.watch;
 
+import io.grove.access.Access;
 import io.grove.command.Change;
 import io.grove.server.collection.Timeline;
 import io.grove.server.past.KeptState;
 import io.grove.tree.Acl;
 import io.grove.tree.AclEntry;
-import io.grove.tree.Permission;
 import java.util.List;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * The newest changes, so that a watch can resume from a zxid after its stream has broken, on any member
  * (NO_MISSED_EVENT). The number of changes and their size are limited; if the history does not reach back far enough,
  * the watch gets RESYNC. Each change has the access control lists of its time, so that a late watch receives exactly
- * the events that it would have received then; the znodes in them also need the permission now ({@link KeptState}).
+ * the events that it would have received then, if its roles allow them now;
+ * the znodes in them also need the permission now ({@link KeptState}).
  * Guarded by the state lock.
  */
 public final class ChangeHistory {
@@ -151,9 +152,10 @@ public final class ChangeHistory {
      * @param watch the watch, which is not in the table yet
      * @param fromZxid events after this zxid are missing
      * @param zxid zxid of the state, at least {@code fromZxid}
+     * @param access the present rights of the sink's caller
      * @param eventsMax the watch gets RESYNC instead of more events than this
      */
-    public Replay replay(WatchSink sink, Watch watch, long fromZxid, long zxid, int eventsMax) {
+    public Replay replay(WatchSink sink, Watch watch, long fromZxid, long zxid, Access access, int eventsMax) {
         if (fromZxid < completeAfterZxid) {
             return resync(zxid, watch);
         }
@@ -164,7 +166,7 @@ public final class ChangeHistory {
         for (int place = commandsByZxid.placeFrom(fromZxid + 1); place < commandsByZxid.size(); place++) {
             long at = commandsByZxid.time(place);
             for (WatchableChange watchable : awaited(watch, commandsByZxid.value(place))) {
-                if (sink.caller().may(Permission.READ, watchable.acl())) {
+                if (watchable.isVisibleTo(access)) {
                     missed.add(at, watchable, states.apply(at), FiredWatches.of(List.of(watch)));
                 }
                 if (missed.isOverfull()) {

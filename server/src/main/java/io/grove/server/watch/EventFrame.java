@@ -62,7 +62,7 @@ final class EventFrame {
 
     private @Nullable EventNode find(KeptState kept, ZnodePath path, FiredWatches fired) {
         Znode znode = fired.withStat() ? kept.state().tree().find(path) : null;
-        if (znode == null || !kept.allows(sink.caller(), Permission.READ, path, znode)) {
+        if (znode == null || !kept.allows(kept.accessOf(sink.caller()), Permission.READ, path, znode)) {
             return null;
         }
         int bytes = fired.withData() ? znode.dataLength() : 0;

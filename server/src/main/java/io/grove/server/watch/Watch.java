@@ -1,5 +1,8 @@
 package io.grove.server.watch;
 
+import io.grove.access.Access;
+import io.grove.access.Denial;
+import io.grove.tree.Permission;
 import io.grove.tree.ZnodePath;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -41,6 +44,12 @@ public record Watch(
     /** Waits only for the deletion of a znode. */
     public static Watch ofDeletion(long id, ZnodePath path) {
         return new Watch(id, path, WatchMode.ONE_SHOT_DATA, DELETION);
+    }
+
+    /** Why the policy keeps the events of this watch from a caller; null if it does not. */
+    public @Nullable Denial denial(Access access) {
+        boolean isOfMetadata = mode == WatchMode.ONE_SHOT_EXISTS || mode == WatchMode.ONE_SHOT_DATA;
+        return isOfMetadata && turn == null ? access.unprobed(path) : access.ungranted(Permission.READ, path);
     }
 
     /** Whether this event matches the watch. */

@@ -3,7 +3,6 @@ package io.grove.server.watch;
 import io.grove.command.Change;
 import io.grove.machine.MachineState;
 import io.grove.server.past.KeptState;
-import io.grove.tree.Permission;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
@@ -68,7 +67,7 @@ public final class WatchMatcher {
             WatchableChange watchable,
             Map<WatchSink, FiredWatches> fired) {
         fired.forEach((sink, watches) -> {
-            if (sink.caller().may(Permission.READ, watchable.acl())) {
+            if (watchable.isVisibleTo(after.accessOf(sink.caller()))) {
                 deliveries.computeIfAbsent(sink, s -> new Delivery(s, after)).add(watchable, watches);
             }
         });

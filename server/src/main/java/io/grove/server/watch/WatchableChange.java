@@ -1,7 +1,9 @@
 package io.grove.server.watch;
 
+import io.grove.access.Access;
 import io.grove.command.Change;
 import io.grove.tree.Acl;
+import io.grove.tree.Permission;
 import io.grove.tree.ZnodePath;
 import java.util.List;
 
@@ -31,5 +33,13 @@ record WatchableChange(WatchEventType type, ZnodePath path, Acl acl) {
             return WatchEventType.NODE_CREATED;
         }
         return change instanceof Change.NodeDeleted ? WatchEventType.NODE_DELETED : WatchEventType.NODE_DATA_CHANGED;
+    }
+
+    /** Whether a caller may receive the event. One about the znode itself tells no more than its metadata. */
+    boolean isVisibleTo(Access access) {
+        return access.isListed(Permission.READ, acl)
+                && (type == WatchEventType.NODE_CHILDREN_CHANGED
+                        ? access.isGranted(Permission.READ, path)
+                        : access.unprobed(path) == null);
     }
 }

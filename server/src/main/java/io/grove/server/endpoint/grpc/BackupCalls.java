@@ -1,5 +1,6 @@
 package io.grove.server.endpoint.grpc;
 
+import io.grove.access.Duty;
 import io.grove.api.v1.BackupRequest;
 import io.grove.api.v1.BackupResponse;
 import io.grove.machine.MachineState;
@@ -13,10 +14,10 @@ import io.grove.server.metrics.ServerMeters;
 import io.grove.server.request.Consistency;
 import io.grove.server.request.Operation;
 import io.grove.server.request.Overload;
-import io.grove.server.request.Page;
 import io.grove.server.request.Query;
 import io.grove.server.request.ReadOptions;
 import io.grove.server.request.RefusalReason;
+import io.grove.server.request.Reply;
 import io.grove.server.request.Reply.Refusal;
 import io.grove.server.request.Request;
 import io.grove.tree.Caller;
@@ -61,16 +62,23 @@ final class BackupCalls {
         ServerCallStreamObserver<BackupResponse> call = (ServerCallStreamObserver<BackupResponse>) observer;
         BackupStream stream = new BackupStream(call);
         Caller caller = Callers.current();
-        // A caller who may list the sessions may take a backup; and a list that the leader has confirmed is fresh
-        // enough.
+        // After this read, the member's state is fresh enough for the backup.
         Request.Read check = new Request.Read(
-                new Query.ListSessions(new Page(1, null)),
+                new Query.CheckDuty(Duty.BACKUP, null),
                 new ReadOptions(request.getStale() ? Consistency.STALE : Consistency.LINEARIZABLE, 0));
         long timeoutMs = services.config().get(Settings.REQUEST_TIMEOUT);
         UnaryAnswers.whenAnswered(
                 services.core().pipeline().submitUnary(check, caller, timeoutMs), executor, answer -> {
                     if (answer.reply() instanceof Refusal refusal) {
                         refuse(call, refusal, start);
+                    } else if (answer.reply() instanceof Reply.Decided decided
+                            && !decided.decision().isAllowed()) {
+                        refuse(
+                                call,
+                                Refusal.of(
+                                        RefusalReason.NO_AUTH,
+                                        decided.decision().reason()),
+                                start);
                     } else if (!isBusy.compareAndSet(false, true)) {
                         refuse(
                                 call,

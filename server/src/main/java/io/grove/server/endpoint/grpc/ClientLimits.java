@@ -84,7 +84,7 @@ final class ClientLimits extends ServerTransportFilter implements ServerIntercep
                 : String.valueOf(remote);
         return attributes.toBuilder()
                 .set(CONNECTION, new Connection(address))
-                .set(PasswordCalls.CONNECTION, new PasswordGuard.Connection())
+                .set(CredentialCalls.CONNECTION, new PasswordGuard.Connection())
                 .build();
     }
 

@@ -1,5 +1,6 @@
 package io.grove.server.endpoint.grpc;
 
+import io.grove.access.Duty;
 import io.grove.api.v1.AddMemberRequest;
 import io.grove.api.v1.AddMemberResponse;
 import io.grove.api.v1.BackupRequest;
@@ -260,7 +261,7 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                 Operation.GET_LOAD,
                 observer,
                 () -> {
-                    requireAdministrator("seeing who causes load");
+                    require(Duty.OBSERVE, "seeing who causes load");
                     return CompletableFuture.completedFuture(
                             services.meters().load().report(services.ticker().nanos()));
                 },
@@ -276,7 +277,7 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                 observer,
                 () -> {
                     AuditQuery query = AuditMapping.query(request);
-                    requireAdministrator("reading who did what");
+                    require(Duty.OBSERVE, "reading who did what");
                     return searches.find(Callers.owner(), query);
                 },
                 this::message);
@@ -307,11 +308,12 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                         : failure);
     }
 
-    private void requireAdministrator(String what) {
+    private void require(Duty duty, String what) {
         Viewer viewer = new Viewer(SessionId.NONE, Callers.current());
-        if (!viewer.isAdministrator(services.core().state())) {
-            throw new RefusedException(
-                    Refusal.of(RefusalReason.NO_AUTH, what + " needs ADMIN on " + SystemPaths.ZOOKEEPER));
+        if (!viewer.has(duty, services.core().state())) {
+            throw new RefusedException(Refusal.of(
+                    RefusalReason.NO_AUTH,
+                    what + " needs ADMIN on " + SystemPaths.ZOOKEEPER + ", or a role with the duty " + duty));
         }
     }
 
@@ -325,7 +327,7 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                 observer,
                 () -> {
                     ChangeOrder asked = order.get();
-                    requireAdministrator("changing members");
+                    require(Duty.MEMBERS, "changing members");
                     return services.audit()
                             .changing(
                                     Callers.current(),

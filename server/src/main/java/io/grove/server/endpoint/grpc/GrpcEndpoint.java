@@ -17,6 +17,8 @@ import io.grove.server.endpoint.Transit;
 import io.grove.server.endpoint.grpc.json.JsonCalls;
 import io.grove.server.endpoint.grpc.mapping.Headers;
 import io.grove.server.http.PageGuard;
+import io.grove.server.pipeline.Proof;
+import io.grove.server.request.Request;
 import io.grove.server.time.ScheduledTask;
 import io.grove.server.time.Workers;
 import io.grove.server.tracing.Spans;
@@ -67,7 +69,7 @@ public final class GrpcEndpoint implements AutoCloseable {
     private final WatchGrpcService watches;
     private final Workers backupWriter = new Workers("grove-backup", 1);
     private final ClusterGrpcService cluster;
-    private final Callers callers;
+
     private final JsonCalls consoleCalls;
     private final Server server;
     private @Nullable ScheduledTask healthChecks;
@@ -92,21 +94,26 @@ public final class GrpcEndpoint implements AutoCloseable {
                 LateParsing.of(new TreeGrpcService(services.core().pipeline(), calls, headers, scans(headers))),
                 LateParsing.of(new SessionGrpcService(services, calls, headers, lifeExecutor, loops::current)),
                 LateParsing.of(watches),
-                LateParsing.of(cluster));
-        callers = new Callers(services.authenticator(), services.audit());
+                LateParsing.of(cluster),
+                LateParsing.of(new AccessGrpcService(services, calls, headers)));
+
         LargeRequests large = new LargeRequests(parsers);
         MessageLimits messages = new MessageLimits(transit, large, messageBytesMax(config));
         JsonCalls.Limits bodies =
                 new JsonCalls.Limits(messageBytesMax(config), config.get(Settings.REQUEST_TIMEOUT), transit, large);
         // The last one sees calls first, and so also those that the others refuse.
-        List<ServerInterceptor> interceptors =
-                new ArrayList<>(List.of(callers, new CrashGuard(), messages, limits, new RefusedCalls()));
+        List<ServerInterceptor> interceptors = new ArrayList<>(List.of(
+                new CrashGuard(),
+                new CredentialCalls(services, loops::current, false),
+                messages,
+                limits,
+                new RefusedCalls()));
         if (spans != null) {
             interceptors.add(new TracedCalls(spans));
         }
         consoleCalls = json(own, interceptors, limits, bodies, new PageGuard(List.of(), ""));
         // The console's calls are exempt: their password has passed the guard at the login.
-        interceptors.add(interceptors.indexOf(messages), new PasswordCalls(services, loops::current));
+        interceptors.set(interceptors.indexOf(messages) - 1, new CredentialCalls(services, loops::current, true));
         Reflection reflection = new Reflection();
         List<ServerServiceDefinition> all = new ArrayList<>(own);
         all.addAll(reflection.services());
@@ -209,9 +216,17 @@ public final class GrpcEndpoint implements AutoCloseable {
         return consoleCalls;
     }
 
-    /** Who makes a call over a connection with this {@code authorization}; no one special if that is invalid. */
+    /** Who makes a call over a connection with this {@code authorization}; it adds nothing unless it is known to be valid. */
     public Caller caller(Attributes connection, @Nullable String authorization) {
-        return callers.of(connection, authorization).orElse(Caller.ANONYMOUS);
+        Caller known = Callers.ofConnection(connection);
+        Request.Authenticate shown = Callers.credential(authorization);
+        return shown == null
+                ? known
+                : known.with(services.core()
+                        .credentials()
+                        .examineUnpaced(known, shown.scheme(), shown.credential())
+                        .getNow(Proof.NONE)
+                        .proven());
     }
 
     /** What this member says of itself to any client. */

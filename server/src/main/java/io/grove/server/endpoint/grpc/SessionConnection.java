@@ -13,6 +13,7 @@ import io.grove.server.endpoint.grpc.mapping.FieldMapping;
 import io.grove.server.endpoint.grpc.mapping.Headers;
 import io.grove.server.endpoint.grpc.mapping.RefusedException;
 import io.grove.server.endpoint.grpc.mapping.RequestMapping;
+import io.grove.server.pipeline.Proof;
 import io.grove.server.pipeline.SessionStream;
 import io.grove.server.request.CheckedRequest;
 import io.grove.server.request.OpenSessionParams;
@@ -53,6 +54,9 @@ final class SessionConnection implements StreamObserver<ConnectRequest> {
                 .pipeline()
                 .connect(Callers.current(), Runnable::run, serial::request, SessionDrain::encode);
         drain.connectTo(stream);
+        if (Callers.proof().expiresAtMs() != Proof.NEVER) {
+            stream.expireWith(Callers.proof());
+        }
         call.setOnReadyHandler(serial::request);
         call.setOnCancelHandler(this::disconnected);
         // Called even when a bug has ended the call.

@@ -10,6 +10,7 @@ import io.grove.server.endpoint.grpc.mapping.ErrorMapping;
 import io.grove.server.endpoint.grpc.mapping.Headers;
 import io.grove.server.endpoint.grpc.mapping.RefusedException;
 import io.grove.server.endpoint.grpc.mapping.WatchMapping;
+import io.grove.server.pipeline.WatchStream;
 import io.grove.server.watch.Watch;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
@@ -57,9 +58,10 @@ final class WatchGrpcService extends WatchServiceGrpc.WatchServiceImplBase {
         // Called even when a bug has ended the call.
         call.setOnCloseHandler(drain::stop);
         streamCount.incrementAndGet();
-        drain.start(
-                services.core().pipeline().watch(watch, fromZxid, Callers.current(), Runnable::run, serial::request),
-                mark -> services.scheduler().repeat(mark, markEveryMs));
+        WatchStream stream =
+                services.core().pipeline().watch(watch, fromZxid, Callers.current(), Runnable::run, serial::request);
+        stream.expireWith(Callers.proof(), services.core().credentials());
+        drain.start(stream, mark -> services.scheduler().repeat(mark, markEveryMs));
         serial.request();
     }
 }

@@ -28,7 +28,7 @@ final class ErrorCodes {
             case UNIMPLEMENTED -> UNIMPLEMENTED;
             case NO_AUTH -> -102;
             case INVALID_ACL -> -114;
-            case AUTH_FAILED -> AUTH_FAILED;
+            case AUTH_FAILED, TOKEN_EXPIRED, ISSUER_UNAVAILABLE -> AUTH_FAILED;
             case QUOTA_EXCEEDED -> -125;
             // "No quorum of new config is connected and up-to-date".
             case MEMBER_NOT_READY, QUORUM_AT_RISK -> -13;
@@ -37,7 +37,7 @@ final class ErrorCodes {
             // and others do not repeat. All know this one, "operation timeout", and try again.
             case OVERLOADED -> -7;
             // ZooKeeper has none for what is too large. That asking again does not help is what counts.
-            case BAD_ARGUMENTS, TOO_LARGE, NO_MEMBER, MEMBER_EXISTS -> -8;
+            case BAD_ARGUMENTS, TOO_LARGE, NO_MEMBER, MEMBER_EXISTS, UPGRADE_NOT_FINISHED -> -8;
             case NO_LEADER,
                     STALE_READ_REFUSED,
                     OUTCOME_UNKNOWN,

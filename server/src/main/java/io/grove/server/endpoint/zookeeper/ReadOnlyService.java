@@ -3,6 +3,7 @@ package io.grove.server.endpoint.zookeeper;
 import io.grove.server.config.Settings;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.RefusalLog;
+import io.grove.server.pipeline.Proof;
 import io.grove.server.request.Answer;
 import io.grove.server.request.Consistency;
 import io.grove.server.request.Credential;
@@ -12,10 +13,10 @@ import io.grove.server.request.Reply;
 import io.grove.server.request.Reply.Refusal;
 import io.grove.server.request.Request;
 import io.grove.server.security.PasswordGuard;
-import io.grove.server.security.Verdict;
 import io.grove.server.session.SecretHash;
 import io.grove.session.Session;
 import io.grove.tree.Caller;
+import io.grove.tree.Identity;
 import io.grove.tree.SessionId;
 import io.grpc.netty.shaded.io.netty.channel.EventLoop;
 import java.io.IOException;
@@ -156,16 +157,19 @@ final class ReadOnlyService {
             return;
         }
         byte[] proof = Objects.requireNonNullElseGet(packet.getAuth(), () -> new byte[0]);
-        Verdict verdict = services.core()
-                .passwords()
-                .authenticate(
-                        new PasswordGuard.Origin(caller, session, null), Texts.orEmpty(packet.getScheme()), proof);
-        if (verdict.waitMs() > 0 || verdict.outcome() == Verdict.Outcome.BUSY) {
+        String scheme = Texts.orEmpty(packet.getScheme());
+        Proof result = scheme.equals(Identity.JWT)
+                ? Proof.NONE
+                : services.core()
+                        .credentials()
+                        .examine(new PasswordGuard.Origin(caller, session, null), scheme, proof)
+                        .getNow(null);
+        if (result == null || (result.refusal() != null && result.refusal().reason() == RefusalReason.OVERLOADED)) {
             // Requests do not wait in this mode. The client learns nothing, and connects again.
             end.run();
             return;
         }
-        caller = caller.with(verdict.proven());
+        caller = caller.with(result.proven());
         write(xid, ErrorCodes.OK);
     }
 

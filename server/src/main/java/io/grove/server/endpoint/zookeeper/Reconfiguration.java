@@ -1,5 +1,8 @@
 package io.grove.server.endpoint.zookeeper;
 
+import io.grove.access.Access;
+import io.grove.access.Duty;
+import io.grove.machine.MachineState;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
 import io.grove.replication.Membership;
@@ -31,7 +34,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * ZooKeeper's {@code reconfig} as changes of membership: one after the other, first the members that join and then
  * those that leave. The first that is refused ends it; what was changed by then stays. Clients that may write {@code
- * /zookeeper/config} may do it; by default that is the superuser. Thread-safe.
+ * /zookeeper/config} may do it; by default that is the superuser. A role with the duty MEMBERS may, too.
+ * Thread-safe.
  */
 final class Reconfiguration {
     private static final long CATCH_UP_MS = 60_000;
@@ -61,8 +65,12 @@ final class Reconfiguration {
         } catch (RefusedException e) {
             return CompletableFuture.completedFuture(e.refusal());
         }
-        if (!caller.may(Permission.WRITE, config.acl())) {
-            return refused(RefusalReason.NO_AUTH, "changing members needs WRITE on " + ConfigData.PATH);
+        MachineState state = services.core().state();
+        Access access = state.accessOf(caller);
+        if (!access.may(Permission.WRITE, SystemPaths.CONFIG, config.acl()) && access.roleWith(Duty.MEMBERS) == null) {
+            return refused(
+                    RefusalReason.NO_AUTH,
+                    "changing members needs WRITE on " + ConfigData.PATH + ", or a role with the duty " + Duty.MEMBERS);
         }
         CompletableFuture<Membership> done = CompletableFuture.completedFuture(members);
         for (MemberChange change : changes) {

@@ -14,16 +14,21 @@ final class AclMapping {
     static io.grove.tree.Acl acl(Acl acl) {
         List<io.grove.tree.AclEntry> entries = new ArrayList<>(acl.getEntriesCount());
         for (AclEntry entry : acl.getEntriesList()) {
-            int mask = 0;
-            for (Permission permission : entry.getPermissionsList()) {
-                mask |= permission(permission).bit();
-            }
+            int mask = mask(entry.getPermissionsList());
             entries.add(new io.grove.tree.AclEntry(
                     new io.grove.tree.Identity(
                             entry.getIdentity().getScheme(), entry.getIdentity().getId()),
                     mask));
         }
         return new io.grove.tree.Acl(entries).canonical();
+    }
+
+    static int mask(List<Permission> permissions) {
+        int mask = 0;
+        for (Permission permission : permissions) {
+            mask |= permission(permission).bit();
+        }
+        return mask;
     }
 
     static Acl toProto(io.grove.tree.Acl acl) {
@@ -47,7 +52,7 @@ final class AclMapping {
                 .build();
     }
 
-    private static io.grove.tree.Permission permission(Permission permission) {
+    static io.grove.tree.Permission permission(Permission permission) {
         return switch (permission) {
             case PERMISSION_READ -> io.grove.tree.Permission.READ;
             case PERMISSION_WRITE -> io.grove.tree.Permission.WRITE;
@@ -59,7 +64,7 @@ final class AclMapping {
         };
     }
 
-    private static Permission toProto(io.grove.tree.Permission permission) {
+    static Permission toProto(io.grove.tree.Permission permission) {
         return switch (permission) {
             case READ -> Permission.PERMISSION_READ;
             case WRITE -> Permission.PERMISSION_WRITE;

@@ -45,12 +45,13 @@ final class ErrorTable {
                     DUPLICATE_WRITE,
                     WRITE_OUT_OF_ORDER,
                     MEMBER_NOT_READY,
-                    QUORUM_AT_RISK -> Status.Code.FAILED_PRECONDITION;
+                    QUORUM_AT_RISK,
+                    UPGRADE_NOT_FINISHED -> Status.Code.FAILED_PRECONDITION;
             case RUNTIME_INCONSISTENCY, CHANGE_IN_PROGRESS -> Status.Code.ABORTED;
             case NO_AUTH -> Status.Code.PERMISSION_DENIED;
-            case WRONG_SECRET, AUTH_FAILED -> Status.Code.UNAUTHENTICATED;
+            case WRONG_SECRET, AUTH_FAILED, TOKEN_EXPIRED -> Status.Code.UNAUTHENTICATED;
             case TOO_LARGE, OVERLOADED, QUOTA_EXCEEDED -> Status.Code.RESOURCE_EXHAUSTED;
-            case NO_LEADER, STALE_READ_REFUSED, OUTCOME_UNKNOWN -> Status.Code.UNAVAILABLE;
+            case NO_LEADER, STALE_READ_REFUSED, OUTCOME_UNKNOWN, ISSUER_UNAVAILABLE -> Status.Code.UNAVAILABLE;
             case COMPACTED -> Status.Code.OUT_OF_RANGE;
             case UNIMPLEMENTED -> Status.Code.UNIMPLEMENTED;
             case INTERNAL -> Status.Code.INTERNAL;

@@ -116,7 +116,7 @@ public enum ReadMapping {
         return ReadOptions.at(token.zxid());
     }
 
-    private ReadOptions options(io.grove.api.v1.ReadOptions read) {
+    ReadOptions options(io.grove.api.v1.ReadOptions read) {
         Consistency consistency = switch (read.getConsistency()) {
             case CONSISTENCY_UNSPECIFIED -> byDefault;
             case CONSISTENCY_SESSION -> Consistency.SESSION;

@@ -1,0 +1,67 @@
+package io.grove.server.endpoint.grpc;
+
+import io.grove.api.v1.AccessServiceGrpc;
+import io.grove.api.v1.ChangeAccessRequest;
+import io.grove.api.v1.ChangeAccessResponse;
+import io.grove.api.v1.CheckAccessRequest;
+import io.grove.api.v1.CheckAccessResponse;
+import io.grove.api.v1.GetAccessRequest;
+import io.grove.api.v1.GetAccessResponse;
+import io.grove.server.endpoint.EndpointServices;
+import io.grove.server.endpoint.grpc.mapping.AccessMapping;
+import io.grove.server.endpoint.grpc.mapping.Headers;
+import io.grove.server.pipeline.RequestPipeline;
+import io.grove.server.request.Operation;
+import io.grove.server.request.Reply;
+import io.grove.server.time.Ticker;
+import io.grpc.stub.StreamObserver;
+
+/** The access policy. */
+final class AccessGrpcService extends AccessServiceGrpc.AccessServiceImplBase {
+    private final RequestPipeline pipeline;
+    private final Ticker ticker;
+    private final UnaryAnswers calls;
+    private final Headers headers;
+
+    AccessGrpcService(EndpointServices services, UnaryAnswers calls, Headers headers) {
+        this.pipeline = services.core().pipeline();
+        this.ticker = services.ticker();
+        this.calls = calls;
+        this.headers = headers;
+    }
+
+    @Override
+    public void getAccess(GetAccessRequest request, StreamObserver<GetAccessResponse> observer) {
+        calls.run(
+                Operation.GET_ACCESS,
+                observer,
+                timeoutMs -> pipeline.submitUnary(AccessMapping.read(request), Callers.current(), timeoutMs),
+                answer -> AccessMapping.policy((Reply.Policy) answer.reply())
+                        .setHeader(headers.ofRead(request.getRead(), answer))
+                        .build());
+    }
+
+    @Override
+    public void changeAccess(ChangeAccessRequest request, StreamObserver<ChangeAccessResponse> observer) {
+        calls.run(
+                Operation.CHANGE_ACCESS,
+                observer,
+                timeoutMs -> pipeline.changeAccess(
+                        AccessMapping.change(request, ticker.wallMillis()), Callers.current(), timeoutMs),
+                answer -> ChangeAccessResponse.newBuilder()
+                        .setHeader(headers.of(answer))
+                        .setVersion(answer.writeZxid())
+                        .build());
+    }
+
+    @Override
+    public void checkAccess(CheckAccessRequest request, StreamObserver<CheckAccessResponse> observer) {
+        calls.run(
+                Operation.CHECK_ACCESS,
+                observer,
+                timeoutMs -> pipeline.submitUnary(AccessMapping.read(request), Callers.current(), timeoutMs),
+                answer -> AccessMapping.decision((Reply.Decided) answer.reply())
+                        .setHeader(headers.ofRead(request.getRead(), answer))
+                        .build());
+    }
+}

@@ -1,0 +1,225 @@
+package io.grove.server.endpoint.grpc;
+
+import io.grove.api.v1.ClusterServiceGrpc;
+import io.grove.api.v1.SessionServiceGrpc;
+import io.grove.server.endpoint.EndpointServices;
+import io.grove.server.endpoint.Overloads;
+import io.grove.server.endpoint.grpc.mapping.ErrorMapping;
+import io.grove.server.pipeline.Credentials;
+import io.grove.server.pipeline.PasswordRefusals;
+import io.grove.server.pipeline.Proof;
+import io.grove.server.request.Operation;
+import io.grove.server.request.Overload;
+import io.grove.server.request.Reply.Refusal;
+import io.grove.server.request.Request;
+import io.grove.server.security.PasswordGuard;
+import io.grove.tree.Caller;
+import io.grove.tree.SessionId;
+import io.grpc.Attributes;
+import io.grpc.Context;
+import io.grpc.Contexts;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Determines the caller of each call from its connection and its {@code authorization} header, and holds the call back
+ * while the credential is examined.
+ */
+final class CredentialCalls implements ServerInterceptor {
+    /** What the guard remembers of a connection. */
+    static final Attributes.Key<PasswordGuard.Connection> CONNECTION = Attributes.Key.create("password");
+
+    /** The calls that need no authentication, even where it is required; the stream checks each of its requests. */
+    private static final Set<String> OPEN = Set.of(
+            SessionServiceGrpc.getConnectMethod().getFullMethodName(),
+            SessionServiceGrpc.getKeepAliveMethod().getFullMethodName(),
+            SessionServiceGrpc.getCloseSessionMethod().getFullMethodName(),
+            SessionServiceGrpc.getWhoAmIMethod().getFullMethodName(),
+            ClusterServiceGrpc.getGetStatusMethod().getFullMethodName());
+
+    /** The size of all messages that wait, so that guessers cannot fill the heap. */
+    private static final long HELD_BYTES_MAX = 16 << 20;
+
+    private static final Proof NO_ROOM = Proof.refused(
+            Refusal.overloaded(Overload.PASSWORDS, "too much data waits for the check of its credentials", 1_000));
+
+    private final EndpointServices services;
+    private final Supplier<Executor> currentLoop;
+    private final boolean isPaced;
+    private final AtomicLong heldBytes = new AtomicLong();
+
+    /**
+     * Creates it.
+     *
+     * @param currentLoop gives the thread of the current call's connection
+     * @param isPaced whether passwords wait for their turn; those of the console have had it at the login
+     */
+    CredentialCalls(EndpointServices services, Supplier<Executor> currentLoop, boolean isPaced) {
+        this.services = services;
+        this.currentLoop = currentLoop;
+        this.isPaced = isPaced;
+    }
+
+    @Override
+    public <T, R> ServerCall.Listener<T> interceptCall(
+            ServerCall<T, R> call, Metadata headers, ServerCallHandler<T, R> next) {
+        Caller known = Callers.ofConnection(call.getAttributes());
+        CompletableFuture<Proof> proof = examine(known, call.getAttributes(), headers.get(Callers.AUTHORIZATION));
+        if (proof.isDone()) {
+            return start(call, headers, next, known, proof.join());
+        }
+        Held<T> held = new Held<>(heldBytes);
+        Runnable release = Context.current()
+                .wrap(() -> held.release(isWhole -> start(
+                        call,
+                        headers,
+                        next,
+                        known,
+                        isWhole || proof.join().refusal() != null ? proof.join() : NO_ROOM)));
+        Executor loop = currentLoop.get();
+        CompletableFuture<Void> unused = proof.thenRun(() -> loop.execute(release));
+        return held;
+    }
+
+    private CompletableFuture<Proof> examine(Caller known, Attributes connection, @Nullable String header) {
+        Credentials credentials = services.core().credentials();
+        Request.Authenticate shown = Callers.credential(header);
+        if (shown == null) {
+            return CompletableFuture.completedFuture(header == null ? Proof.NONE : Proof.refused(Callers.MALFORMED));
+        }
+        return isPaced
+                ? credentials.examine(
+                        new PasswordGuard.Origin(known, SessionId.NONE, connection.get(CONNECTION)),
+                        shown.scheme(),
+                        shown.credential())
+                : credentials.examineUnpaced(known, shown.scheme(), shown.credential());
+    }
+
+    private <T, R> ServerCall.Listener<T> start(
+            ServerCall<T, R> call, Metadata headers, ServerCallHandler<T, R> next, Caller known, Proof proof) {
+        Caller caller = proof.proven().identities().isEmpty() ? known : known.with(proof.proven());
+        Refusal refusal = proof.refusal();
+        String method = call.getMethodDescriptor().getFullMethodName();
+        if (refusal == null && method.startsWith("grove.") && !OPEN.contains(method)) {
+            refusal = services.core().credentials().refusalOfStranger(caller);
+        }
+        if (refusal == null) {
+            return Contexts.interceptCall(
+                    Callers.context(caller, proof, call.getAttributes()),
+                    new AuditedCall<>(call, services.audit(), caller),
+                    headers,
+                    next);
+        }
+        if (!refusal.equals(PasswordRefusals.WRONG)) {
+            services.audit()
+                    .refused(
+                            caller,
+                            SessionId.NONE,
+                            Operation.ofLabel(CallErrors.operation(call.getMethodDescriptor())),
+                            refusal);
+        }
+        Overloads.count(services.meters(), refusal);
+        StatusRuntimeException exception = ErrorMapping.toException(refusal);
+        call.close(exception.getStatus(), Objects.requireNonNullElseGet(exception.getTrailers(), Metadata::new));
+        return new ServerCall.Listener<>() {};
+    }
+
+    /**
+     * A call whose credential is examined. It has requested no message, so only the single one of a JSON call can arrive.
+     * Thread-safe, because {@link MessageLimits} passes a large message on from another thread.
+     */
+    private static final class Held<T> extends ServerCall.Listener<T> {
+
+        private final List<Consumer<ServerCall.Listener<T>>> events = new ArrayList<>();
+        private ServerCall.@Nullable Listener<T> started;
+        private boolean isCancelled;
+        private final AtomicLong allBytes;
+        private long bytes;
+        private boolean isWhole = true;
+
+        Held(AtomicLong allBytes) {
+            this.allBytes = allBytes;
+        }
+
+        /** Starts the call; the argument of {@code start} says whether its message was kept. */
+        synchronized void release(Function<Boolean, ServerCall.Listener<T>> start) {
+            allBytes.addAndGet(-bytes);
+            if (!isCancelled) {
+                ServerCall.Listener<T> listener = start.apply(isWhole);
+                started = listener;
+                List<Consumer<ServerCall.Listener<T>>> missed = List.copyOf(events);
+                events.clear();
+                missed.forEach(event -> event.accept(listener));
+            }
+        }
+
+        private synchronized void pass(Consumer<ServerCall.Listener<T>> event) {
+            if (started != null) {
+                event.accept(started);
+            } else if (!isCancelled) {
+                events.add(event);
+            }
+        }
+
+        @Override
+        public synchronized void onMessage(T message) {
+            if (started == null && !isCancelled && message instanceof InputStream stream) {
+                long size = size(stream);
+                isWhole = allBytes.addAndGet(size) <= HELD_BYTES_MAX;
+                if (!isWhole) {
+                    allBytes.addAndGet(-size);
+                    return;
+                }
+                bytes += size;
+            }
+            pass(listener -> listener.onMessage(message));
+        }
+
+        private static long size(InputStream message) {
+            try {
+                return message.available();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+
+        @Override
+        public void onHalfClose() {
+            pass(ServerCall.Listener::onHalfClose);
+        }
+
+        @Override
+        public void onReady() {
+            pass(ServerCall.Listener::onReady);
+        }
+
+        @Override
+        public void onComplete() {
+            pass(ServerCall.Listener::onComplete);
+        }
+
+        @Override
+        public synchronized void onCancel() {
+            isCancelled = true;
+            events.clear();
+            pass(ServerCall.Listener::onCancel);
+        }
+    }
+}

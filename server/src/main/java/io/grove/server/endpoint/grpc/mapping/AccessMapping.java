@@ -1,0 +1,220 @@
+package io.grove.server.endpoint.grpc.mapping;
+
+import io.grove.access.AccessEdit;
+import io.grove.access.AccessTable;
+import io.grove.access.Duty;
+import io.grove.access.PathMode;
+import io.grove.access.Role;
+import io.grove.access.Secret;
+import io.grove.api.v1.AccessRole;
+import io.grove.api.v1.ChangeAccessRequest;
+import io.grove.api.v1.CheckAccessRequest;
+import io.grove.api.v1.CheckAccessResponse;
+import io.grove.api.v1.ClosedPath;
+import io.grove.api.v1.GetAccessRequest;
+import io.grove.api.v1.GetAccessResponse;
+import io.grove.api.v1.Grant;
+import io.grove.api.v1.User;
+import io.grove.command.Command;
+import io.grove.server.request.Query;
+import io.grove.server.request.ReadOptions;
+import io.grove.server.request.RefusalReason;
+import io.grove.server.request.Reply;
+import io.grove.server.request.Request;
+import io.grove.tree.Caller;
+import io.grove.tree.Identity;
+import io.grove.tree.Permission;
+import io.grove.tree.ZnodePath;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Converts the messages of the access policy. Throws {@link RefusedException} for invalid ones. */
+public final class AccessMapping {
+    /** As many as a token may have groups, and some more. */
+    private static final int IDENTITIES_MAX = 300;
+
+    private AccessMapping() {}
+
+    public static Request.Read read(GetAccessRequest request) {
+        return new Request.Read(new Query.GetAccess(), options(request.getRead()));
+    }
+
+    public static Request.Read read(CheckAccessRequest request) {
+        Caller other = other(request.getIdentitiesList());
+        Query query = switch (request.getActionCase()) {
+            case PERMISSION ->
+                new Query.CheckPermission(
+                        AclMapping.permission(request.getPermission()), path(request.getPath()), other);
+            case DUTY -> new Query.CheckDuty(duty(request.getDuty()), other);
+            case ACTION_NOT_SET -> throw RefusedException.badArguments("the permission or duty is missing");
+        };
+        return new Request.Read(query, options(request.getRead()));
+    }
+
+    private static ReadOptions options(io.grove.api.v1.ReadOptions read) {
+        if (read.hasAtZxid()) {
+            throw RefusedException.badArguments("at_zxid is not allowed: only the present policy applies");
+        }
+        return ReadMapping.UNARY.options(read);
+    }
+
+    private static @Nullable Caller other(List<io.grove.api.v1.Identity> messages) {
+        if (messages.size() > IDENTITIES_MAX) {
+            throw new RefusedException(
+                    Reply.Refusal.tooMany("the question", "identities", messages.size(), IDENTITIES_MAX));
+        }
+        List<Identity> identities =
+                messages.stream().map(AccessMapping::identity).toList();
+        try {
+            identities.stream()
+                    .filter(identity ->
+                            !List.of(Identity.SUPER, Identity.SECRET).contains(identity.scheme()))
+                    .forEach(Role::checkMember);
+        } catch (IllegalArgumentException e) {
+            throw RefusedException.badArguments(String.valueOf(e.getMessage()));
+        }
+        return identities.isEmpty() ? null : new Caller(identities);
+    }
+
+    /** The command; {@code nowMs} is the time of the secrets that it adds. */
+    public static Command.ChangeAccess change(ChangeAccessRequest request, long nowMs) {
+        if (request.getEditsCount() == 0) {
+            throw RefusedException.badArguments("the change has no edit");
+        }
+        List<AccessEdit> edits = new ArrayList<>(request.getEditsCount());
+        try {
+            request.getEditsList().forEach(edit -> edits.add(edit(edit, nowMs)));
+        } catch (IllegalArgumentException e) {
+            throw new RefusedException(new Reply.Refusal(
+                    RefusalReason.BAD_ARGUMENTS,
+                    String.valueOf(e.getMessage()),
+                    Map.of("edit", Integer.toString(edits.size())),
+                    -1));
+        }
+        return new Command.ChangeAccess(
+                edits, FieldMapping.version(request.hasExpectedVersion(), request.getExpectedVersion()));
+    }
+
+    private static AccessEdit edit(io.grove.api.v1.AccessEdit edit, long nowMs) {
+        return switch (edit.getEditCase()) {
+            case ADD_USER -> new AccessEdit.AddUser(edit.getAddUser());
+            case REMOVE_USER -> new AccessEdit.RemoveUser(edit.getRemoveUser());
+            case ADD_SECRET ->
+                new AccessEdit.AddSecret(
+                        edit.getAddSecret().getUser(),
+                        new Secret(
+                                HexFormat.of()
+                                        .formatHex(
+                                                edit.getAddSecret().getSha256().toByteArray()),
+                                nowMs));
+            case REMOVE_SECRET ->
+                new AccessEdit.RemoveSecret(
+                        edit.getRemoveSecret().getUser(), edit.getRemoveSecret().getId());
+            case ADD_ROLE -> new AccessEdit.AddRole(edit.getAddRole());
+            case REMOVE_ROLE -> new AccessEdit.RemoveRole(edit.getRemoveRole());
+            case SET_GRANT ->
+                grant(edit.getSetGrant().getRole(), edit.getSetGrant().getGrant());
+            case BIND ->
+                new AccessEdit.Bind(
+                        edit.getBind().getRole(), identity(edit.getBind().getMember()));
+            case UNBIND ->
+                new AccessEdit.Unbind(
+                        edit.getUnbind().getRole(), identity(edit.getUnbind().getMember()));
+            case SET_DUTIES ->
+                new AccessEdit.SetDuties(
+                        edit.getSetDuties().getRole(),
+                        edit.getSetDuties().getDutiesList().stream()
+                                .mapToInt(duty -> duty(duty).bit())
+                                .reduce(0, (all, bit) -> all | bit));
+            case SET_MODE ->
+                new AccessEdit.SetMode(
+                        path(edit.getSetMode().getPath()),
+                        mode(edit.getSetMode().getMode()));
+            case EDIT_NOT_SET -> throw new IllegalArgumentException("an edit is empty, or unknown to this member");
+        };
+    }
+
+    private static AccessEdit grant(String role, Grant grant) {
+        return new AccessEdit.SetGrant(role, path(grant.getPath()), AclMapping.mask(grant.getPermissionsList()));
+    }
+
+    private static ZnodePath path(String text) {
+        if (text.length() > Request.PATH_CHARS_MAX) {
+            throw new RefusedException(Reply.Refusal.tooLarge("the path", text.length(), Request.PATH_CHARS_MAX));
+        }
+        return FieldMapping.path(text);
+    }
+
+    private static Identity identity(io.grove.api.v1.Identity message) {
+        return new Identity(message.getScheme(), message.getId());
+    }
+
+    private static Duty duty(io.grove.api.v1.Duty duty) {
+        for (Duty known : Duty.values()) {
+            if (toProto(known) == duty) {
+                return known;
+            }
+        }
+        throw RefusedException.badArguments("a duty is not one that this member knows");
+    }
+
+    private static io.grove.api.v1.Duty toProto(Duty duty) {
+        return io.grove.api.v1.Duty.valueOf("DUTY_" + duty);
+    }
+
+    private static PathMode mode(io.grove.api.v1.PathMode mode) {
+        return switch (mode) {
+            case PATH_MODE_OPEN -> PathMode.OPEN;
+            case PATH_MODE_REPORT -> PathMode.REPORT;
+            case PATH_MODE_CLOSED -> PathMode.CLOSED;
+            case PATH_MODE_UNSPECIFIED, UNRECOGNIZED ->
+                throw new IllegalArgumentException("the mode of a path is missing, or unknown to this member");
+        };
+    }
+
+    public static GetAccessResponse.Builder policy(Reply.Policy policy) {
+        AccessTable table = policy.table();
+        GetAccessResponse.Builder message = GetAccessResponse.newBuilder().setVersion(table.version());
+        table.users().forEach((name, secrets) -> {
+            User.Builder user = User.newBuilder().setName(name);
+            secrets.forEach(secret -> user.addSecrets(
+                    io.grove.api.v1.Secret.newBuilder().setId(secret.id()).setCreatedMs(secret.createdMs())));
+            message.addUsers(user);
+        });
+        table.roles()
+                .forEach((name, role) ->
+                        message.addRoles(toProto(role, policy.isComplete()).setName(name)));
+        table.paths()
+                .forEach((path, mode) -> message.addClosedPaths(ClosedPath.newBuilder()
+                        .setPath(path.value())
+                        .setMode(io.grove.api.v1.PathMode.valueOf("PATH_MODE_" + mode))));
+        return message;
+    }
+
+    private static AccessRole.Builder toProto(Role role, boolean isComplete) {
+        AccessRole.Builder message = AccessRole.newBuilder();
+        role.members()
+                .forEach((member, unused) ->
+                        message.addMembers(AclMapping.toProto(isComplete ? member : member.masked())));
+        role.grants().forEach((path, mask) -> {
+            Grant.Builder grant = Grant.newBuilder().setPath(path.value());
+            for (Permission permission : Permission.values()) {
+                if (permission.isIn(mask)) {
+                    grant.addPermissions(AclMapping.toProto(permission));
+                }
+            }
+            message.addGrants(grant);
+        });
+        Duty.in(role.duties()).forEach(duty -> message.addDuties(toProto(duty)));
+        return message;
+    }
+
+    public static CheckAccessResponse.Builder decision(Reply.Decided decided) {
+        return CheckAccessResponse.newBuilder()
+                .setAllowed(decided.decision().isAllowed())
+                .setReason(decided.decision().reason());
+    }
+}

@@ -1,0 +1,199 @@
+package io.grove.server.pipeline;
+
+import io.grove.access.AccessTable;
+import io.grove.command.FeatureLevel;
+import io.grove.machine.MachineState;
+import io.grove.server.config.GroveConfig;
+import io.grove.server.config.Settings;
+import io.grove.server.read.ReadGate;
+import io.grove.server.request.Consistency;
+import io.grove.server.request.Overload;
+import io.grove.server.request.ReadOptions;
+import io.grove.server.request.RefusalReason;
+import io.grove.server.request.Reply.Refusal;
+import io.grove.server.security.Authenticator;
+import io.grove.server.security.PasswordGuard;
+import io.grove.server.security.ShownSecret;
+import io.grove.server.security.TokenVerdict;
+import io.grove.server.security.Verdict;
+import io.grove.server.shares.Owner;
+import io.grove.server.state.LocalState;
+import io.grove.server.time.ScheduledTask;
+import io.grove.tree.Caller;
+import io.grove.tree.Identity;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Examines the credentials of all ports: passwords, users' secrets and tokens. Thread-safe; no method blocks. Futures
+ * are usually complete already. They never fail, and may complete under the state lock.
+ */
+public final class Credentials {
+    /** The refusal of a caller who has not authenticated, where that is required. */
+    public static final Refusal REQUIRED = Refusal.of(
+            RefusalReason.AUTH_FAILED,
+            "this member requires authentication: by a user's secret, a token, a certificate, SASL, or a password"
+                    + " that a role names");
+
+    /** The end of a stream whose token has expired. */
+    public static final Refusal EXPIRED =
+            Refusal.of(RefusalReason.TOKEN_EXPIRED, "the token has expired: send a new one");
+
+    private static final ReadOptions NEWEST = new ReadOptions(Consistency.LINEARIZABLE, 0);
+    private static final long RETRY_AFTER_MS = 1_000;
+
+    /** Timers count in nanoseconds, which a far expiry would overflow. */
+    private static final long TIMER_MS_MAX = 365L * 24 * 3_600_000;
+
+    private final LocalState state;
+    private final ReadGate gate;
+    private final AdmissionController admission;
+    private final PasswordGuard passwords;
+    private final CorePorts ports;
+    private final long timeoutMs;
+    private final boolean isRequired;
+
+    Credentials(LocalState state, ReadGate gate, AdmissionController admission, GroveConfig config, CorePorts ports) {
+        this.state = state;
+        this.gate = gate;
+        this.admission = admission;
+        this.ports = ports;
+        passwords = new PasswordGuard(ports.authenticator(), ports.ticker());
+        timeoutMs = config.get(Settings.REQUEST_TIMEOUT);
+        isRequired = config.get(Settings.AUTHENTICATION_REQUIRED);
+    }
+
+    PasswordGuard passwords() {
+        return passwords;
+    }
+
+    /** Examines a credential. A password that can be guessed waits for its turn. */
+    public CompletableFuture<Proof> examine(PasswordGuard.Origin origin, String scheme, byte[] credential) {
+        if (!isPassword(scheme, credential)) {
+            return examineUnpaced(origin.caller(), scheme, credential);
+        }
+        Verdict verdict = passwords.authenticate(origin, scheme, credential);
+        Proof proof = verdict.passes() ? Proof.of(verdict.proven()) : Proof.refused(PasswordRefusals.of(verdict));
+        if (verdict.waitMs() == 0) {
+            return CompletableFuture.completedFuture(proof);
+        }
+        CompletableFuture<Proof> later = new CompletableFuture<>();
+        ports.scheduler().schedule(() -> later.complete(proof), verdict.waitMs());
+        return later;
+    }
+
+    /** Whether a credential is neither a token nor a user's secret. */
+    public static boolean isPassword(String scheme, byte[] credential) {
+        return !scheme.equals(Identity.JWT) && !(scheme.equals(Identity.DIGEST) && ShownSecret.in(credential) != null);
+    }
+
+    /** The same without a wait for guessers, for a password that has had its turn. */
+    public CompletableFuture<Proof> examineUnpaced(Caller known, String scheme, byte[] credential) {
+        Owner owner = Owner.of(known, Owner.ANY_CONNECTION);
+        if (credential.length > Authenticator.CREDENTIAL_BYTES_MAX) {
+            return CompletableFuture.completedFuture(
+                    Proof.failed("the credential has more than " + Authenticator.CREDENTIAL_BYTES_MAX + " bytes"));
+        }
+        if (scheme.equals(Identity.JWT)) {
+            return ports.authenticator()
+                    .tokens()
+                    .verify(owner, new String(credential, StandardCharsets.UTF_8).strip())
+                    .thenCompose(verdict -> ofToken(owner, verdict));
+        }
+        ShownSecret secret = scheme.equals(Identity.DIGEST) ? ShownSecret.in(credential) : null;
+        if (secret != null) {
+            return whenCertain(
+                    owner, root -> secret.provenUnder(root.access()) != null, root -> ofSecret(secret, root));
+        }
+        Optional<Caller> found = ports.authenticator().authenticate(scheme, credential);
+        return CompletableFuture.completedFuture(
+                found.map(Proof::of).orElseGet(() -> Proof.failed("the credential is not accepted")));
+    }
+
+    /** Identities that an endpoint has verified by SASL. */
+    public CompletableFuture<Proof> identified(Caller proven) {
+        return atAccessLevel(Owner.of(proven, Owner.ANY_CONNECTION), "SASL", Proof.of(proven));
+    }
+
+    private static Proof ofSecret(ShownSecret secret, MachineState root) {
+        Caller proven = secret.provenUnder(root.access());
+        if (proven != null) {
+            return Proof.of(proven);
+        }
+        return Proof.failed(
+                secret.user().isEmpty()
+                        ? "a secret must be given as USER:SECRET"
+                        : "there is no user " + secret.user() + " with this secret");
+    }
+
+    private CompletableFuture<Proof> ofToken(Owner owner, TokenVerdict verdict) {
+        Refusal refusal = switch (verdict.outcome()) {
+            case ACCEPTED -> null;
+            case INVALID -> Refusal.of(RefusalReason.AUTH_FAILED, verdict.reason());
+            case EXPIRED -> Refusal.of(RefusalReason.TOKEN_EXPIRED, verdict.reason());
+            case UNAVAILABLE -> Refusal.of(RefusalReason.ISSUER_UNAVAILABLE, verdict.reason());
+            case BUSY -> Refusal.overloaded(Overload.TOKENS, verdict.reason(), RETRY_AFTER_MS);
+        };
+        return refusal == null
+                ? atAccessLevel(owner, "a token", new Proof(verdict.proven(), verdict.expiresAtMs(), null))
+                : CompletableFuture.completedFuture(Proof.refused(refusal));
+    }
+
+    /** Members of earlier versions must not meet the new kinds of identities in the log. */
+    private CompletableFuture<Proof> atAccessLevel(Owner owner, String what, Proof proof) {
+        Predicate<MachineState> isReached = root -> root.featureLevel() >= FeatureLevel.ACCESS;
+        return whenCertain(
+                owner,
+                isReached,
+                root -> isReached.test(root)
+                        ? proof
+                        : Proof.failed(FeatureLevel.notReached(what, FeatureLevel.ACCESS)));
+    }
+
+    /** This member may only be behind, and AUTH_FAILED ends a client for good: a refusal waits for a barrier. */
+    private CompletableFuture<Proof> whenCertain(
+            Owner owner, Predicate<MachineState> passes, Function<MachineState, Proof> proof) {
+        MachineState current = state.current();
+        if (passes.test(current)) {
+            return CompletableFuture.completedFuture(proof.apply(current));
+        }
+        Refusal overload = admission.admit(owner, 1);
+        if (overload != null) {
+            return CompletableFuture.completedFuture(Proof.refused(overload));
+        }
+        CompletableFuture<Proof> later = new CompletableFuture<>();
+        state.locked(() -> gate.pass(
+                NEWEST,
+                timeoutMs,
+                root -> later.complete(proof.apply(root)),
+                refusal -> later.complete(Proof.refused(refusal))));
+        return later.whenComplete((done, never) -> admission.release(owner, 1));
+    }
+
+    /** Runs a step under the state lock when a proof expires. */
+    ScheduledTask atExpiry(Proof proof, Runnable step) {
+        long leftMs = proof.expiresAtMs() - ports.ticker().wallMillis();
+        return proof.expiresAtMs() == Proof.NEVER
+                ? () -> {}
+                : ports.scheduler().schedule(() -> state.locked(step), Math.max(0, Math.min(leftMs, TIMER_MS_MAX)));
+    }
+
+    /** {@link #REQUIRED} if the member requires authentication and the caller lacks it; otherwise null. */
+    public @Nullable Refusal refusalOfStranger(Caller caller) {
+        if (!isRequired) {
+            return null;
+        }
+        AccessTable table = state.current().access();
+        for (Identity identity : caller.identities()) {
+            // Any client can invent a digest.
+            if (identity.isProven() && (!identity.scheme().equals(Identity.DIGEST) || table.names(identity))) {
+                return null;
+            }
+        }
+        return REQUIRED;
+    }
+}

@@ -1,0 +1,143 @@
+package io.grove.server.pipeline;
+
+import io.grove.access.Access;
+import io.grove.access.Denial;
+import io.grove.machine.GrantCheck;
+import io.grove.machine.MachineState;
+import io.grove.server.read.ReadGrants;
+import io.grove.server.request.Operation;
+import io.grove.server.request.Query;
+import io.grove.server.request.Request;
+import io.grove.server.time.Ticker;
+import io.grove.server.watch.Watch;
+import io.grove.server.watch.WatchMode;
+import io.grove.tree.Caller;
+import io.grove.tree.Permission;
+import io.grove.tree.SessionId;
+import io.grove.tree.ZnodePath;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the requests that would be refused, or would miss znodes, if the paths in the mode REPORT were closed. It
+ * reports each caller once a minute for each such path and permission. Thread-safe; its lock is a leaf.
+ */
+public final class GrantReports {
+    private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final int REMEMBERED_MAX = 10_000;
+
+    private final Ticker ticker;
+    private final Map<Long, Long> reportedNanos = new LinkedHashMap<>();
+    private volatile Receiver receiver = (caller, session, operation, path, why) -> true;
+
+    /** Records a request that lacks a grant. */
+    @FunctionalInterface
+    public interface Receiver {
+        /** Returns false if there is no room for the record now. */
+        boolean wouldRefuse(Caller caller, SessionId session, Operation operation, String path, String why);
+    }
+
+    GrantReports(Ticker ticker) {
+        this.ticker = ticker;
+    }
+
+    /** Sets the receiver of the reports. */
+    public void sendTo(Receiver other) {
+        receiver = other;
+    }
+
+    /** Looks at a request before it is done. */
+    void check(MachineState state, Caller caller, SessionId session, Request request) {
+        if (!state.access().hasReportedPaths()) {
+            return;
+        }
+        Asked asked = new Asked(state.accessOf(caller), session, state.access().version());
+        Access strict = asked.access().ifReportedWereClosed();
+        if (request instanceof Request.Write write) {
+            Operation operation = Operation.ofCommand(write.command().getClass().getSimpleName());
+            report(
+                    asked,
+                    operation,
+                    write.target(),
+                    GrantCheck.denial(strict, write.command()),
+                    GrantCheck.denial(asked.access(), write.command()));
+        } else if (request instanceof Request.Read read) {
+            for (Query query : read.query() instanceof Query.Batch batch ? batch.queries() : List.of(read.query())) {
+                if (query instanceof Query.OfPath one) {
+                    report(asked, operation(one), one.path().value(), denial(strict, one), denial(asked.access(), one));
+                }
+            }
+        } else if (request instanceof Request.AddWatch add) {
+            check(asked, strict, add.watch());
+        } else if (request instanceof Request.RearmWatches rearm) {
+            rearm.watches().forEach(watch -> check(asked, strict, watch));
+        }
+    }
+
+    private record Asked(Access access, SessionId session, long version) {}
+
+    private void check(Asked asked, Access strict, Watch watch) {
+        report(asked, Operation.ADD_WATCH, watch.path().value(), denial(strict, watch), denial(asked.access(), watch));
+    }
+
+    private static @Nullable Denial denial(Access access, Watch watch) {
+        return watch.mode() == WatchMode.PERSISTENT_RECURSIVE
+                ? access.ungrantedInTree(Permission.READ, watch.path())
+                : watch.denial(access);
+    }
+
+    private static @Nullable Denial denial(Access access, Query.OfPath query) {
+        boolean readsBelow = query instanceof Query.Scan
+                || (query instanceof Query.ListChildren list && list.detail() != Query.Detail.NAME);
+        return readsBelow ? access.ungrantedInTree(Permission.READ, query.path()) : ReadGrants.denial(access, query);
+    }
+
+    private static Operation operation(Query query) {
+        if (query instanceof Query.ListChildren || query instanceof Query.ChildNames) {
+            return Operation.LIST_CHILDREN;
+        }
+        if (query instanceof Query.Get || query instanceof Query.Exists) {
+            return query instanceof Query.Get ? Operation.GET : Operation.EXISTS;
+        }
+        if (query instanceof Query.GetAcl || query instanceof Query.GetQuota) {
+            return query instanceof Query.GetAcl ? Operation.GET_ACL : Operation.GET_QUOTA;
+        }
+        return query instanceof Query.Scan ? Operation.SCAN : Operation.COUNT_DESCENDANTS;
+    }
+
+    private void report(Asked asked, Operation operation, String target, @Nullable Denial then, @Nullable Denial now) {
+        if (then == null || now != null) {
+            return;
+        }
+        Caller caller = asked.access().caller();
+        ZnodePath closed = then.path();
+        // A caller can have many long identities, so only a hash is kept.
+        long key = (long) caller.hashCode() << Integer.SIZE
+                | Integer.toUnsignedLong(List.of(closed, then.permission().name(), asked.version())
+                        .hashCode());
+        long nanos = ticker.nanos();
+        if (isDue(key, nanos)) {
+            String path = target.isEmpty() ? closed.value() : target;
+            String why = "no role grants " + then.permission() + " for this request at or below " + closed;
+            if (receiver.wouldRefuse(caller, asked.session(), operation, path, why)) {
+                remember(key, nanos);
+            }
+        }
+    }
+
+    private synchronized boolean isDue(long key, long nanos) {
+        Long last = reportedNanos.get(key);
+        return last == null || nanos - last >= PAUSE_NANOS;
+    }
+
+    private synchronized void remember(long key, long nanos) {
+        reportedNanos.remove(key);
+        reportedNanos.put(key, nanos);
+        if (reportedNanos.size() > REMEMBERED_MAX) {
+            reportedNanos.remove(reportedNanos.keySet().iterator().next());
+        }
+    }
+}

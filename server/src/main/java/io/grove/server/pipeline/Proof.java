@@ -1,0 +1,35 @@
+package io.grove.server.pipeline;
+
+import io.grove.server.request.RefusalReason;
+import io.grove.server.request.Reply;
+import io.grove.tree.Caller;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a credential has proven.
+ *
+ * @param proven the identities; none if it was refused
+ * @param expiresAtMs when they end, milliseconds since 1970; {@link #NEVER} unless the credential is a token
+ * @param refusal why it was refused; null if it was not
+ */
+public record Proof(Caller proven, long expiresAtMs, Reply.@Nullable Refusal refusal) {
+    /** The expiry of everything but tokens. */
+    public static final long NEVER = Long.MAX_VALUE;
+
+    /** That of a client without a credential. */
+    public static final Proof NONE = of(Caller.ANONYMOUS);
+
+    /** Identities that do not expire. */
+    public static Proof of(Caller proven) {
+        return new Proof(proven, NEVER, null);
+    }
+
+    /** A refused credential. */
+    public static Proof refused(Reply.Refusal refusal) {
+        return new Proof(Caller.ANONYMOUS, NEVER, refusal);
+    }
+
+    static Proof failed(String message) {
+        return refused(Reply.Refusal.of(RefusalReason.AUTH_FAILED, message));
+    }
+}

@@ -1,0 +1,89 @@
+package io.grove.server.pipeline;
+
+import io.grove.access.Access;
+import io.grove.access.AccessTable;
+import io.grove.machine.Applied;
+import io.grove.machine.MachineState;
+import io.grove.server.request.RefusalReason;
+import io.grove.server.request.Reply;
+import io.grove.server.session.SessionConnection;
+import io.grove.server.session.SessionRegistry;
+import io.grove.server.state.AppliedObserver;
+import io.grove.server.state.LocalState;
+import io.grove.server.watch.Watch;
+import io.grove.server.watch.WatchSink;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Ends the streams whose callers have lost a secret, a role, or the grant of a watch. No right depends on that, because
+ * every request and event is checked. But a client would otherwise wait forever for events that it no longer gets.
+ * Guarded by the state lock.
+ */
+final class Revocations implements AppliedObserver {
+    static final Reply.Refusal REMOVED = Reply.Refusal.of(
+            RefusalReason.AUTH_FAILED, "the user, or the secret that this client has shown, was removed");
+
+    /** Clients of all versions attach again for this reason. */
+    private static final Reply.Refusal REDUCED =
+            Reply.Refusal.of(RefusalReason.NO_LEADER, "the rights of this client were reduced: attach again");
+
+    private final LocalState state;
+    private final SessionRegistry registry;
+    private final Supplier<List<WatchStream>> watchStreams;
+    private AccessTable known = AccessTable.EMPTY;
+
+    Revocations(LocalState state, SessionRegistry registry, Supplier<List<WatchStream>> watchStreams) {
+        this.state = state;
+        this.registry = registry;
+        this.watchStreams = watchStreams;
+    }
+
+    @Override
+    public void applied(Applied applied) {
+        restored(applied.next());
+    }
+
+    @Override
+    public void restored(MachineState current) {
+        AccessTable before = known;
+        known = current.access();
+        if (before.version() == known.version()) {
+            return;
+        }
+        for (SessionConnection connection : registry.connections()) {
+            Reply.Refusal refusal = refusal(before, connection);
+            if (refusal != null) {
+                connection.revoked(refusal);
+            }
+        }
+        for (WatchStream stream : watchStreams.get()) {
+            Reply.Refusal refusal = refusal(before, stream);
+            if (refusal != null) {
+                stream.end(refusal);
+            }
+        }
+    }
+
+    private Reply.@Nullable Refusal refusal(AccessTable before, WatchSink sink) {
+        return refusal(
+                Access.of(before, sink.caller()),
+                Access.of(known, sink.caller()),
+                () -> state.watches().of(sink));
+    }
+
+    /** Why a stream with these watches ends when its rights change; null if it continues. */
+    static Reply.@Nullable Refusal refusal(Access before, Access after, Supplier<List<Watch>> watches) {
+        if (after.isRevoked()) {
+            return REMOVED;
+        }
+        if (!after.roleNames().containsAll(before.roleNames())) {
+            return REDUCED;
+        }
+        boolean losesWatch = after.canRefuse()
+                && watches.get().stream()
+                        .anyMatch(watch -> watch.denial(after) != null && watch.denial(before) == null);
+        return losesWatch ? REDUCED : null;
+    }
+}

@@ -1,0 +1,116 @@
+package io.grove.server.pipeline;
+
+import io.grove.command.Command;
+import io.grove.command.CommandEnvelope;
+import io.grove.server.request.RefusalReason;
+import io.grove.server.request.Reply;
+import io.grove.server.session.SessionConnection;
+import io.grove.server.state.LocalState;
+import io.grove.server.time.ScheduledTask;
+import io.grove.tree.Caller;
+import io.grove.tree.Identity;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The identities of one attached stream, and the life of its token. Guarded by the state lock. */
+final class StreamIdentity {
+    /** Most identities of a stream, without groups: they travel with each of its writes. */
+    static final int IDENTITIES_MAX = 32;
+
+    private final LocalState state;
+    private final Credentials credentials;
+    private final SessionConnection connection;
+    private final Consumer<Reply.Refusal> end;
+
+    private @Nullable Proof token;
+    private ScheduledTask expiry = () -> {};
+    private volatile boolean awaitsToken;
+
+    /** {@code end} ends the stream, behind its earlier writes. */
+    StreamIdentity(
+            LocalState state, Credentials credentials, SessionConnection connection, Consumer<Reply.Refusal> end) {
+        this.state = state;
+        this.credentials = credentials;
+        this.connection = connection;
+        this.end = end;
+    }
+
+    /**
+     * Takes the outcome of a credential, in order with the requests around it. After a refusal nothing is done in
+     * another name than the client believes: the stream ends, or waits for a token.
+     */
+    void authenticated(long xid, Proof proof, boolean isToken) {
+        Reply.Refusal refusal = proof.refusal();
+        if (refusal != null && isToken && refusal.reason() != RefusalReason.AUTH_FAILED) {
+            awaitsToken = token == null;
+            connection.answer(xid, refusal);
+            return;
+        }
+        Caller before = connection.caller();
+        Caller after = (isToken ? withoutToken(before) : before).with(proof.proven());
+        refusal = refusal == null ? refusalOf(before, after) : refusal;
+        if (refusal != null) {
+            end.accept(refusal);
+            return;
+        }
+        connection.authenticated(after);
+        expireWith(proof);
+        connection.answer(xid, new Reply.Authenticated(after.identities()));
+    }
+
+    private static Caller withoutToken(Caller caller) {
+        return new Caller(caller.identities().stream()
+                .filter(identity -> !identity.scheme().equals(Identity.JWT) && !isGroup(identity))
+                .toList());
+    }
+
+    private static boolean isGroup(Identity identity) {
+        return identity.scheme().equals(Identity.GROUP);
+    }
+
+    private Reply.@Nullable Refusal refusalOf(Caller before, Caller after) {
+        long count = after.identities().stream()
+                .filter(identity -> !isGroup(identity))
+                .count();
+        long bytes = CommandEnvelope.ofEnsemble(after, new Command.Barrier()).encodedBytesMax();
+        if ((connection.kind().hasCountLimits() && count > IDENTITIES_MAX)
+                || bytes > RequestPipeline.ENVELOPE_BYTES_MAX) {
+            return Reply.Refusal.of(RefusalReason.AUTH_FAILED, "the stream has too many identities");
+        }
+        // The policy may have changed since the credential was examined, and a new token may have fewer groups.
+        return Revocations.refusal(
+                state.current().accessOf(before),
+                state.current().accessOf(after),
+                () -> state.watches().of(connection));
+    }
+
+    /** Ends the stream when this proof expires, if it is that of a token and no other token replaces it. */
+    @SuppressWarnings("ReferenceEquality")
+    void expireWith(Proof proof) {
+        if (proof.expiresAtMs() == Proof.NEVER) {
+            return;
+        }
+        token = proof;
+        awaitsToken = false;
+        expiry.cancel();
+        expiry = credentials.atExpiry(proof, () -> {
+            if (token == proof && !connection.isReleased()) {
+                end.accept(Credentials.EXPIRED);
+            }
+        });
+    }
+
+    /** Whether the stream has only shown tokens that cannot be accepted now. Needs no lock. */
+    boolean awaitsToken() {
+        return awaitsToken;
+    }
+
+    /** Why the stream may make no request that needs rights; null if it may. Needs no lock. */
+    Reply.@Nullable Refusal refusalOfRequests() {
+        return awaitsToken ? Credentials.EXPIRED : credentials.refusalOfStranger(connection.caller());
+    }
+
+    void release() {
+        expiry.cancel();
+    }
+}

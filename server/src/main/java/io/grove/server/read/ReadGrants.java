@@ -1,0 +1,34 @@
+package io.grove.server.read;
+
+import io.grove.access.Access;
+import io.grove.access.Denial;
+import io.grove.server.request.Query;
+import io.grove.tree.Permission;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The grant that a query needs at its own path. It is checked before the reader looks at the tree, so that no answer
+ * tells which znodes exist (CLOSED_IS_CLOSED). Readers that visit further znodes check those themselves.
+ */
+public final class ReadGrants {
+    private ReadGrants() {}
+
+    /** Why the policy refuses a query; null if it does not. */
+    public static @Nullable Denial denial(Access access, Query.OfPath query) {
+        if (!access.canRefuse()) {
+            return null;
+        }
+        if (query instanceof Query.Exists) {
+            return access.unprobed(query.path());
+        }
+        if (query instanceof Query.CountDescendants || query instanceof Query.GetQuota) {
+            return access.ungrantedInTree(Permission.READ, query.path());
+        }
+        boolean needsNone = query instanceof Query.ListSessions
+                || query instanceof Query.ListEphemerals
+                || query instanceof Query.ListQuotas
+                || query instanceof Query.CheckPermission
+                || (query instanceof Query.GetAcl && access.isGranted(Permission.ADMIN, query.path()));
+        return needsNone ? null : access.ungranted(Permission.READ, query.path());
+    }
+}

@@ -1,0 +1,57 @@
+package io.grove.server.security;
+
+import io.grove.access.AccessTable;
+import io.grove.access.Secret;
+import io.grove.tree.Caller;
+import io.grove.tree.Identity;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A user's secret that a client has given in place of a password.
+ *
+ * @param user the name; empty if it cannot be that of a user
+ * @param hash the hash of the secret, as in {@link Secret}
+ */
+public record ShownSecret(String user, String hash) {
+    /**
+     * The secret in a {@code digest} credential; null for an ordinary password. A secret in a wrong place counts, too,
+     * because it must never become a part of an identity.
+     */
+    public static @Nullable ShownSecret in(byte[] credential) {
+        String text = new String(credential, StandardCharsets.UTF_8);
+        if (!text.contains(Secret.PREFIX)) {
+            return null;
+        }
+        int colon = text.indexOf(':');
+        String user = text.substring(0, Math.max(0, colon));
+        return new ShownSecret(
+                Identity.isName(user) && !user.contains(Secret.PREFIX) ? user : "",
+                hash(text.substring(colon + 1).strip()));
+    }
+
+    /** The identities that it proves under a policy; null if it proves none. */
+    public @Nullable Caller provenUnder(AccessTable table) {
+        // The time of a comparison tells something about the hash only, from which no secret follows.
+        for (Secret secret : Objects.requireNonNullElse(table.users().get(user), List.<Secret>of())) {
+            if (secret.hash().equals(hash)) {
+                return new Caller(List.of(new Identity(Identity.USER, user), secret.identity(user)));
+            }
+        }
+        return null;
+    }
+
+    private static String hash(String secret) {
+        try {
+            return HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(secret.getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java platform has SHA-256", e);
+        }
+    }
+}
