@@ -1797,7 +1797,8 @@ type AuditRecord struct {
 	// it created, set and deleted. What the ensemble did by itself is `expire_session` or `expire_znode`. `admin_page` is
 	// a page of the HTTP port, and `records_lost` stands for records that could not be written.
 	Operation string `protobuf:"bytes,4,opt,name=operation,proto3" json:"operation,omitempty"`
-	// `OK`, or the reason why it was refused: the name of an `ErrorReason`.
+	// `OK`, or the reason why it was refused: the name of an `ErrorReason`. `WOULD_REFUSE`: it was allowed, but lacks
+	// a grant at a path in the mode REPORT.
 	Outcome string `protobuf:"bytes,5,opt,name=outcome,proto3" json:"outcome,omitempty"`
 	// The znodes that were changed or, for a refusal, requested. A long list continues in further records with the same
 	// zxid.

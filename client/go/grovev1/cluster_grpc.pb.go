@@ -37,7 +37,7 @@ const (
 //
 // For semantics around ctx use and closing/ending streaming RPCs, please refer to https://pkg.go.dev/google.golang.org/grpc/?tab=doc#ClientConn.NewStream.
 //
-// The state of the members, and the membership. Changes need ADMIN on `/zookeeper` and a leader, and only one may be in
+// The state of the members, and the membership. Changes need the duty MEMBERS and a leader, and only one may be in
 // progress. Any member accepts them and passes them to the leader. A change is committed when its answer arrives.
 // Errors of all changes: NO_AUTH, BAD_ARGUMENTS, NO_LEADER, CHANGE_IN_PROGRESS, and OUTCOME_UNKNOWN when the change was
 // not committed in time but still may be.
@@ -45,21 +45,21 @@ type ClusterServiceClient interface {
 	// Returns the state of the responding member, and the list of all members. Works without a leader.
 	GetStatus(ctx context.Context, in *GetStatusRequest, opts ...grpc.CallOption) (*GetStatusResponse, error)
 	// Streams a backup: the whole replicated state at one zxid, in the format of snapshots, which contains checksums.
-	// Writes continue meanwhile. The backup contains everything that was acknowledged before the call. Needs ADMIN on
-	// `/zookeeper`. Errors: NO_AUTH, NO_LEADER, and OVERLOADED when this member is already streaming another backup, or
+	// Writes continue meanwhile. The backup contains everything that was acknowledged before the call. Needs the duty
+	// BACKUP. Errors: NO_AUTH, NO_LEADER, and OVERLOADED when this member is already streaming another backup, or
 	// when the client does not read.
 	Backup(ctx context.Context, in *BackupRequest, opts ...grpc.CallOption) (grpc.ServerStreamingClient[BackupResponse], error)
 	// Completes a rolling upgrade: raises the feature level of the ensemble to the highest one that the programs of all
 	// members know. Afterwards no member can return to the previous version. Changes nothing when a member does not
-	// report its level, or when the level is already reached. Needs ADMIN on `/zookeeper`. Errors: NO_AUTH, NO_LEADER,
+	// report its level, or when the level is already reached. Needs the duty MEMBERS. Errors: NO_AUTH, NO_LEADER,
 	// OUTCOME_UNKNOWN.
 	FinishUpgrade(ctx context.Context, in *FinishUpgradeRequest, opts ...grpc.CallOption) (*FinishUpgradeResponse, error)
 	// Names the clients, paths and operations that cause most load at the responding member, by estimates from a bounded
-	// memory. Needs ADMIN on `/zookeeper`. Errors: NO_AUTH.
+	// memory. Needs the duty OBSERVE. Errors: NO_AUTH.
 	GetLoad(ctx context.Context, in *GetLoadRequest, opts ...grpc.CallOption) (*GetLoadResponse, error)
 	// Lists what the responding member has recorded: changes, refusals, logins and administration, the newest first. Each
 	// member records the requests that it received, and what the ensemble did by itself; ask all members for everything.
-	// Works without a leader. Needs ADMIN on `/zookeeper`. Errors: NO_AUTH, BAD_ARGUMENTS, and OVERLOADED when too many
+	// Works without a leader. Needs the duty OBSERVE. Errors: NO_AUTH, BAD_ARGUMENTS, and OVERLOADED when too many
 	// others search at this member.
 	ListAuditRecords(ctx context.Context, in *ListAuditRecordsRequest, opts ...grpc.CallOption) (*ListAuditRecordsResponse, error)
 	// Lists the members and how far they have followed the leader. Without a leader, the responding member answers from
@@ -214,7 +214,7 @@ func (c *clusterServiceClient) TransferLeadership(ctx context.Context, in *Trans
 // All implementations must embed UnimplementedClusterServiceServer
 // for forward compatibility.
 //
-// The state of the members, and the membership. Changes need ADMIN on `/zookeeper` and a leader, and only one may be in
+// The state of the members, and the membership. Changes need the duty MEMBERS and a leader, and only one may be in
 // progress. Any member accepts them and passes them to the leader. A change is committed when its answer arrives.
 // Errors of all changes: NO_AUTH, BAD_ARGUMENTS, NO_LEADER, CHANGE_IN_PROGRESS, and OUTCOME_UNKNOWN when the change was
 // not committed in time but still may be.
@@ -222,21 +222,21 @@ type ClusterServiceServer interface {
 	// Returns the state of the responding member, and the list of all members. Works without a leader.
 	GetStatus(context.Context, *GetStatusRequest) (*GetStatusResponse, error)
 	// Streams a backup: the whole replicated state at one zxid, in the format of snapshots, which contains checksums.
-	// Writes continue meanwhile. The backup contains everything that was acknowledged before the call. Needs ADMIN on
-	// `/zookeeper`. Errors: NO_AUTH, NO_LEADER, and OVERLOADED when this member is already streaming another backup, or
+	// Writes continue meanwhile. The backup contains everything that was acknowledged before the call. Needs the duty
+	// BACKUP. Errors: NO_AUTH, NO_LEADER, and OVERLOADED when this member is already streaming another backup, or
 	// when the client does not read.
 	Backup(*BackupRequest, grpc.ServerStreamingServer[BackupResponse]) error
 	// Completes a rolling upgrade: raises the feature level of the ensemble to the highest one that the programs of all
 	// members know. Afterwards no member can return to the previous version. Changes nothing when a member does not
-	// report its level, or when the level is already reached. Needs ADMIN on `/zookeeper`. Errors: NO_AUTH, NO_LEADER,
+	// report its level, or when the level is already reached. Needs the duty MEMBERS. Errors: NO_AUTH, NO_LEADER,
 	// OUTCOME_UNKNOWN.
 	FinishUpgrade(context.Context, *FinishUpgradeRequest) (*FinishUpgradeResponse, error)
 	// Names the clients, paths and operations that cause most load at the responding member, by estimates from a bounded
-	// memory. Needs ADMIN on `/zookeeper`. Errors: NO_AUTH.
+	// memory. Needs the duty OBSERVE. Errors: NO_AUTH.
 	GetLoad(context.Context, *GetLoadRequest) (*GetLoadResponse, error)
 	// Lists what the responding member has recorded: changes, refusals, logins and administration, the newest first. Each
 	// member records the requests that it received, and what the ensemble did by itself; ask all members for everything.
-	// Works without a leader. Needs ADMIN on `/zookeeper`. Errors: NO_AUTH, BAD_ARGUMENTS, and OVERLOADED when too many
+	// Works without a leader. Needs the duty OBSERVE. Errors: NO_AUTH, BAD_ARGUMENTS, and OVERLOADED when too many
 	// others search at this member.
 	ListAuditRecords(context.Context, *ListAuditRecordsRequest) (*ListAuditRecordsResponse, error)
 	// Lists the members and how far they have followed the leader. Without a leader, the responding member answers from

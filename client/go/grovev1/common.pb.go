@@ -263,7 +263,8 @@ const (
 	ErrorReason_ERROR_REASON_UNIMPLEMENTED ErrorReason = 19
 	// A bug in the member. The request may or may not have been done. gRPC status INTERNAL.
 	ErrorReason_ERROR_REASON_INTERNAL ErrorReason = 20
-	// The access control list does not give the caller this permission. Nothing was done. gRPC status PERMISSION_DENIED.
+	// The access control list, or at a closed path the caller's roles, do not give this permission. Nothing was done.
+	// gRPC status PERMISSION_DENIED.
 	ErrorReason_ERROR_REASON_NO_AUTH ErrorReason = 21
 	// The access control list is empty, too long, has an unknown scheme or a malformed id, or contains `auth` although
 	// the caller has no proven identity. Nothing was done. gRPC status INVALID_ARGUMENT.
@@ -289,6 +290,15 @@ const (
 	ErrorReason_ERROR_REASON_QUORUM_AT_RISK ErrorReason = 33
 	// Another change of the membership is in progress. Nothing was done; try again. gRPC status ABORTED.
 	ErrorReason_ERROR_REASON_CHANGE_IN_PROGRESS ErrorReason = 34
+	// The request needs a higher feature level: run `grove upgrade finish`. Nothing was done. gRPC status
+	// FAILED_PRECONDITION.
+	ErrorReason_ERROR_REASON_UPGRADE_NOT_FINISHED ErrorReason = 35
+	// The token has expired. Nothing more is done in its name, but a session continues: attach again, and send a new
+	// token. gRPC status UNAUTHENTICATED.
+	ErrorReason_ERROR_REASON_TOKEN_EXPIRED ErrorReason = 36
+	// The member lacks the key of the token, and cannot get it from the issuer now. Nothing was done; try again. gRPC
+	// status UNAVAILABLE.
+	ErrorReason_ERROR_REASON_ISSUER_UNAVAILABLE ErrorReason = 37
 )
 
 // Enum value maps for ErrorReason.
@@ -325,6 +335,9 @@ var (
 		32: "ERROR_REASON_MEMBER_NOT_READY",
 		33: "ERROR_REASON_QUORUM_AT_RISK",
 		34: "ERROR_REASON_CHANGE_IN_PROGRESS",
+		35: "ERROR_REASON_UPGRADE_NOT_FINISHED",
+		36: "ERROR_REASON_TOKEN_EXPIRED",
+		37: "ERROR_REASON_ISSUER_UNAVAILABLE",
 	}
 	ErrorReason_value = map[string]int32{
 		"ERROR_REASON_UNSPECIFIED":                0,
@@ -358,6 +371,9 @@ var (
 		"ERROR_REASON_MEMBER_NOT_READY":           32,
 		"ERROR_REASON_QUORUM_AT_RISK":             33,
 		"ERROR_REASON_CHANGE_IN_PROGRESS":         34,
+		"ERROR_REASON_UPGRADE_NOT_FINISHED":       35,
+		"ERROR_REASON_TOKEN_EXPIRED":              36,
+		"ERROR_REASON_ISSUER_UNAVAILABLE":         37,
 	}
 )
 
@@ -540,10 +556,12 @@ func (x *SessionCredential) GetSecret() []byte {
 // An identity within one scheme of authentication.
 type Identity struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// `world`, `auth`, `digest`, `ip`, `x509`, `super`, or the scheme of a plug-in.
+	// `world`, `auth`, `digest`, `ip`, `x509`, `user`, `secret`, `sasl`, `jwt`, `group`, `super`, or the scheme of a
+	// plug-in.
 	Scheme string `protobuf:"bytes,1,opt,name=scheme,proto3" json:"scheme,omitempty"`
 	// `anyone` for `world`; empty for `auth`; `user:base64(sha1(user:password))` for `digest`; an address, with `/bits`
-	// for a network, for `ip`; a subject's distinguished name by RFC 2253 for `x509`.
+	// for a network, for `ip`; a subject's distinguished name by RFC 2253 for `x509`; a name for `user` and `sasl`; `USER/ID`
+	// for `secret`; `ISSUER/SUBJECT` for `jwt`; `ISSUER/GROUP` for `group`. Lists cannot name a `secret` or a `group`.
 	Id            string `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1078,7 +1096,7 @@ const file_grove_v1_common_proto_rawDesc = "" +
 	"\x17CONSISTENCY_UNSPECIFIED\x10\x00\x12\x17\n" +
 	"\x13CONSISTENCY_SESSION\x10\x01\x12\x1c\n" +
 	"\x18CONSISTENCY_LINEARIZABLE\x10\x02\x12\x15\n" +
-	"\x11CONSISTENCY_STALE\x10\x03*\xe4\a\n" +
+	"\x11CONSISTENCY_STALE\x10\x03*\xd0\b\n" +
 	"\vErrorReason\x12\x1c\n" +
 	"\x18ERROR_REASON_UNSPECIFIED\x10\x00\x12\x1e\n" +
 	"\x1aERROR_REASON_BAD_ARGUMENTS\x10\x01\x12\x18\n" +
@@ -1111,7 +1129,10 @@ const file_grove_v1_common_proto_rawDesc = "" +
 	"\x1aERROR_REASON_MEMBER_EXISTS\x10\x1f\x12!\n" +
 	"\x1dERROR_REASON_MEMBER_NOT_READY\x10 \x12\x1f\n" +
 	"\x1bERROR_REASON_QUORUM_AT_RISK\x10!\x12#\n" +
-	"\x1fERROR_REASON_CHANGE_IN_PROGRESS\x10\"B \n" +
+	"\x1fERROR_REASON_CHANGE_IN_PROGRESS\x10\"\x12%\n" +
+	"!ERROR_REASON_UPGRADE_NOT_FINISHED\x10#\x12\x1e\n" +
+	"\x1aERROR_REASON_TOKEN_EXPIRED\x10$\x12#\n" +
+	"\x1fERROR_REASON_ISSUER_UNAVAILABLE\x10%B \n" +
 	"\x0fio.grove.api.v1B\vCommonProtoP\x01b\x06proto3"
 
 var (

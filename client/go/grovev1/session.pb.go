@@ -806,11 +806,17 @@ func (*Request_WhoAmI) isRequest_Operation() {}
 func (*Request_Authenticate) isRequest_Operation() {}
 
 // Proves an identity. If it is refused, the stream ends with AUTH_FAILED.
+//
+// A token replaces the stream's earlier one; send the next before that expires, or the stream ends with TOKEN_EXPIRED.
+// A token that has expired, or cannot be checked now, is answered with an error (TOKEN_EXPIRED, ISSUER_UNAVAILABLE,
+// OVERLOADED, NO_LEADER or STALE_READ_REFUSED), and the stream stays open. If it has no valid earlier token, it then
+// waits for one: heartbeats keep the session, their answers report no progress, and any request but a token ends the
+// stream with TOKEN_EXPIRED. So wait for the answer to a stream's first token before sending other requests.
 type AuthenticateRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// `digest`, or the scheme of a plug-in.
+	// `digest`, `jwt`, or the scheme of a plug-in.
 	Scheme string `protobuf:"bytes,1,opt,name=scheme,proto3" json:"scheme,omitempty"`
-	// The proof: `user:password` in UTF-8 for `digest`.
+	// The proof, in UTF-8: `user:password` or `user:secret` for `digest`, the token for `jwt`.
 	Credential    []byte `protobuf:"bytes,2,opt,name=credential,proto3" json:"credential,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -907,7 +913,7 @@ func (x *AuthenticateResponse) GetIdentities() []*Identity {
 }
 
 // Requests the identities of the caller. Unary calls prove an identity by the metadata `authorization: Basic
-// base64(user:password)`, which is scheme `digest`, or by a client certificate.
+// base64(user:password)`, which is scheme `digest`, by `authorization: Bearer TOKEN`, or by a client certificate.
 type WhoAmIRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields

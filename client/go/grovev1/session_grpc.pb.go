@@ -38,7 +38,7 @@ type SessionServiceClient interface {
 	// Opens a session or attaches to one, then carries its pipelined requests, their answers, watch events and
 	// heartbeats, in one order. The end of the stream does not end the session: attach again, at any member, before the
 	// session times out. An error ends the stream only when it cannot continue: SESSION_EXPIRED, SESSION_MOVED,
-	// WRONG_SECRET, OVERLOADED, NO_LEADER, or BAD_ARGUMENTS for a frame out of place.
+	// WRONG_SECRET, AUTH_FAILED, TOKEN_EXPIRED, OVERLOADED, NO_LEADER, or BAD_ARGUMENTS for a frame out of place.
 	Connect(ctx context.Context, opts ...grpc.CallOption) (grpc.BidiStreamingClient[ConnectRequest, ConnectResponse], error)
 	// Opens a session for a client that makes unary calls, which must keep it alive with `KeepAlive`.
 	OpenSession(ctx context.Context, in *OpenSessionRequest, opts ...grpc.CallOption) (*OpenSessionResponse, error)
@@ -50,10 +50,10 @@ type SessionServiceClient interface {
 	CloseSession(ctx context.Context, in *CloseSessionRequest, opts ...grpc.CallOption) (*CloseSessionResponse, error)
 	// Returns the identities of the caller.
 	WhoAmI(ctx context.Context, in *WhoAmIRequest, opts ...grpc.CallOption) (*WhoAmIResponse, error)
-	// Lists the sessions of clients. For administrators: needs ADMIN on `/zookeeper`. Errors: BAD_ARGUMENTS, NO_AUTH.
+	// Lists the sessions of clients. Needs the duty OBSERVE. Errors: BAD_ARGUMENTS, NO_AUTH.
 	ListSessions(ctx context.Context, in *ListSessionsRequest, opts ...grpc.CallOption) (*ListSessionsResponse, error)
-	// Closes any session of a client and deletes its ephemerals, at one zxid. For administrators: needs ADMIN on
-	// `/zookeeper`. Errors: BAD_ARGUMENTS, NO_AUTH, SESSION_EXPIRED.
+	// Closes any session of a client and deletes its ephemerals, at one zxid. Needs the duty SESSIONS. Errors:
+	// BAD_ARGUMENTS, NO_AUTH, SESSION_EXPIRED.
 	KillSession(ctx context.Context, in *KillSessionRequest, opts ...grpc.CallOption) (*KillSessionResponse, error)
 }
 
@@ -150,7 +150,7 @@ type SessionServiceServer interface {
 	// Opens a session or attaches to one, then carries its pipelined requests, their answers, watch events and
 	// heartbeats, in one order. The end of the stream does not end the session: attach again, at any member, before the
 	// session times out. An error ends the stream only when it cannot continue: SESSION_EXPIRED, SESSION_MOVED,
-	// WRONG_SECRET, OVERLOADED, NO_LEADER, or BAD_ARGUMENTS for a frame out of place.
+	// WRONG_SECRET, AUTH_FAILED, TOKEN_EXPIRED, OVERLOADED, NO_LEADER, or BAD_ARGUMENTS for a frame out of place.
 	Connect(grpc.BidiStreamingServer[ConnectRequest, ConnectResponse]) error
 	// Opens a session for a client that makes unary calls, which must keep it alive with `KeepAlive`.
 	OpenSession(context.Context, *OpenSessionRequest) (*OpenSessionResponse, error)
@@ -162,10 +162,10 @@ type SessionServiceServer interface {
 	CloseSession(context.Context, *CloseSessionRequest) (*CloseSessionResponse, error)
 	// Returns the identities of the caller.
 	WhoAmI(context.Context, *WhoAmIRequest) (*WhoAmIResponse, error)
-	// Lists the sessions of clients. For administrators: needs ADMIN on `/zookeeper`. Errors: BAD_ARGUMENTS, NO_AUTH.
+	// Lists the sessions of clients. Needs the duty OBSERVE. Errors: BAD_ARGUMENTS, NO_AUTH.
 	ListSessions(context.Context, *ListSessionsRequest) (*ListSessionsResponse, error)
-	// Closes any session of a client and deletes its ephemerals, at one zxid. For administrators: needs ADMIN on
-	// `/zookeeper`. Errors: BAD_ARGUMENTS, NO_AUTH, SESSION_EXPIRED.
+	// Closes any session of a client and deletes its ephemerals, at one zxid. Needs the duty SESSIONS. Errors:
+	// BAD_ARGUMENTS, NO_AUTH, SESSION_EXPIRED.
 	KillSession(context.Context, *KillSessionRequest) (*KillSessionResponse, error)
 	mustEmbedUnimplementedSessionServiceServer()
 }

@@ -75,7 +75,7 @@ type TreeServiceClient interface {
 	// Counts the descendants of a znode and the bytes of their data. The time depends only on the depth of the path.
 	// Needs READ. Errors: BAD_ARGUMENTS, NO_NODE, NO_AUTH.
 	CountDescendants(ctx context.Context, in *CountDescendantsRequest, opts ...grpc.CallOption) (*CountDescendantsResponse, error)
-	// Lists the ephemerals of a session: the caller's own or, for an administrator, any. Errors: BAD_ARGUMENTS,
+	// Lists the ephemerals of a session: the caller's own or, with the duty OBSERVE, any. Errors: BAD_ARGUMENTS,
 	// SESSION_EXPIRED, WRONG_SECRET, NO_AUTH.
 	ListEphemerals(ctx context.Context, in *ListEphemeralsRequest, opts ...grpc.CallOption) (*ListEphemeralsResponse, error)
 	// Performs several reads on one state; each succeeds or fails on its own. Errors: BAD_ARGUMENTS, TOO_LARGE.
@@ -86,8 +86,8 @@ type TreeServiceClient interface {
 	// Sets an access control list. Needs ADMIN. Changes only `aversion` and causes no event. Errors: BAD_ARGUMENTS,
 	// INVALID_ACL, NO_NODE, NO_AUTH, BAD_VERSION.
 	SetAcl(ctx context.Context, in *SetAclRequest, opts ...grpc.CallOption) (*SetAclResponse, error)
-	// Sets or removes the quota of a path, which need not exist. Needs ADMIN on `/zookeeper/quota`. Errors:
-	// BAD_ARGUMENTS, NO_AUTH.
+	// Sets or removes the quota of a path, which need not exist. Needs the duty QUOTAS; where no path at, above or
+	// below it is closed, ADMIN on `/zookeeper/quota` is enough. Errors: BAD_ARGUMENTS, NO_AUTH.
 	SetQuota(ctx context.Context, in *SetQuotaRequest, opts ...grpc.CallOption) (*SetQuotaResponse, error)
 	// Reads a quota and its current use. Needs READ on the znode. Errors: BAD_ARGUMENTS, NO_NODE when the path has no
 	// quota, NO_AUTH.
@@ -334,7 +334,7 @@ type TreeServiceServer interface {
 	// Counts the descendants of a znode and the bytes of their data. The time depends only on the depth of the path.
 	// Needs READ. Errors: BAD_ARGUMENTS, NO_NODE, NO_AUTH.
 	CountDescendants(context.Context, *CountDescendantsRequest) (*CountDescendantsResponse, error)
-	// Lists the ephemerals of a session: the caller's own or, for an administrator, any. Errors: BAD_ARGUMENTS,
+	// Lists the ephemerals of a session: the caller's own or, with the duty OBSERVE, any. Errors: BAD_ARGUMENTS,
 	// SESSION_EXPIRED, WRONG_SECRET, NO_AUTH.
 	ListEphemerals(context.Context, *ListEphemeralsRequest) (*ListEphemeralsResponse, error)
 	// Performs several reads on one state; each succeeds or fails on its own. Errors: BAD_ARGUMENTS, TOO_LARGE.
@@ -345,8 +345,8 @@ type TreeServiceServer interface {
 	// Sets an access control list. Needs ADMIN. Changes only `aversion` and causes no event. Errors: BAD_ARGUMENTS,
 	// INVALID_ACL, NO_NODE, NO_AUTH, BAD_VERSION.
 	SetAcl(context.Context, *SetAclRequest) (*SetAclResponse, error)
-	// Sets or removes the quota of a path, which need not exist. Needs ADMIN on `/zookeeper/quota`. Errors:
-	// BAD_ARGUMENTS, NO_AUTH.
+	// Sets or removes the quota of a path, which need not exist. Needs the duty QUOTAS; where no path at, above or
+	// below it is closed, ADMIN on `/zookeeper/quota` is enough. Errors: BAD_ARGUMENTS, NO_AUTH.
 	SetQuota(context.Context, *SetQuotaRequest) (*SetQuotaResponse, error)
 	// Reads a quota and its current use. Needs READ on the znode. Errors: BAD_ARGUMENTS, NO_NODE when the path has no
 	// quota, NO_AUTH.
