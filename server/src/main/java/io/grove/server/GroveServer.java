@@ -21,6 +21,8 @@ import io.grove.server.time.SystemTicker;
 import io.grove.server.time.ThreadScheduler;
 import io.grove.server.time.Ticker;
 import io.grove.server.time.Workers;
+import io.grove.server.token.IssuersException;
+import io.grove.server.token.Tokens;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -55,6 +57,7 @@ public final class GroveServer implements AutoCloseable {
 
     private final CertificateWatch certificates = new CertificateWatch(ticker);
     private final @Nullable EndpointTls tls;
+    private final Tokens tokens;
     private final Observation observation;
     private final Peers peers;
     private final Replication replication;
@@ -75,8 +78,10 @@ public final class GroveServer implements AutoCloseable {
     /** The same as a program that knows feature levels up to the given one, to act like a member of another version. */
     public GroveServer(GroveConfig config, Consumer<MemberEnd> failStop, int knownFeatureLevel) {
         this.config = config;
-        Authenticator authenticator =
-                Authenticator.load(config.get(Settings.DIGEST_ALGORITHM), config.get(Settings.SUPER_DIGEST));
+        tokens = new Tokens(config, ticker, scheduler);
+        Authenticator authenticator = Authenticator.load(
+                        config.get(Settings.DIGEST_ALGORITHM), config.get(Settings.SUPER_DIGEST))
+                .withTokens(tokens);
         observation = new Observation(config, ticker);
         peers = new Peers(config, this::log, certificates, ticker, scheduler);
         CorePorts ports = new CorePorts(
@@ -166,9 +171,20 @@ public final class GroveServer implements AutoCloseable {
     void startCore() throws ServerStartException, StartRefusedException, TlsFilesException {
         Port.requireFree(config, earlyPorts::holds);
         certificates.start();
+        openIssuers();
         // Before the log is read, which may take minutes: a member that is starting counts as alive.
         observation.start(services, replication.readiness()::probe, endpoints.commands(), tls);
         replication.start(observation.audit());
+        tokens.start();
+    }
+
+    private void openIssuers() throws ServerStartException {
+        try {
+            tokens.open();
+        } catch (IssuersException e) {
+            throw new ServerStartException(String.valueOf(e.getMessage()), e);
+        }
+        MemberGauges.registerIssuers(observation.meters(), tokens);
     }
 
     /** The second half: the ports for members and clients, and what needs them. */
@@ -229,6 +245,7 @@ public final class GroveServer implements AutoCloseable {
         replication.core().stop();
         endpoints.close();
         certificates.close();
+        tokens.close();
         peers.close();
         replication.close();
         observation.drain();

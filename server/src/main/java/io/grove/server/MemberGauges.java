@@ -9,8 +9,11 @@ import io.grove.server.metrics.ServerMeters;
 import io.grove.server.pipeline.CoreCounts;
 import io.grove.server.pipeline.MemberCore;
 import io.grove.server.security.CertificateWatch;
+import io.grove.server.token.Tokens;
 import io.micrometer.core.instrument.Tags;
 import java.util.Locale;
+import java.util.Map;
+import java.util.function.DoubleSupplier;
 import java.util.function.ToDoubleFunction;
 
 /** The gauges and their sources. A gauge reads its source whenever it is read, by Prometheus or by the console. */
@@ -19,6 +22,16 @@ final class MemberGauges {
 
     MemberGauges(MemberCore core) {
         this.core = core;
+    }
+
+    /** The issuers are known only after the start has read their file. */
+    static void registerIssuers(ServerMeters meters, Tokens tokens) {
+        Map<String, DoubleSupplier> ages = tokens.keyAges();
+        if (ages.isEmpty()) {
+            meters.gauge(ServerMeter.ISSUER_KEYS_AGE, Tags.of("issuer", ""), () -> Double.NaN);
+        }
+        ages.forEach(
+                (name, age) -> meters.gauge(ServerMeter.ISSUER_KEYS_AGE, Tags.of("issuer", name), age::getAsDouble));
     }
 
     void register(

@@ -24,7 +24,6 @@ import java.util.function.Consumer;
 
 /** The parts by which a member enters its ensemble, changes it, and notices that it no longer belongs to it. */
 final class MembershipParts implements AutoCloseable {
-    private static final Path SERVICE_ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
 
     /** A silent API delays the stop of a member by twice this time. */
     private static final Duration KUBERNETES_TIMEOUT = Duration.ofSeconds(3);
@@ -68,7 +67,7 @@ final class MembershipParts implements AutoCloseable {
         removal = new RemovalWatch(
                 self, log, log, calls, ticker, silenceMsMax, () -> administration.afterChange(removed));
         belonging = new BelongingWatch(rules, administration::describe, log.folder(), log.recognition(), calls, failed);
-        Path account = config.get(Settings.KUBERNETES_ACCOUNT).orElse(SERVICE_ACCOUNT);
+        Path account = config.get(Settings.KUBERNETES_ACCOUNT).orElse(KubernetesApi.POD_ACCOUNT);
         replicas = Optional.of(config.get(Settings.KUBERNETES_API))
                 .filter(address -> !address.isEmpty())
                 .map(address -> new KubernetesApi(address, account, KUBERNETES_TIMEOUT))

@@ -17,7 +17,7 @@ public final class DurableFiles {
     private DurableFiles() {}
 
     /** Replaces {@code file} atomically: after a crash it has the old content or the new one. */
-    static void replace(Path file, byte[] content) throws IOException {
+    public static void replace(Path file, byte[] content) throws IOException {
         Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
         try (FileOutputStream out =
                 new FileOutputStream(PrivateFiles.ensureFile(temporary).toFile())) {

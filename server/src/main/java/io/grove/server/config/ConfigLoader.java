@@ -121,6 +121,7 @@ public final class ConfigLoader {
             values.refuse(Settings.OUTBOXES_BYTES_MAX, "at least twice outbox.bytes.max");
         }
         TlsSettings.check(config, values);
+        TokenSettings.check(config, values);
         TracingEndpoint.check(config, values);
     }
 

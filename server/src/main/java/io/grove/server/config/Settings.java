@@ -218,6 +218,11 @@ public final class Settings {
             "authentication.required",
             "false",
             "Whether clients that have [not authenticated](../operate/access.md#require-authentication) are refused."));
+
+    static {
+        ROWS.add(TokenSettings.ROWS);
+    }
+
     public static final Setting<Integer> CONNECTIONS_PER_ADDRESS_MAX = ROWS.add(count(
             "connections.per.address.max",
             "10000",

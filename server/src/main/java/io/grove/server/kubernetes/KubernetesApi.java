@@ -4,6 +4,8 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
+import io.grove.server.security.TrustedAuthorities;
+import io.grove.server.text.BoundedText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -14,8 +16,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.Base64;
@@ -27,12 +27,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /** Calls the API of Kubernetes as the service account of this pod, in its namespace. Thread-safe; all calls block. */
 public final class KubernetesApi {
+    /** Where Kubernetes mounts the service account of a pod. */
+    public static final Path POD_ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
+
     private static final int OK = 200;
+    private static final int ANSWER_BYTES_MAX = 4 << 20;
     private static final int MESSAGE_LENGTH_MAX = 300;
 
     private final String address;
@@ -101,6 +104,11 @@ public final class KubernetesApi {
         JsonElement unused = call("api/v1", "configmaps/" + configMap, patch, changed -> field(changed, "data"));
     }
 
+    /** The JSON object at a path outside the namespace, such as {@code /openid/v1/jwks}. */
+    public String document(String path) throws KubernetesException {
+        return call(null, path, null, JsonObject::toString);
+    }
+
     private static Secret secretOf(JsonObject secret) {
         Map<String, String> files = new TreeMap<>();
         if (secret.has("data")) {
@@ -122,7 +130,8 @@ public final class KubernetesApi {
         return field;
     }
 
-    private <T> T call(String group, String object, @Nullable JsonObject patch, Function<JsonObject, T> reader)
+    private <T> T call(
+            @Nullable String group, String object, @Nullable JsonObject patch, Function<JsonObject, T> reader)
             throws KubernetesException {
         HttpResponse<String> answer = send(group, object, patch);
         if (answer.statusCode() != OK) {
@@ -149,20 +158,21 @@ public final class KubernetesApi {
         }
     }
 
-    private HttpResponse<String> send(String group, String object, @Nullable JsonObject patch)
+    private HttpResponse<String> send(@Nullable String group, String object, @Nullable JsonObject patch)
             throws KubernetesException {
         CompletableFuture<HttpResponse<String>> answer;
         try {
-            String path = "/" + group + "/namespaces/" + read("namespace") + "/" + object;
+            String path = group == null ? object : "/" + group + "/namespaces/" + read("namespace") + "/" + object;
             HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("https://" + address + path))
                     .header("Authorization", "Bearer " + read("token").replaceAll("[^!-~]", ""))
-                    .header("Accept", "application/json")
+                    // The keys of service accounts have a type of their own.
+                    .header("Accept", group == null ? "application/json, application/jwk-set+json" : "application/json")
                     .timeout(timeout);
             if (patch != null) {
                 request.header("Content-Type", "application/merge-patch+json")
                         .method("PATCH", HttpRequest.BodyPublishers.ofString(patch.toString()));
             }
-            answer = client().sendAsync(request.build(), HttpResponse.BodyHandlers.ofString());
+            answer = client().sendAsync(request.build(), head -> new BoundedText(ANSWER_BYTES_MAX));
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
             throw new KubernetesException("Kubernetes at " + address + " can't be called with " + account + ": " + e);
         }
@@ -202,17 +212,9 @@ public final class KubernetesApi {
     }
 
     private static SSLContext trusting(Path file) throws IOException, GeneralSecurityException {
-        KeyStore store = KeyStore.getInstance("PKCS12");
-        store.load(null, null);
         try (InputStream in = Files.newInputStream(file)) {
-            for (Certificate authority : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
-                store.setCertificateEntry(String.valueOf(store.size()), authority);
-            }
+            return TrustedAuthorities.context(
+                    CertificateFactory.getInstance("X.509").generateCertificates(in));
         }
-        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trust.init(store);
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, trust.getTrustManagers(), null);
-        return context;
     }
 }

@@ -125,6 +125,14 @@ public enum ServerMeter {
             "seconds",
             "Time until the first of this member's certificates ends, negative afterwards; `+Inf` without TLS."
                     + " In the last 30 days the log has `event=certificate_ends_soon`."),
+    /** The keys of issuers. */
+    ISSUER_KEYS_AGE(
+            "grove.issuer.keys.age",
+            Kind.GAUGE,
+            "seconds",
+            "`issuer`",
+            "Time since this member fetched the keys of an issuer of tokens; `+Inf` while it has none, `NaN` without"
+                    + " issuers. The log has `event=issuer_unavailable`."),
     /** Scheduled backups. */
     BACKUP_AGE(
             "grove.backup.age",

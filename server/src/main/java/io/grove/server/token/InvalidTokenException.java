@@ -1,0 +1,17 @@
+package io.grove.server.token;
+
+import io.grove.server.security.TokenVerdict;
+import io.grove.server.security.TokenVerdict.Outcome;
+
+/** A token will never be accepted. The message says why, for its client. */
+final class InvalidTokenException extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    InvalidTokenException(String message) {
+        super(message, null, false, false);
+    }
+
+    TokenVerdict verdict() {
+        return TokenVerdict.refused(Outcome.INVALID, String.valueOf(getMessage()));
+    }
+}

@@ -1,0 +1,161 @@
+package io.grove.server.token;
+
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.JWSObject;
+import io.grove.server.security.Authenticator;
+import io.grove.tree.Caller;
+import io.grove.tree.Identity;
+import java.text.ParseException;
+import java.time.Instant;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** A JWT of the right form. Nothing in it is proven before {@link #isSignedBy}. Keys that it names are never used. */
+final class Token {
+    static final int GROUPS_MAX = 256;
+
+    /** The issuer's clock may be ahead. There is no such leeway for the expiry. */
+    private static final long NOT_BEFORE_LEEWAY_MS = 60_000;
+
+    /** The end of the year 9999. */
+    private static final double SECONDS_MAX = 253_402_300_799.0;
+
+    private static final List<String> ALGORITHMS =
+            List.of("RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "ES256", "ES384", "ES512");
+    private static final Pattern FORM = Pattern.compile("[\\w-]++\\.[\\w-]++\\.[\\w-]*+");
+
+    private final JWSObject signed;
+    private final Map<String, Object> claims;
+
+    private Token(JWSObject signed, Map<String, Object> claims) {
+        this.signed = signed;
+        this.claims = claims;
+    }
+
+    static Token parse(String text) throws InvalidTokenException {
+        if (!FORM.matcher(text).matches()) {
+            throw new InvalidTokenException(
+                    "the token is not a signed JWT: three parts in base64url, with dots between");
+        }
+        if (text.endsWith(".")) {
+            throw new InvalidTokenException("the token is not signed");
+        }
+        JWSObject signed;
+        Map<String, Object> claims;
+        try {
+            signed = JWSObject.parse(text);
+            claims = Objects.requireNonNull(signed.getPayload().toJSONObject());
+        } catch (ParseException | RuntimeException e) {
+            // The library's messages may quote the token.
+            throw new InvalidTokenException("the token is not a signed JWT: its header or its claims can't be read");
+        }
+        JWSHeader header = signed.getHeader();
+        if (!ALGORITHMS.contains(header.getAlgorithm().getName())) {
+            throw new InvalidTokenException("the token's algorithm "
+                    + Documents.shown(header.getAlgorithm().getName()) + " is not one of "
+                    + String.join(", ", ALGORITHMS));
+        }
+        if (header.getCriticalParams() != null || !header.isBase64URLEncodePayload()) {
+            throw new InvalidTokenException("the token's header demands an extension");
+        }
+        return new Token(signed, claims);
+    }
+
+    String issuer() throws InvalidTokenException {
+        return text("iss");
+    }
+
+    boolean isFor(String audience) {
+        Object named = claims.get("aud");
+        return audience.equals(named) || (named instanceof List<?> several && several.contains(audience));
+    }
+
+    long expiresAtMs() throws InvalidTokenException {
+        return timeMs("exp");
+    }
+
+    /** Whether its header has the id of one of these keys. */
+    boolean namesKeyOf(KeySet set) {
+        String id = signed.getHeader().getKeyID();
+        return id != null
+                && set.keys().stream().anyMatch(key -> id.equals(key.jwk().getKeyID()));
+    }
+
+    boolean isSignedBy(KeySet set) {
+        return set.keys().stream().anyMatch(key -> key.isNamedBy(signed.getHeader()) && key.hasSigned(signed));
+    }
+
+    void requireBegun(long nowMs) throws InvalidTokenException {
+        if (claims.get("nbf") != null && timeMs("nbf") > nowMs + NOT_BEFORE_LEEWAY_MS) {
+            throw new InvalidTokenException("the token is not valid before " + Instant.ofEpochMilli(timeMs("nbf"))
+                    + ", and this member's clock shows " + Instant.ofEpochMilli(nowMs));
+        }
+    }
+
+    /** Its subject and its groups. */
+    Caller caller(Issuer issuer) throws InvalidTokenException {
+        String subject = text(issuer.subjectClaim());
+        Object verified = claims.get("email_verified");
+        // Some issuers send it as a string.
+        if (issuer.subjectClaim().equals("email")
+                && verified != null
+                && !verified.toString().equals("true")) {
+            throw new InvalidTokenException("the token's email is not verified");
+        }
+        Set<Identity> identities = new LinkedHashSet<>();
+        identities.add(identity(Identity.JWT, issuer, subject));
+        List<?> groups = issuer.source() instanceof KubernetesKeys
+                ? KubernetesKeys.groupsOf(subject)
+                : groups(issuer.groupsClaim());
+        if (groups.size() > GROUPS_MAX) {
+            throw new InvalidTokenException(
+                    "the token has " + groups.size() + " groups; at most " + GROUPS_MAX + " are allowed");
+        }
+        for (Object group : groups) {
+            if (!(group instanceof String name)) {
+                throw new InvalidTokenException(
+                        "the token's claim " + issuer.groupsClaim() + " must be a string or a list of strings");
+            }
+            if (!name.isEmpty()) {
+                identities.add(identity(Identity.GROUP, issuer, name));
+            }
+        }
+        return new Caller(List.copyOf(identities));
+    }
+
+    private List<?> groups(String claim) {
+        Object value = claim.isEmpty() ? null : claims.get(claim);
+        if (value == null) {
+            return List.of();
+        }
+        return value instanceof List<?> several ? several : List.of(value);
+    }
+
+    private static Identity identity(String scheme, Issuer issuer, String name) throws InvalidTokenException {
+        String id = issuer.name() + "/" + name;
+        if (!Authenticator.isGoodId(id)) {
+            throw new InvalidTokenException(
+                    "the token's subject or one of its groups is not valid Unicode, or has more than "
+                            + Authenticator.ID_CHARS_MAX + " characters with the name of the issuer");
+        }
+        return new Identity(scheme, id);
+    }
+
+    private String text(String claim) throws InvalidTokenException {
+        if (claims.get(claim) instanceof String text && !text.isEmpty()) {
+            return text;
+        }
+        throw new InvalidTokenException("the token has no claim " + claim + " with a string");
+    }
+
+    private long timeMs(String claim) throws InvalidTokenException {
+        if (claims.get(claim) instanceof Number seconds) {
+            return (long) (Math.max(0, Math.min(seconds.doubleValue(), SECONDS_MAX)) * 1_000);
+        }
+        throw new InvalidTokenException("the token has no claim " + claim + " with a number of seconds");
+    }
+}

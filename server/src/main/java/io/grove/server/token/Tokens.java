@@ -1,0 +1,239 @@
+package io.grove.server.token;
+
+import io.grove.server.config.GroveConfig;
+import io.grove.server.config.Settings;
+import io.grove.server.config.TokenSettings;
+import io.grove.server.kubernetes.KubernetesApi;
+import io.grove.server.security.TokenVerdict;
+import io.grove.server.security.TokenVerdict.Outcome;
+import io.grove.server.security.TokenVerifier;
+import io.grove.server.shares.FairWork;
+import io.grove.server.shares.Owner;
+import io.grove.server.time.Scheduler;
+import io.grove.server.time.Ticker;
+import io.grove.server.time.Workers;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.DoubleSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Checks JWTs with the keys of this member's issuers. Thread-safe. A caller's thread only hashes the token; it is
+ * parsed and checked by threads of this class, where clients take turns.
+ */
+public final class Tokens implements TokenVerifier, AutoCloseable {
+    /** Checks that may wait for a thread, and also for the keys of one issuer: all clients reconnect at once. */
+    static final int WAITING_MAX = 10_000;
+
+    /** Room for about 40,000 tokens of service accounts. */
+    static final long CACHE_BYTES_MAX = 32 << 20;
+
+    /** Longer tokens share {@link #LONG_CHARS_MAX}, so that they can neither fill the heap nor displace usual ones. */
+    private static final int USUAL_CHARS_MAX = 2 << 10;
+
+    private static final long LONG_CHARS_MAX = 32 << 20;
+    private static final Logger LOG = LoggerFactory.getLogger(Tokens.class);
+    private static final TokenVerdict BUSY = TokenVerdict.refused(Outcome.BUSY, "too many tokens wait for their check");
+
+    private final GroveConfig config;
+    private final Ticker ticker;
+    private final Scheduler scheduler;
+    private final Workers threads;
+    private final FairWork work;
+    private final AcceptedTokens accepted = new AcceptedTokens(CACHE_BYTES_MAX);
+    private final AtomicLong longChars = new AtomicLong();
+    private volatile List<IssuerKeys> issuers = List.of();
+
+    /** The outcome of a check with the known keys, and the issuer whose newest keys could change it. */
+    private record Check(TokenVerdict verdict, @Nullable IssuerKeys lacksKey) {}
+
+    /** Creates it without issuers; nothing is read, and nothing runs. */
+    public Tokens(GroveConfig config, Ticker ticker, Scheduler scheduler) {
+        this.config = config;
+        this.ticker = ticker;
+        this.scheduler = scheduler;
+        int count = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+        threads = new Workers("grove-tokens", count);
+        work = new FairWork(threads, count, WAITING_MAX, RejectedExecutionException::new);
+    }
+
+    /** Reads the issuers, the files that they name, and the kept keys. It writes nothing and calls no issuer. */
+    public void open() throws IssuersException {
+        List<IssuerKeys> opened = new ArrayList<>();
+        for (Issuer issuer : configured()) {
+            IssuerKeys keys = new IssuerKeys(
+                    issuer,
+                    config.get(Settings.DATA),
+                    config.get(TokenSettings.KEYS_REFRESH_INTERVAL),
+                    ticker,
+                    scheduler);
+            try {
+                keys.open();
+            } catch (IOException e) {
+                throw new IssuersException(keyOfFile(issuer) + " can't be used: " + e.getMessage());
+            }
+            opened.add(keys);
+        }
+        issuers = List.copyOf(opened);
+    }
+
+    private static String keyOfFile(Issuer issuer) {
+        if (issuer.source() instanceof KubernetesKeys) {
+            return "kubernetes.account.folder, which jwt.kubernetes needs,";
+        }
+        return issuer.name() + (issuer.source() instanceof FileKeys ? ".keys" : ".trust.file") + " of jwt.issuers.file";
+    }
+
+    private List<Issuer> configured() throws IssuersException {
+        List<Issuer> all = new ArrayList<>();
+        Optional<Path> file = config.get(TokenSettings.ISSUERS_FILE);
+        if (file.isPresent()) {
+            all.addAll(IssuersFile.read(file.get()));
+        }
+        if (config.get(TokenSettings.KUBERNETES)) {
+            if (all.stream().anyMatch(issuer -> issuer.name().equals(Issuer.KUBERNETES))) {
+                throw new IssuersException(
+                        "jwt.issuers.file has k8s.issuer, but jwt.kubernetes takes the name k8s: choose another");
+            }
+            Path account = config.get(Settings.KUBERNETES_ACCOUNT).orElse(KubernetesApi.POD_ACCOUNT);
+            KeySource source = new KubernetesKeys(TokenSettings.kubernetesApi(config), account);
+            all.add(new Issuer(Issuer.KUBERNETES, config.get(TokenSettings.KUBERNETES_AUDIENCE), "sub", "", source));
+        }
+        return all;
+    }
+
+    /** Begins to fetch keys in the background. This member must own its data folder by now. */
+    public void start() {
+        issuers.forEach(IssuerKeys::start);
+    }
+
+    /** For each issuer's name, the seconds since its keys were fetched; infinite while it has none. */
+    public Map<String, DoubleSupplier> keyAges() {
+        Map<String, DoubleSupplier> ages = new TreeMap<>();
+        issuers.forEach(keys -> ages.put(keys.issuer().name(), keys::ageSeconds));
+        return ages;
+    }
+
+    @Override
+    public CompletableFuture<TokenVerdict> verify(Owner owner, String token) {
+        if (issuers.isEmpty()) {
+            return NONE.verify(owner, token);
+        }
+        String hash = Documents.sha256(token);
+        TokenVerdict known = accepted.find(hash, ticker.wallMillis());
+        if (known != null) {
+            return CompletableFuture.completedFuture(known);
+        }
+        int chars = token.length() > USUAL_CHARS_MAX ? token.length() : 0;
+        if (longChars.addAndGet(chars) > LONG_CHARS_MAX && chars > 0) {
+            longChars.addAndGet(-chars);
+            return CompletableFuture.completedFuture(BUSY);
+        }
+        return work.submit(owner, () -> check(token, hash))
+                .thenCompose(first -> withNewestKeys(owner, token, hash, first))
+                .exceptionally(Tokens::ofFailure)
+                .whenComplete((verdict, never) -> longChars.addAndGet(-chars));
+    }
+
+    private CompletableFuture<TokenVerdict> withNewestKeys(Owner owner, String token, String hash, Check first) {
+        IssuerKeys keys = first.lacksKey();
+        if (keys == null) {
+            return CompletableFuture.completedFuture(first.verdict());
+        }
+        return keys.nextFetch(owner).thenCompose(fetch -> {
+            if (fetch == IssuerKeys.Fetch.TOO_MANY_WAIT) {
+                return CompletableFuture.completedFuture(BUSY);
+            }
+            // Also after a failure: the fetch before it may have brought the key.
+            return work.submit(owner, () -> {
+                Check second = check(token, hash);
+                return second.lacksKey() == null || fetch == IssuerKeys.Fetch.DONE
+                        ? second.verdict()
+                        : TokenVerdict.refused(
+                                Outcome.UNAVAILABLE,
+                                "this member does not know the token's key, and can't fetch"
+                                        + " the keys of the issuer "
+                                        + keys.issuer().name() + "; its log says why");
+            });
+        });
+    }
+
+    private static TokenVerdict ofFailure(Throwable failure) {
+        if (failure.getCause() instanceof RejectedExecutionException) {
+            return BUSY;
+        }
+        // Without its message, which may quote the token.
+        Throwable defect = Objects.requireNonNullElse(failure.getCause(), failure);
+        LOG.error(
+                "event=token_check_failed type={} at={}", defect.getClass().getName(), List.of(defect.getStackTrace()));
+        return TokenVerdict.refused(Outcome.INVALID, "the check of the token has failed; see the member's log");
+    }
+
+    private Check check(String text, String hash) {
+        try {
+            Token token = Token.parse(text);
+            IssuerKeys issuer = issuerOf(token);
+            KeySet keys = issuer.keys();
+            long nowMs = ticker.wallMillis();
+            boolean isSigned = keys != null && keys.issuer().equals(token.issuer()) && token.isSignedBy(keys);
+            if (!isSigned && keys != null && token.namesKeyOf(keys)) {
+                throw new InvalidTokenException("the token's signature is wrong");
+            }
+            // Also with an unknown key: an old token may have outlived its key, and its client should send a new one.
+            if (token.expiresAtMs() <= nowMs) {
+                String reason =
+                        "the token expired at " + Instant.ofEpochMilli(token.expiresAtMs()) + ": send a new one";
+                return new Check(TokenVerdict.refused(Outcome.EXPIRED, reason), null);
+            }
+            if (keys == null || !isSigned) {
+                String reason = "the token is not signed by a key of the issuer "
+                        + issuer.issuer().name();
+                return new Check(TokenVerdict.refused(Outcome.INVALID, reason), issuer);
+            }
+            token.requireBegun(nowMs);
+            TokenVerdict verdict = TokenVerdict.accepted(token.caller(issuer.issuer()), token.expiresAtMs());
+            accepted.add(hash, new AcceptedTokens.Accepted(verdict, issuer, keys), nowMs);
+            return new Check(verdict, null);
+        } catch (InvalidTokenException e) {
+            return new Check(e.verdict(), null);
+        }
+    }
+
+    private IssuerKeys issuerOf(Token token) throws InvalidTokenException {
+        String claimed = token.issuer();
+        List<String> audiences = new ArrayList<>();
+        for (IssuerKeys keys : issuers) {
+            String name = keys.claimedName();
+            // The cluster's issuer is the last one, and may be any until its keys are known.
+            if ((name == null || name.equals(claimed))
+                    && token.isFor(keys.issuer().audience())) {
+                return keys;
+            }
+            if (claimed.equals(name)) {
+                audiences.add(keys.issuer().audience());
+            }
+        }
+        throw new InvalidTokenException(
+                audiences.isEmpty()
+                        ? "this member does not know the token's issuer " + Documents.shown(claimed)
+                        : "the token is not for the audience " + String.join(" or ", audiences));
+    }
+
+    @Override
+    public void close() {
+        issuers.forEach(IssuerKeys::close);
+        threads.close();
+    }
+}

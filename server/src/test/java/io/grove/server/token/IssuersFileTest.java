@@ -1,0 +1,63 @@
+package io.grove.server.token;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The file of issuers as people write it. No address in it is called. */
+class IssuersFileTest {
+    @TempDir
+    Path folder;
+
+    @Test
+    void aFileIsReadAsEditorsSaveIt() throws Exception {
+        String text = "\uFEFF# People\r\n\r\nsso.eu.issuer = https\\://sso.invalid/ \r\nsso.eu.audience: grove\r\n"
+                + "sso.eu.groups.claim=roles";
+        Path file = Files.writeString(folder.resolve("issuers"), text, StandardCharsets.UTF_16LE);
+
+        assertThat(IssuersFile.read(file)).singleElement().satisfies(issuer -> {
+            assertThat(List.of(issuer.name(), issuer.audience(), issuer.subjectClaim(), issuer.groupsClaim()))
+                    .containsExactly("sso.eu", "grove", "sub", "roles");
+            assertThat(issuer.source().origin()).contains(" https://sso.invalid/.well-known/openid-configuration");
+        });
+    }
+
+    @Test
+    void whatIsNoFileIsRefused() {
+        assertThatThrownBy(() -> IssuersFile.read(folder)).hasMessageContaining("not a regular file");
+        assertThatThrownBy(() -> IssuersFile.read(folder.resolve("none"))).hasMessageContaining("does not exist");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ;                                                    | it must name 1 to 32 issuers
+            a.issuer=https://a                                   | a.audience is missing
+            a.audience=g                                         | a.issuer is missing
+            ;a.isuer=https://a                                   | line 2: the key must be
+            a/b.issuer=https://a                                 | line 1: the name of an issuer
+            a.issuer=                                            | line 1: a.issuer has no value
+            a.audience="g"                                       | line 1: a.audience must have a value without
+            a.audience=g # ours                                  | line 1: a.audience must have a value without
+            a.audience=g;a.audience=h                            | line 2: a.audience is already in line 1
+            a.keys=c:\\users                                     | line 1: a backslash
+            a.audience=g;a.issuer=http://a                       | line 2: a.issuer must be a URL
+            a.audience=g;a.issuer=http://127.0.0.1.invalid       | line 2: a.issuer must be a URL
+            a.audience=g;a.issuer=i;a.keys=https://u:hidden@a    | line 3: a.keys must be a URL
+            a.audience=g;a.issuer=i;a.keys=k;a.trust.file=t      | line 4: a.trust.file has no use
+            a.audience=g;a.issuer=i;a.keys=k;b.audience=g;b.issuer=i | line 5: b has the same issuer and audience
+            """)
+    void aMistakeIsNamed(String lines, String message) {
+        assertThatThrownBy(() -> IssuersFile.parse(folder.resolve("issuers"), lines.replace(';', '\n')))
+                .isInstanceOf(IssuersException.class)
+                .hasMessageContaining(message)
+                .hasMessageNotContaining("hidden");
+    }
+}
