@@ -4,6 +4,7 @@ import static io.grove.machine.MachineRun.created;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.grove.access.AccessTable;
 import io.grove.command.Change;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
@@ -161,7 +162,16 @@ class InvariantsTest {
     void theDigestIsThatOfTheState() {
         assertBroken(
                 "APPLY_IS_DETERMINISTIC",
-                new MachineState(ZnodeTree.initial(), SessionTable.empty(), QuotaTable.EMPTY, 9, 9, 4711, 1));
+                new MachineState(
+                        ZnodeTree.initial(),
+                        SessionTable.empty(),
+                        QuotaTable.EMPTY,
+                        AccessTable.EMPTY,
+                        9,
+                        9,
+                        4711,
+                        1,
+                        MachineState.EMPTY.footprint()));
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.grove.machine;
 import static io.grove.machine.MachineRun.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grove.access.AccessTable;
 import io.grove.collection.PersistentSortedMap;
 import io.grove.command.Command;
 import io.grove.command.Result;
@@ -46,7 +47,9 @@ class StateDigestTest {
                 tree("/a", new Stat(2, 3, 2, 5, 6, 1, 0, 0, new SessionId(1), 0, 0, NodeKind.EPHEMERAL, 0), 0, null),
                 tree("/a", new Stat(2, 3, 2, 5, 6, 1, 0, 0, new SessionId(2), 0, 0, NodeKind.EPHEMERAL, 0), 0, null));
 
-        assertThat(trees.stream().map(tree -> StateDigest.contentOf(tree, SessionTable.empty(), QuotaTable.EMPTY)))
+        assertThat(trees.stream()
+                        .map(tree ->
+                                StateDigest.contentOf(tree, SessionTable.empty(), QuotaTable.EMPTY, AccessTable.EMPTY)))
                 .doesNotHaveDuplicates();
     }
 
@@ -95,7 +98,10 @@ class StateDigestTest {
 
         assertThat(sessions.stream()
                         .map(session -> StateDigest.contentOf(
-                                ZnodeTree.initial(), SessionTable.empty().with(session), QuotaTable.EMPTY)))
+                                ZnodeTree.initial(),
+                                SessionTable.empty().with(session),
+                                QuotaTable.EMPTY,
+                                AccessTable.EMPTY)))
                 .doesNotHaveDuplicates();
     }
 

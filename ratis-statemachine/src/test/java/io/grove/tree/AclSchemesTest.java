@@ -27,7 +27,7 @@ class AclSchemesTest {
     void whatIsSpelledAsItsSchemeSaysIsStoredAsItIs(String scheme, String id) {
         Acl acl = acl(new Identity(scheme, id));
 
-        assertThat(AclSchemes.stored(acl, Caller.ANONYMOUS)).isEqualTo(acl);
+        assertThat(AclSchemes.stored(acl, Caller.ANONYMOUS, false)).isEqualTo(acl);
     }
 
     @ParameterizedTest
@@ -46,15 +46,16 @@ class AclSchemesTest {
         "'', ''"
     })
     void whatIsNotIsRefused(String scheme, String id) {
-        assertThat(AclSchemes.stored(acl(new Identity(scheme, id)), Caller.ENSEMBLE))
+        assertThat(AclSchemes.stored(acl(new Identity(scheme, id)), Caller.ENSEMBLE, false))
                 .isNull();
-        assertThat(AclSchemes.stored(acl(Identity.ANYONE, new Identity(scheme, id)), Caller.ENSEMBLE))
+        assertThat(AclSchemes.stored(acl(Identity.ANYONE, new Identity(scheme, id)), Caller.ENSEMBLE, false))
                 .isNull();
     }
 
     @Test
     void anEmptyListIsRefused() {
-        assertThat(AclSchemes.stored(new Acl(List.of()), Caller.ENSEMBLE)).isNull();
+        assertThat(AclSchemes.stored(new Acl(List.of()), Caller.ENSEMBLE, false))
+                .isNull();
     }
 
     @Test
@@ -63,10 +64,10 @@ class AclSchemesTest {
         for (int i = 0; i < AclSchemes.ENTRIES_MAX; i++) {
             entries.add(new AclEntry(new Identity(Identity.DIGEST, "user" + i + ":hash"), Permission.ALL));
         }
-        assertThat(AclSchemes.stored(new Acl(entries), Caller.ANONYMOUS)).isEqualTo(new Acl(entries));
+        assertThat(AclSchemes.stored(new Acl(entries), Caller.ANONYMOUS, false)).isEqualTo(new Acl(entries));
 
         entries.add(new AclEntry(Identity.ANYONE, Permission.ALL));
-        assertThat(AclSchemes.stored(new Acl(entries), Caller.ANONYMOUS)).isNull();
+        assertThat(AclSchemes.stored(new Acl(entries), Caller.ANONYMOUS, false)).isNull();
     }
 
     @Test
@@ -79,10 +80,10 @@ class AclSchemesTest {
                 CERTIFICATE));
         Acl auth = acl(new Identity(Identity.AUTH, "is not looked at"));
 
-        assertThat(AclSchemes.stored(auth, caller)).isEqualTo(acl(ANN, CERTIFICATE));
-        assertThat(AclSchemes.stored(auth, Caller.ANONYMOUS)).isNull();
-        assertThat(AclSchemes.stored(auth, Caller.ENSEMBLE)).isNull();
-        assertThat(AclSchemes.stored(auth, Caller.ANONYMOUS.with(new Identity(Identity.IP, "10.0.0.1"))))
+        assertThat(AclSchemes.stored(auth, caller, false)).isEqualTo(acl(ANN, CERTIFICATE));
+        assertThat(AclSchemes.stored(auth, Caller.ANONYMOUS, false)).isNull();
+        assertThat(AclSchemes.stored(auth, Caller.ENSEMBLE, false)).isNull();
+        assertThat(AclSchemes.stored(auth, Caller.ANONYMOUS.with(new Identity(Identity.IP, "10.0.0.1")), false))
                 .isNull();
     }
 
@@ -90,14 +91,14 @@ class AclSchemesTest {
     void repetitionsAreLeftOut() {
         Acl acl = acl(ANN, CERTIFICATE, ANN, new Identity(Identity.AUTH, ""));
 
-        assertThat(AclSchemes.stored(acl, Caller.ANONYMOUS.with(ANN))).isEqualTo(acl(ANN, CERTIFICATE));
+        assertThat(AclSchemes.stored(acl, Caller.ANONYMOUS.with(ANN), false)).isEqualTo(acl(ANN, CERTIFICATE));
     }
 
     @Test
     void theOpenListIsOneObject() {
         Acl copy = new Acl(Acl.OPEN.entries());
 
-        assertThat(AclSchemes.stored(copy, Caller.ANONYMOUS)).isSameAs(Acl.OPEN);
+        assertThat(AclSchemes.stored(copy, Caller.ANONYMOUS, false)).isSameAs(Acl.OPEN);
     }
 
     private static Acl acl(Identity... identities) {

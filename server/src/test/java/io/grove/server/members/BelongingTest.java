@@ -2,6 +2,7 @@ package io.grove.server.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grove.command.FeatureLevel;
 import io.grove.replication.Affiliation;
 import io.grove.replication.EnsembleId;
 import io.grove.replication.FixedSelf;
@@ -38,7 +39,8 @@ class BelongingTest {
                 List.of(),
                 Map.of(),
                 Map.of(),
-                Map.of());
+                Map.of(),
+                FeatureLevel.KNOWN);
     }
 
     @ParameterizedTest(name = "own voters {0} with {1} answering, others {2} with {3} answering: {4}")

@@ -2,6 +2,7 @@ package io.grove.server.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grove.command.FeatureLevel;
 import io.grove.replication.Affiliation;
 import io.grove.replication.Identity;
 import io.grove.replication.Member;
@@ -162,7 +163,16 @@ class FirstStartSimulationTest {
             Membership list = new Membership(log, hasBegun, voters, List.of());
             Identity identity = new Identity("test", GROUP, Affiliation.NONE, self, hasBegun ? 0 : Identity.WAITING);
             return new Description(
-                    identity, true, hasBegun, Optional.empty(), list, List.of(), Map.of(), folders, Map.of());
+                    identity,
+                    true,
+                    hasBegun,
+                    Optional.empty(),
+                    list,
+                    List.of(),
+                    Map.of(),
+                    folders,
+                    Map.of(),
+                    FeatureLevel.KNOWN);
         }
     }
 }

@@ -2,6 +2,7 @@ package io.grove.server.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grove.command.FeatureLevel;
 import io.grove.replication.Affiliation;
 import io.grove.replication.Identity;
 import io.grove.replication.Member;
@@ -144,7 +145,8 @@ class FirstStartTest {
         Optional<MemberId> leader = state.startsWith("leads") ? Optional.of(new MemberId(id)) : Optional.empty();
         Identity identity =
                 new Identity("test", group, Affiliation.NONE, member(id), isAdmitted ? 0 : Identity.WAITING);
-        return new Description(identity, true, isAdmitted, leader, list, List.of(), Map.of(), folders, Map.of());
+        return new Description(
+                identity, true, isAdmitted, leader, list, List.of(), Map.of(), folders, Map.of(), FeatureLevel.KNOWN);
     }
 
     private static Membership none() {

@@ -3,6 +3,7 @@ package io.grove.server.members;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.grove.command.FeatureLevel;
 import io.grove.replication.Affiliation;
 import io.grove.replication.Identity;
 import io.grove.replication.Leadership;
@@ -164,7 +165,8 @@ class LeaderChangesTest {
                     List.of(),
                     Map.of(),
                     Map.of(),
-                    Map.of()));
+                    Map.of(),
+                    FeatureLevel.KNOWN));
         }
 
         @Override

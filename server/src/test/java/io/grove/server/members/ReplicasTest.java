@@ -2,6 +2,7 @@ package io.grove.server.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grove.command.FeatureLevel;
 import io.grove.replication.Affiliation;
 import io.grove.replication.Identity;
 import io.grove.replication.Member;
@@ -51,7 +52,8 @@ class ReplicasTest {
                         .toList(),
                 Map.of(),
                 Map.of(),
-                Map.of());
+                Map.of(),
+                FeatureLevel.KNOWN);
     }
 
     private static String text(List<MemberChange> changes) {

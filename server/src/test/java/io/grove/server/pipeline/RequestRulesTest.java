@@ -79,7 +79,7 @@ class RequestRulesTest {
     /** A command that does not fit into a log entry would be proposed again forever. */
     @Test
     void aLogEntryHasRoomForTheCaller() {
-        Caller caller = new Caller(IntStream.range(0, StreamRequests.IDENTITIES_MAX)
+        Caller caller = new Caller(IntStream.range(0, StreamIdentity.IDENTITIES_MAX)
                 .mapToObj(i -> new Identity("x-" + "s".repeat(60), i + "\u65e5".repeat(Authenticator.ID_CHARS_MAX - 2)))
                 .toList());
         CommandEnvelope envelope = new CommandEnvelope(

@@ -7,6 +7,7 @@ import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
 import io.grove.machine.Applied;
 import io.grove.machine.CoordinationMachine;
+import io.grove.machine.Footprint;
 import io.grove.machine.MachineState;
 import io.grove.replication.MemberId;
 import io.grove.server.request.Answer;
@@ -278,10 +279,13 @@ class SabotageTest {
                                     before.tree(),
                                     right.next().sessions(),
                                     before.quotas(),
+                                    before.access(),
                                     right.next().zxid(),
                                     right.next().timeMs(),
                                     right.next().contentDigest(),
-                                    before.featureLevel()),
+                                    before.featureLevel(),
+                                    Footprint.of(
+                                            before.tree(), right.next().sessions(), before.quotas(), before.access())),
                             right.envelope(),
                             right.writeZxid(),
                             right.result(),

@@ -12,9 +12,11 @@ public final class FalseState {
                 state.tree(),
                 state.sessions(),
                 state.quotas(),
+                state.access(),
                 state.zxid(),
                 state.timeMs(),
                 state.contentDigest() ^ 1,
-                state.featureLevel());
+                state.featureLevel(),
+                state.footprint());
     }
 }

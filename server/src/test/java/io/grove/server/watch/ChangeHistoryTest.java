@@ -74,9 +74,10 @@ class ChangeHistoryTest {
         record(1, "create /a");
         record(2, "create /b");
 
-        assertThat(WatchMatrixTest.texts(history.replay(sink, all, 0, 2, 1).events()))
+        assertThat(WatchMatrixTest.texts(
+                        history.replay(sink, all, 0, 2, sink.access(), 1).events()))
                 .containsExactly("RE / [1]");
-        assertThat(history.replay(sink, all, 0, 2, 2).events()).hasSize(2);
+        assertThat(history.replay(sink, all, 0, 2, sink.access(), 2).events()).hasSize(2);
     }
 
     @Test
@@ -90,8 +91,8 @@ class ChangeHistoryTest {
 
         assertThat(small.bytes()).isBetween(2_000L, 10_000L);
         assertThat(small.size()).isBetween(2, 5);
-        assertThat(WatchMatrixTest.texts(
-                        small.replay(new TestSink(), all, 0, 20, 100).events()))
+        assertThat(WatchMatrixTest.texts(small.replay(new TestSink(), all, 0, 20, new TestSink().access(), 100)
+                        .events()))
                 .containsExactly("RE / [1]");
         small.reset(20);
         assertThat(small.bytes()).isZero();
@@ -104,9 +105,10 @@ class ChangeHistoryTest {
         record(2, "set /a");
         record(3, "delete /b");
 
-        assertThat(WatchMatrixTest.texts(history.replay(sink, all, 0, 3, 1).events()))
+        assertThat(WatchMatrixTest.texts(
+                        history.replay(sink, all, 0, 3, sink.access(), 1).events()))
                 .containsExactly("Cr /a [1]", "De /b [1]");
-        assertThat(history.replay(sink, all, 0, 3, 3).events()).hasSize(3);
+        assertThat(history.replay(sink, all, 0, 3, sink.access(), 3).events()).hasSize(3);
     }
 
     private void record(long zxid, String change) {
@@ -119,6 +121,6 @@ class ChangeHistoryTest {
 
     private List<String> replay(Watch watch, long fromZxid, long zxid) {
         return WatchMatrixTest.texts(
-                history.replay(sink, watch, fromZxid, zxid, 100).events());
+                history.replay(sink, watch, fromZxid, zxid, sink.access(), 100).events());
     }
 }

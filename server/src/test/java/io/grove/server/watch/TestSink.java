@@ -1,5 +1,7 @@
 package io.grove.server.watch;
 
+import io.grove.access.Access;
+import io.grove.access.AccessTable;
 import io.grove.tree.Caller;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +45,11 @@ public final class TestSink implements WatchSink {
     @Override
     public void deliver(long zxid, List<WatchEvent> events) {
         delivered.addAll(events);
+    }
+
+    /** The rights of its caller without a policy. */
+    Access access() {
+        return Access.of(AccessTable.EMPTY, caller);
     }
 
     List<String> texts() {

@@ -102,7 +102,8 @@ class WatchAclTest {
         assertThat(replay.isOver()).isEqualTo(mode.isOneShot());
         // The znodes that others may not read are for alice.
         TestSink alices = new TestSink(Caller.ANONYMOUS.with(ALICE));
-        assertThat(history.replay(alices, watch, before, state.zxid(), 10).events())
+        assertThat(history.replay(alices, watch, before, state.zxid(), alices.access(), 10)
+                        .events())
                 .hasSize(1);
     }
 
@@ -303,7 +304,8 @@ class WatchAclTest {
         history.reset(9);
 
         assertThat(sink.texts()).containsExactly("RE /secret [1]");
-        Replay replay = history.replay(sink, new Watch(1, new ZnodePath("/secret"), mode, deletions), 8, 9, 10);
+        Replay replay =
+                history.replay(sink, new Watch(1, new ZnodePath("/secret"), mode, deletions), 8, 9, sink.access(), 10);
         assertThat(replay.events()).isEqualTo(sink.delivered);
         assertThat(replay.isOver()).isEqualTo(mode.isOneShot());
     }
@@ -317,7 +319,7 @@ class WatchAclTest {
     }
 
     private Replay replay(Watch watch, long fromZxid) {
-        return history.replay(sink, watch, fromZxid, state.zxid(), 100);
+        return history.replay(sink, watch, fromZxid, state.zxid(), sink.access(), 100);
     }
 
     private void watch(long id, String path, WatchMode mode, WatchFilter filter) {

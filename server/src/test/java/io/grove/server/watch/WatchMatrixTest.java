@@ -107,7 +107,7 @@ class WatchMatrixTest {
         // A watch that comes later gets the same events from the history.
         ChangeHistory history = new ChangeHistory(new ChangeHistory.Limits(10, 10_000), zxid -> null);
         history.record(ZXID, changes(change));
-        Replay replay = history.replay(sink, watch, ZXID - 1, ZXID, 10);
+        Replay replay = history.replay(sink, watch, ZXID - 1, ZXID, sink.access(), 10);
         assertThat(texts(replay.events())).isEqualTo(wanted);
         assertThat(replay.isOver()).isEqualTo(hasFired);
     }
