@@ -222,7 +222,8 @@ public final class Access {
     }
 
     /** The role of the caller with the highest grant that gives a permission at a path; null if there is none. */
-    @Nullable String grantingRole(Permission permission, ZnodePath path) {
+    @Nullable
+    String grantingRole(Permission permission, ZnodePath path) {
         for (Node node = table.index().root(); node != null; node = node.towards(path.value())) {
             int role = firstRole(node.grants(), permission.bit());
             if (role >= 0) {
@@ -233,7 +234,8 @@ public final class Access {
     }
 
     /** The highest closed path at or above a path; null if there is none. */
-    @Nullable ZnodePath closedAbove(ZnodePath path) {
+    @Nullable
+    ZnodePath closedAbove(ZnodePath path) {
         for (Node node = table.index().root(); node != null; node = node.towards(path.value())) {
             if (isClosed(node)) {
                 return node.path();
@@ -245,9 +247,9 @@ public final class Access {
     /** The highest closed path at or above a path, unless the permission is granted there. */
     private @Nullable Node closing(Permission permission, ZnodePath path) {
         if (!canRefuse()) {
- return null;
- }
- Node closed = null;
+            return null;
+        }
+        Node closed = null;
         for (Node node = table.index().root(); node != null; node = node.towards(path.value())) {
             if (firstRole(node.grants(), permission.bit()) >= 0) {
                 return null;

@@ -131,8 +131,8 @@ public final class AccessTable {
 
     /** Number of the different members of the scheme {@code ip}. */
     public int networks() {
- return index.networks().size();
- }
+        return index.networks().size();
+    }
 
     @Override
     public boolean equals(Object other) {

@@ -56,8 +56,8 @@ final class CommandCodec {
         } else if (command instanceof RaiseFeatureLevel raise) {
             entry.setRaiseFeatureLevel(RaiseFeatureLevelEntry.newBuilder().setLevel(raise.level()));
         } else if (command instanceof Command.ChangeAccess change) {
- entry.setChangeAccess(PolicyCodec.encode(change));
- } else if (command instanceof Barrier) {
+            entry.setChangeAccess(PolicyCodec.encode(change));
+        } else if (command instanceof Barrier) {
             entry.setBarrier(BarrierEntry.getDefaultInstance());
         } else {
             throw new IllegalStateException("no log message for " + command.getClass());
@@ -81,7 +81,7 @@ final class CommandCodec {
             }
             case RAISE_FEATURE_LEVEL -> raise(entry.getRaiseFeatureLevel());
             case CHANGE_ACCESS -> PolicyCodec.decode(entry.getChangeAccess());
- case BARRIER -> {
+            case BARRIER -> {
                 Strict.refuseUnknownFields(entry.getBarrier());
                 yield new Barrier();
             }

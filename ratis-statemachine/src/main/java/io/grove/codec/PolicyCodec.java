@@ -76,10 +76,12 @@ final class PolicyCodec {
                     .setCreatedMs(add.secret().createdMs()));
         }
         if (edit instanceof AccessEdit.RemoveSecret remove) {
-            return entry.setRemoveSecret(RemoveSecretEntry.newBuilder().setUser(remove.user()).setId(remove.id()));
+            return entry.setRemoveSecret(
+                    RemoveSecretEntry.newBuilder().setUser(remove.user()).setId(remove.id()));
         }
         if (edit instanceof AccessEdit.SetMode set) {
-            return entry.setSetMode(SetModeEntry.newBuilder().setPath(set.path().value()).setMode(encode(set.mode())));
+            return entry.setSetMode(
+                    SetModeEntry.newBuilder().setPath(set.path().value()).setMode(encode(set.mode())));
         }
         return encodeOfRole(edit, entry);
     }
@@ -104,7 +106,8 @@ final class PolicyCodec {
             return entry.setUnbind(binding(unbind.role(), unbind.member()));
         }
         AccessEdit.SetDuties set = (AccessEdit.SetDuties) edit;
-        return entry.setSetDuties(SetDutiesEntry.newBuilder().setRole(set.role()).setDuties(set.duties()));
+        return entry.setSetDuties(
+                SetDutiesEntry.newBuilder().setRole(set.role()).setDuties(set.duties()));
     }
 
     private static BindingEntry.Builder binding(String role, Identity member) {
@@ -147,7 +150,8 @@ final class PolicyCodec {
             case REMOVE_ROLE -> new AccessEdit.RemoveRole(entry.getRemoveRole());
             case SET_GRANT -> {
                 SetGrantEntry grant = known(entry.getSetGrant());
-                yield new AccessEdit.SetGrant(grant.getRole(), Strict.path(grant, grant.getPath()), grant.getPermissions());
+                yield new AccessEdit.SetGrant(
+                        grant.getRole(), Strict.path(grant, grant.getPath()), grant.getPermissions());
             }
             case BIND -> new AccessEdit.Bind(entry.getBind().getRole(), member(entry.getBind()));
             case UNBIND -> new AccessEdit.Unbind(entry.getUnbind().getRole(), member(entry.getUnbind()));

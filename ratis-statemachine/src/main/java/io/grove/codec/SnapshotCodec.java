@@ -43,8 +43,8 @@ public final class SnapshotCodec {
                     .setZnodes(footer.znodes())
                     .setQuotas(footer.quotas()));
         } else if (item instanceof SnapshotItem.OfAccess access) {
- message.setAccess(PolicyCodec.encode(access.table()));
- } else if (item instanceof SnapshotItem.OfQuota quota) {
+            message.setAccess(PolicyCodec.encode(access.table()));
+        } else if (item instanceof SnapshotItem.OfQuota quota) {
             message.setQuota(PathQuotaRecord.newBuilder()
                     .setPath(quota.path().value())
                     .setQuota(AccessCodec.encode(quota.quota())));
@@ -77,7 +77,7 @@ public final class SnapshotCodec {
             case FOOTER -> footer(message.getFooter());
             case QUOTA -> quota(message.getQuota());
             case ACCESS -> new SnapshotItem.OfAccess(PolicyCodec.decode(message.getAccess()));
- case ITEM_NOT_SET -> throw Strict.missing(message, "item");
+            case ITEM_NOT_SET -> throw Strict.missing(message, "item");
         };
         Strict.refuseOtherLength(message, bytes.length);
         return item;

@@ -329,7 +329,8 @@ public sealed interface Command {
 
         @Override
         public long encodedBytesMax() {
-            return EncodedBytes.FIELDS + edits.stream().mapToLong(EncodedBytes::of).sum();
+            return EncodedBytes.FIELDS
+                    + edits.stream().mapToLong(EncodedBytes::of).sum();
         }
     }
 

@@ -26,6 +26,7 @@ public final class FeatureLevel {
 
     /** The message for something that the ensemble's level does not allow yet. */
     public static String notReached(String what, int needed) {
-        return what + " needs feature level " + needed + ": when all members run this version, run `grove upgrade finish`";
+        return what + " needs feature level " + needed
+                + ": when all members run this version, run `grove upgrade finish`";
     }
 }

@@ -39,7 +39,9 @@ final class ChangeAccessHandler {
         try {
             after = before.with(change.edits(), draft.zxid());
         } catch (EditRefusedException e) {
-            return new Refusal(code(e.kind()), Explanation.of(String.valueOf(e.getMessage())).with("edit", e.index()));
+            return new Refusal(
+                    code(e.kind()),
+                    Explanation.of(String.valueOf(e.getMessage())).with("edit", e.index()));
         }
         if (after.size() > AccessTable.SIZE_MAX) {
             return Refusal.limited(

@@ -6,8 +6,6 @@ import io.grove.command.Command;
 import io.grove.command.ErrorCode;
 import io.grove.command.Result;
 import io.grove.session.Session;
-import io.grove.tree.Permission;
-import io.grove.tree.SystemPaths;
 import io.grove.tree.ZnodePath;
 import org.jspecify.annotations.Nullable;
 
@@ -43,8 +41,8 @@ final class CloseSessionHandler {
     /** The members' internal sessions cannot be killed: an administrator gets the answer that they do not exist. */
     private static @Nullable ErrorCode refusalOfKill(Draft draft, @Nullable Session session) {
         Denial denial = draft.access().lacking(Duty.SESSIONS, draft.tree());
- if (denial != null) {
- draft.explain(Refusal.of(denial).explanation());
+        if (denial != null) {
+            draft.explain(Refusal.of(denial).explanation());
             return ErrorCode.NO_AUTH;
         }
         return session != null && session.isInternal() ? ErrorCode.SESSION_EXPIRED : null;

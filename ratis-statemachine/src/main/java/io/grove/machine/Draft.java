@@ -2,9 +2,9 @@ package io.grove.machine;
 
 import io.grove.access.Access;
 import io.grove.access.AccessTable;
-import io.grove.command.FeatureLevel;
 import io.grove.command.Change;
 import io.grove.command.Explanation;
+import io.grove.command.FeatureLevel;
 import io.grove.command.Result;
 import io.grove.session.RecordedWrite;
 import io.grove.session.Session;
@@ -60,16 +60,16 @@ final class Draft {
 
     /** The sums of the depths of what the command has created as parents, and deleted as trees. */
     private static final class Levels {
- private int ofParents;
- private int ofTrees;
- }
+        private int ofParents;
+        private int ofTrees;
+    }
 
     Draft(MachineState before, long batchTimeMs, Caller caller) {
         this.before = before;
         this.zxid = before.zxid() + 1;
         this.timeMs = Math.max(before.timeMs(), batchTimeMs);
         this.access = before.accessOf(caller);
- this.policy = before.access();
+        this.policy = before.access();
         this.tree = before.tree();
         this.sessions = before.sessions();
         this.quotas = before.quotas();
@@ -128,13 +128,13 @@ final class Draft {
     /** Counts a missing parent before its creation; returns true if the command exceeds its limit. */
     boolean isOneParentTooMany(ZnodePath parent) {
         levels.ofParents += parent.depth();
- return levels.ofParents > LEVELS_OF_PARENTS_MAX;
+        return levels.ofParents > LEVELS_OF_PARENTS_MAX;
     }
 
     /** Counts a znode before it is deleted with its tree; returns true if the command exceeds its limit. */
     boolean isOneOfTreeTooMany(ZnodePath path) {
         levels.ofTrees += path.depth();
- return levels.ofTrees > LEVELS_OF_TREES_MAX;
+        return levels.ofTrees > LEVELS_OF_TREES_MAX;
     }
 
     /** The command is refused, and this is what it is about. */
@@ -155,7 +155,8 @@ final class Draft {
         return changes;
     }
 
-    @Nullable Znode find(ZnodePath path) {
+    @Nullable
+    Znode find(ZnodePath path) {
         return tree.find(path);
     }
 
@@ -314,9 +315,9 @@ final class Draft {
         tree = before.tree();
         sessions = before.sessions();
         quotas = before.quotas();
- policy = before.access();
- contentDigest = before.contentDigest();
- featureLevel = before.featureLevel();
+        policy = before.access();
+        contentDigest = before.contentDigest();
+        featureLevel = before.featureLevel();
         footprint = before.footprint();
         releasedBytes = 0;
         changes.clear();

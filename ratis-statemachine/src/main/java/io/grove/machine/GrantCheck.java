@@ -60,7 +60,9 @@ public final class GrantCheck {
         ZnodePath path = create.mode().isSequential() ? null : CreateHandler.validOrNull(create.path());
         int slash = create.path().lastIndexOf('/');
         if (path == null && slash >= 0) {
-            path = slash == 0 ? ZnodePath.ROOT : CreateHandler.validOrNull(create.path().substring(0, slash));
+            path = slash == 0
+                    ? ZnodePath.ROOT
+                    : CreateHandler.validOrNull(create.path().substring(0, slash));
         }
         if (path == null) {
             return null;

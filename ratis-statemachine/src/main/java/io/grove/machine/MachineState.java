@@ -1,10 +1,10 @@
 package io.grove.machine;
 
-import io.grove.access.AccessTable;
 import io.grove.access.Access;
-import io.grove.tree.Caller;
+import io.grove.access.AccessTable;
 import io.grove.command.FeatureLevel;
 import io.grove.session.SessionTable;
+import io.grove.tree.Caller;
 import io.grove.tree.QuotaTable;
 import io.grove.tree.ZnodeTree;
 
@@ -25,7 +25,8 @@ import io.grove.tree.ZnodeTree;
 public record MachineState(
         ZnodeTree tree,
         SessionTable sessions,
-        QuotaTable quotas, AccessTable access,
+        QuotaTable quotas,
+        AccessTable access,
         long zxid,
         long timeMs,
         long contentDigest,
@@ -35,7 +36,7 @@ public record MachineState(
     public static final MachineState EMPTY =
             restored(ZnodeTree.initial(), SessionTable.empty(), QuotaTable.EMPTY, 0, 0);
 
-        /**
+    /**
      * A state from its parts, as a snapshot contains them. Computes the digest, in time proportional to the size.
      *
      * @param tree the znodes
@@ -51,9 +52,24 @@ public record MachineState(
 
     /** The same with a policy, at another feature level. */
     public static MachineState restored(
-            ZnodeTree tree, SessionTable sessions, QuotaTable quotas, AccessTable access, long zxid, long timeMs, int featureLevel) {
+            ZnodeTree tree,
+            SessionTable sessions,
+            QuotaTable quotas,
+            AccessTable access,
+            long zxid,
+            long timeMs,
+            int featureLevel) {
         long contentDigest = StateDigest.contentOf(tree, sessions, quotas, access);
-        return new MachineState(tree, sessions, quotas, access, zxid, timeMs, contentDigest, featureLevel, Footprint.of(tree, sessions, quotas, access));
+        return new MachineState(
+                tree,
+                sessions,
+                quotas,
+                access,
+                zxid,
+                timeMs,
+                contentDigest,
+                featureLevel,
+                Footprint.of(tree, sessions, quotas, access));
     }
 
     /** The rights of a caller under the policy of this state. */

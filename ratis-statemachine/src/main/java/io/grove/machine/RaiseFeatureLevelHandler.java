@@ -3,10 +3,7 @@ package io.grove.machine;
 import io.grove.access.Denial;
 import io.grove.access.Duty;
 import io.grove.command.Command;
-import io.grove.command.ErrorCode;
 import io.grove.command.Result;
-import io.grove.tree.Permission;
-import io.grove.tree.SystemPaths;
 
 /**
  * Raises the feature level on behalf of an administrator. A level that is already reached stays, so that the request
@@ -17,8 +14,8 @@ final class RaiseFeatureLevelHandler {
 
     static Result apply(Draft draft, Command.RaiseFeatureLevel raise) {
         Denial denial = draft.access().lacking(Duty.MEMBERS, draft.tree());
- if (denial != null) {
- return Refusal.of(denial).at(draft, "");
+        if (denial != null) {
+            return Refusal.of(denial).at(draft, "");
         }
         draft.raiseFeatureLevel(raise.level());
         return new Result.Done();

@@ -1,10 +1,10 @@
 package io.grove.machine;
 
 import io.grove.access.Denial;
-import io.grove.command.FeatureLevel;
 import io.grove.command.ErrorCode;
 import io.grove.command.Expected;
 import io.grove.command.Explanation;
+import io.grove.command.FeatureLevel;
 import io.grove.command.Result;
 import io.grove.tree.Acl;
 import io.grove.tree.AclEntry;
@@ -58,11 +58,13 @@ record Refusal(ErrorCode code, Explanation explanation) {
     static Refusal of(Denial denial) {
         return new Refusal(
                 ErrorCode.NO_AUTH,
-                Explanation.of(denial.text()).with("permission", denial.permission()).with(denial.pathFact(), denial.path()));
+                Explanation.of(denial.text())
+                        .with("permission", denial.permission())
+                        .with(denial.pathFact(), denial.path()));
     }
 
     static Refusal invalidAcl(Acl acl, Draft draft) {
- Caller caller = draft.access().caller();
+        Caller caller = draft.access().caller();
         int size = acl.entries().size();
         if (size == 0 || size > AclSchemes.ENTRIES_MAX) {
             return of(
@@ -73,7 +75,10 @@ record Refusal(ErrorCode code, Explanation explanation) {
             Acl single = new Acl(List.of(entry));
             if (AclSchemes.stored(single, caller, draft.hasAccessLevel()) == null) {
                 if (AclSchemes.stored(single, caller, true) != null) {
-                    return of(ErrorCode.INVALID_ACL, FeatureLevel.notReached("the scheme " + entry.identity().scheme(), FeatureLevel.ACCESS));
+                    return of(
+                            ErrorCode.INVALID_ACL,
+                            FeatureLevel.notReached(
+                                    "the scheme " + entry.identity().scheme(), FeatureLevel.ACCESS));
                 }
                 return of(
                         ErrorCode.INVALID_ACL,

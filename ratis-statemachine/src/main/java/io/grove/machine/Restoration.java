@@ -61,7 +61,8 @@ public final class Restoration {
         return new MachineState(
                 state.tree(),
                 state.sessions(),
-                state.quotas(), state.access(),
+                state.quotas(),
+                state.access(),
                 zxid,
                 state.timeMs(),
                 state.contentDigest(),

@@ -21,8 +21,8 @@ final class Safeguards {
                             + " secret");
         }
         // Only a list or a role that includes every address has both ends of the range.
-        boolean isEveryone = areAdministrators(draft, "0.0.0.1", "255.255.255.254")
-                || areAdministrators(draft, "::2", "ffff::1");
+        boolean isEveryone =
+                areAdministrators(draft, "0.0.0.1", "255.255.255.254") || areAdministrators(draft, "::2", "ffff::1");
         return isEveryone && draft.policy().hasClosedPaths()
                 ? Refusal.of(
                         ErrorCode.BAD_ARGUMENTS,

@@ -1,12 +1,12 @@
 package io.grove.machine;
 
 import io.grove.access.Denial;
-import io.grove.tree.SystemPaths;
 import io.grove.command.Command;
 import io.grove.command.Result;
 import io.grove.tree.Acl;
 import io.grove.tree.AclSchemes;
 import io.grove.tree.Permission;
+import io.grove.tree.SystemPaths;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
 

@@ -3,8 +3,6 @@ package io.grove.machine;
 import io.grove.access.Denial;
 import io.grove.command.Command;
 import io.grove.command.Result;
-import io.grove.tree.Permission;
-import io.grove.tree.SystemPaths;
 
 /** Sets or removes a quota. A new quota may be below the current use. */
 final class SetQuotaHandler {
@@ -12,8 +10,8 @@ final class SetQuotaHandler {
 
     static Result apply(Draft draft, Command.SetQuota setQuota) {
         Denial denial = draft.access().quotaDenial(setQuota.path(), draft.tree());
- if (denial != null) {
- return Refusal.of(denial).at(draft, setQuota.path());
+        if (denial != null) {
+            return Refusal.of(denial).at(draft, setQuota.path());
         }
         draft.setQuota(setQuota.path(), setQuota.quota());
         return new Result.Accepted();

@@ -92,7 +92,7 @@ public final class StateDigest {
 
     /** The content digest of a state whose znodes were all visited, each once. */
     public static long contentOf(OfZnodes znodes, SessionTable sessions, QuotaTable quotas, AccessTable access) {
- long sum = znodes.sum + access(access);
+        long sum = znodes.sum + access(access);
         for (Session session : sessions) {
             sum += session(session) + writes(session);
         }
@@ -173,9 +173,15 @@ public final class StateDigest {
         });
         fingerprint.add(table.roles().size());
         table.roles().forEach((name, role) -> {
-            fingerprint.add(name).add(role.duties()).add(role.grants().size()).add(role.members().size());
+            fingerprint
+                    .add(name)
+                    .add(role.duties())
+                    .add(role.grants().size())
+                    .add(role.members().size());
             role.grants().forEach((path, mask) -> fingerprint.add(path.value()).add(mask));
-            role.members().forEach((member, unused) -> fingerprint.add(member.scheme()).add(member.id()));
+            role.members()
+                    .forEach(
+                            (member, unused) -> fingerprint.add(member.scheme()).add(member.id()));
         });
         table.paths().forEach((path, mode) -> fingerprint.add(path.value()).add(mode.name()));
         return fingerprint.value();

@@ -86,9 +86,9 @@ public final class SnapshotReader {
         }
         item = next();
         AccessTable access = readAccess(header);
- readQuotas();
- readSessions();
- footprint = Footprint.of(sessions, quotas, access);
+        readQuotas();
+        readSessions();
+        footprint = Footprint.of(sessions, quotas, access);
         ContentCheck contents = new ContentCheck(header.zxid(), header.timeMs());
         TreeLoader loader = new TreeLoader((path, znode) -> {
             znodeTerms.visit(path, znode);
@@ -111,7 +111,9 @@ public final class SnapshotReader {
         MachineState state = new MachineState(
                 tree,
                 sessions,
-                quotas, access, header.zxid(),
+                quotas,
+                access,
+                header.zxid(),
                 header.timeMs(),
                 contentDigest,
                 header.featureLevel(),

@@ -47,9 +47,9 @@ public final class SnapshotWriter {
     private void writeItems(MachineState state) throws IOException {
         write(new SnapshotItem.Header(state.zxid(), state.timeMs(), state.digest(), state.featureLevel()));
         if (state.access().version() != 0) {
- write(new SnapshotItem.OfAccess(state.access()));
- }
- for (ZnodePath path : state.quotas().paths()) {
+            write(new SnapshotItem.OfAccess(state.access()));
+        }
+        for (ZnodePath path : state.quotas().paths()) {
             write(new SnapshotItem.OfQuota(
                     path, Objects.requireNonNull(state.quotas().find(path))));
         }
