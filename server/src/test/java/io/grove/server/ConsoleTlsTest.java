@@ -78,7 +78,7 @@ class ConsoleTlsTest {
                         .statusCode())
                 .isEqualTo(401);
         assertThat(browser.get("api/members").statusCode()).isEqualTo(401);
-        assertThat(browser.logIn("ann", "secret").body()).contains("only the superuser can log in here");
+        assertThat(browser.logIn("ann", "secret").body()).contains("a login here needs a user's secret, a token");
 
         var loggedIn = browser.logIn("root", "secret");
         assertThat(loggedIn.statusCode()).isEqualTo(204);

@@ -152,7 +152,12 @@ class HttpJsonTest {
         HttpResponse<String> refused =
                 HTTP.send(request.setHeader("Authorization", "Bearer x").build(), BodyHandlers.ofString());
         assertThat(refused.statusCode()).isEqualTo(401);
-        assertThat(refused.headers().firstValue("WWW-Authenticate")).contains("Basic realm=\"grove\"");
+        assertThat(refused.headers().firstValue("WWW-Authenticate"))
+                .contains("Basic realm=\"grove\", Bearer realm=\"grove\"");
+        assertThat(HTTP.send(request.setHeader("Authorization", "Bearer none").build(), BodyHandlers.ofString())
+                        .headers()
+                        .firstValue("WWW-Authenticate"))
+                .contains("Bearer realm=\"grove\", error=\"invalid_token\"");
         assertThat(refused.body()).contains("AUTH_FAILED");
     }
 

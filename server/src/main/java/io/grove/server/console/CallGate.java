@@ -1,5 +1,6 @@
 package io.grove.server.console;
 
+import io.grove.api.v1.AccessServiceGrpc;
 import io.grove.api.v1.ClusterServiceGrpc;
 import io.grove.api.v1.SessionServiceGrpc;
 import io.grove.api.v1.TreeServiceGrpc;
@@ -20,7 +21,8 @@ final class CallGate {
     private static final Set<String> READING = Stream.of(
                     TreeServiceGrpc.getServiceDescriptor(),
                     SessionServiceGrpc.getServiceDescriptor(),
-                    ClusterServiceGrpc.getServiceDescriptor())
+                    ClusterServiceGrpc.getServiceDescriptor(),
+                    AccessServiceGrpc.getServiceDescriptor())
             .flatMap(service -> service.getMethods().stream())
             .filter(method -> method.getType() == MethodDescriptor.MethodType.UNARY)
             .filter(method -> method.equals(ClusterServiceGrpc.getGetStatusMethod())

@@ -19,6 +19,7 @@ import io.grove.server.shares.FairWork;
 import io.grove.server.time.Workers;
 import io.grpc.Attributes;
 import io.grpc.netty.shaded.io.netty.channel.EventLoop;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
@@ -37,16 +38,16 @@ final class ConsoleService implements HttpService, AutoCloseable {
     private final Workers workers = new Workers("grove-console", THREADS);
     private final SearchPage search;
     private final Route assets;
-    private final Map<String, Route> routes;
+    private final Map<String, Route> routes = new HashMap<>();
 
     ConsoleService(EndpointServices services, GrpcEndpoint clients, PeerCalls peers) {
         calls = clients.consoleCalls();
         GroveConfig config = services.config();
         String scheme = config.clientTls() == null ? "http" : "https";
         Logins logins = new Logins(services.ticker());
-        MemberCalls members = new MemberCalls(clients);
+        MemberCalls members = new MemberCalls(clients, services);
         refusals = new Refusals(calls);
-        entrance = new Entrance(config, logins, refusals);
+        entrance = new Entrance(services, logins, members, refusals);
         gate = new CallGate(config.get(Settings.CONSOLE_READ_ONLY));
         assets = new Route(Route.GET, true, new Assets(workers, refusals, () -> consoles(services.members(), scheme)));
         LoginPage login = new LoginPage(services, logins, entrance, refusals, members);
@@ -55,27 +56,28 @@ final class ConsoleService implements HttpService, AutoCloseable {
         search = new SearchPage(calls, members, refusals, places);
         MemberCore core = services.core();
         boolean isAudited = config.get(Settings.AUDIT_ENABLED);
-        routes = Map.ofEntries(
-                Map.entry(
-                        "api/self",
-                        new Route(Route.GET, true, new SelfPage(config, logins, entrance, refusals, members))),
-                Map.entry("api/login", new Route(Route.POST, true, login)),
-                Map.entry("api/logout", new Route(Route.POST, true, login::logOut)),
-                read("api/watch", new WatchPage(calls, members, refusals, places)),
-                read("api/search", search),
-                read("api/load", new LoadPage(services.meters().history())),
-                read("api/locks", new LocksPage(members, core, refusals, pages)),
-                read("api/sessions", new SessionsPage(services, members, peers, refusals)),
-                read("api/members", new MembersPage(services.members(), clients, peers, refusals, scheme)),
-                read(
-                        "api/audit",
-                        new AuditPage(core, services.members(), members, clients, peers, refusals, isAudited)),
-                read("api/history", new HistoryPage(core, members, refusals, pages)));
+        for (Api api : Api.values()) {
+            Route route = switch (api) {
+                case SELF -> new Route(Route.GET, true, new SelfPage(services, logins, entrance, refusals, members));
+                case LOGIN -> new Route(Route.POST, true, login);
+                case LOGOUT -> new Route(Route.POST, true, login::logOut);
+                case WATCH -> read(new WatchPage(calls, members, refusals, places));
+                case SEARCH -> read(search);
+                case LOAD -> read(new LoadPage(services.meters().history()));
+                case LOCKS -> read(new LocksPage(members, core, refusals, pages));
+                case SESSIONS -> read(new SessionsPage(services, members, peers, refusals));
+                case MEMBERS -> read(new MembersPage(services.members(), clients, peers, refusals, scheme));
+                case AUDIT ->
+                    read(new AuditPage(core, services.members(), members, clients, peers, refusals, isAudited));
+                case HISTORY -> read(new HistoryPage(core, members, refusals, pages));
+            };
+            routes.put(api.path(), route);
+        }
     }
 
     /** A page that only reads, and that needs a login where the console is closed. */
-    private static Map.Entry<String, Route> read(String path, Page page) {
-        return Map.entry(path, new Route(Route.GET, false, page));
+    private static Route read(Page page) {
+        return new Route(Route.GET, false, page);
     }
 
     private static RuntimeException tooManyPages() {
@@ -139,7 +141,7 @@ final class ConsoleService implements HttpService, AutoCloseable {
             return refusals.wrongMethod(question, isGet ? "GET, HEAD" : method);
         }
         boolean isOpen = route != null && route.isOpen();
-        if (!isOpen && entrance.isClosed(connection, login != null && login.isSuper())) {
+        if (!isOpen && entrance.whyClosed(connection, Login.proven(login)) != null) {
             return refusals.notLoggedIn(question, "log in first, or show a certificate");
         }
         return route == null && !gate.allows(question) ? refusals.readOnly(question) : null;

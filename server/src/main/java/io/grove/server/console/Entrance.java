@@ -2,12 +2,15 @@ package io.grove.server.console;
 
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
+import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.http.HttpAnswer;
 import io.grove.server.http.HttpQuestion;
 import io.grove.server.http.HttpRefusal;
 import io.grove.server.http.PageGuard;
+import io.grove.server.pipeline.Credentials;
 import io.grove.server.security.CertificateIdentity;
 import io.grove.server.security.ClientAuth;
+import io.grove.tree.Caller;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.cookie.CookieHeaderNames.SameSite;
@@ -23,6 +26,8 @@ final class Entrance {
     static final String TOKEN = "Grove-Console-Token";
 
     private final Logins logins;
+    private final MemberCalls calls;
+    private final Credentials credentials;
     private final Refusals refusals;
     private final PageGuard pages;
     private final boolean needsCertificates;
@@ -30,7 +35,10 @@ final class Entrance {
     /** Cookies count for all ports of a host, so that each member needs its own. */
     private final String cookieName;
 
-    Entrance(GroveConfig config, Logins logins, Refusals refusals) {
+    Entrance(EndpointServices services, Logins logins, MemberCalls calls, Refusals refusals) {
+        GroveConfig config = services.config();
+        credentials = services.core().credentials();
+        this.calls = calls;
         this.logins = logins;
         this.refusals = refusals;
         pages = PageGuard.of(config);
@@ -43,7 +51,17 @@ final class Entrance {
      * Who has sent a request; null if no user is logged in. A login needs its cookie and its token: the browser sends
      * the cookie to each port of the host, and scripts of the console's origin can read the token.
      */
-    @Nullable Login login(HttpQuestion question) {
+    @Nullable
+    Login login(HttpQuestion question) {
+        Login login = named(question);
+        if (login != null && calls.hasLapsed(login)) {
+            logins.end(login);
+            return null;
+        }
+        return login;
+    }
+
+    private @Nullable Login named(HttpQuestion question) {
         String cookies = question.header("cookie");
         String token = token(question);
         return cookies == null || token == null
@@ -61,7 +79,8 @@ final class Entrance {
     }
 
     /** The answer to a request that is not served; null if it is. */
-    @Nullable HttpAnswer refusal(HttpQuestion question, @Nullable Login login) {
+    @Nullable
+    HttpAnswer refusal(HttpQuestion question, @Nullable Login login) {
         String token = token(question);
         HttpRefusal ofPage = pages.refusalAtConsole(question, question.call().startsWith("api/"), token != null);
         if (ofPage != null) {
@@ -74,14 +93,22 @@ final class Entrance {
     }
 
     /**
-     * Whether a connection without a certificate can read and write nothing yet, because clients need one: browsers
-     * seldom have any, and so the superuser's password takes its place.
+     * Why a connection with these further identities can read and write nothing; null if it can. Where clients need a
+     * certificate, a verified login takes its place, because browsers seldom have one.
      */
-    boolean isClosed(Attributes connection, boolean isSuper) {
-        return needsCertificates
-                && !isSuper
+    @Nullable
+    String whyClosed(Attributes connection, Caller proven) {
+        if (needsCertificates
+                && !Login.isVerified(proven)
                 && CertificateIdentity.of(connection.get(Grpc.TRANSPORT_ATTR_SSL_SESSION))
-                        .isEmpty();
+                        .isEmpty()) {
+            return "without a certificate in the browser, a login here needs a user's secret, a token, or the password"
+                    + " of the superuser";
+        }
+        return credentials.refusalOfStranger(calls.caller(connection, proven)) == null
+                ? null
+                : "this member requires authentication: a login needs a user's secret, a token, or a password that a"
+                        + " role names";
     }
 
     /**

@@ -8,6 +8,7 @@ import io.grove.server.http.HttpAnswer;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,7 @@ final class LiveCall implements MemberStream.Receiver, LivePlaces.Holder {
     private final Translation translation;
     private final EventFeed feed;
     private volatile @Nullable MemberStream<?, ?> stream;
+    private volatile BooleanSupplier hasLapsed = () -> false;
 
     /** Makes events of answers. */
     interface Translation {
@@ -49,6 +51,8 @@ final class LiveCall implements MemberStream.Receiver, LivePlaces.Holder {
 
     /** Begins if it gets a place, on the thread of the connection, where the first answer comes after this. */
     void begin(MemberCalls members, String method, Message request) {
+        Login login = visit.login();
+        hasLapsed = () -> login != null && members.hasLapsed(login);
         if (places.take(visit.owner(), this)) {
             stream = members.stream(visit, method, request, this);
         }
@@ -102,7 +106,13 @@ final class LiveCall implements MemberStream.Receiver, LivePlaces.Holder {
 
     @Override
     public void received(Message message) {
-        translation.received(message, this);
+        // The member ends a watch by itself, but a scan would continue for as long as the browser takes to read it.
+        if (hasLapsed.getAsBoolean()) {
+            stop();
+            feed.refuse(new Refusals(calls).notLoggedIn(visit.question(), "the login has ended"));
+        } else {
+            translation.received(message, this);
+        }
     }
 
     @Override

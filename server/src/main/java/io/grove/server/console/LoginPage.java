@@ -1,13 +1,17 @@
 package io.grove.server.console;
 
 import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
+import com.google.gson.JsonNull;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import io.grove.server.endpoint.AuditedRequests;
 import io.grove.server.endpoint.EndpointServices;
+import io.grove.server.endpoint.Overloads;
+import io.grove.server.endpoint.grpc.mapping.ErrorMapping;
 import io.grove.server.http.HttpAnswer;
 import io.grove.server.metrics.ServerMeters;
+import io.grove.server.pipeline.Credentials;
+import io.grove.server.pipeline.Proof;
 import io.grove.server.request.Operation;
 import io.grove.server.request.Overload;
 import io.grove.server.request.RefusalReason;
@@ -26,16 +30,19 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code api/login} and {@code api/logout}. Users are those of the scheme {@code digest}: there is no register of them,
- * and each password makes an identity of its own, which access control lists name or not. Only the superuser's password
- * can be wrong.
+ * {@code api/login} and {@code api/logout}. A login has a token, or a name with a user's secret or with a password of
+ * the scheme {@code digest}. There is no register of passwords: each makes an identity of its own, which access control
+ * lists name or not. Only the superuser's can be wrong.
  */
 final class LoginPage implements Page {
     private static final Pattern USER = Pattern.compile("[^:\\p{Cntrl}]{1,200}");
-    private static final String SUPER = "super";
+
+    /** What comes along when people copy a token from a file or from a header. */
+    private static final Pattern BEFORE_TOKEN = Pattern.compile("^\\uFEFF?\\s*(?:(?i)bearer\\s)?");
 
     private final Logins logins;
     private final PasswordGuard guard;
+    private final Credentials credentials;
     private final Entrance entrance;
     private final Refusals refusals;
     private final MemberCalls calls;
@@ -45,6 +52,7 @@ final class LoginPage implements Page {
     LoginPage(EndpointServices services, Logins logins, Entrance entrance, Refusals refusals, MemberCalls calls) {
         this.logins = logins;
         this.guard = services.core().passwords();
+        this.credentials = services.core().credentials();
         this.entrance = entrance;
         this.refusals = refusals;
         this.calls = calls;
@@ -54,22 +62,55 @@ final class LoginPage implements Page {
 
     @Override
     public void answer(Visit visit, Consumer<HttpAnswer> receiver) {
-        String user;
-        String password;
-        try {
-            JsonElement body = JsonParser.parseString(visit.body());
-            user = text(body, "user");
-            password = text(body, "password");
-        } catch (JsonParseException e) {
-            user = null;
-            password = null;
-        }
-        if (user == null || password == null || !USER.matcher(user).matches()) {
+        JsonElement body = parsed(visit.body());
+        String user = text(body, "user");
+        String password = text(body, "password");
+        String token = text(body, "token");
+        if (token != null && user == null && password == null) {
+            String bare = BEFORE_TOKEN.matcher(token).replaceFirst("").strip();
+            logIn(visit, new Shown("", Identity.JWT, bare), receiver);
+        } else if (token != null
+                || user == null
+                || password == null
+                || !USER.matcher(user).matches()) {
             receiver.accept(refusals.badArguments(
                     visit.question(),
-                    "a login is {\"user\": ..., \"password\": ...}; the name has 1 to 200 characters and no colon"));
+                    "a login is {\"user\": ..., \"password\": ...} or {\"token\": ...}; the name has 1 to 200"
+                            + " characters and no colon"));
         } else {
-            examine(visit, user, (user + ":" + password).getBytes(StandardCharsets.UTF_8), receiver);
+            Shown shown = new Shown(user, Identity.DIGEST, user + ":" + password);
+            if (Credentials.isPassword(shown.scheme(), shown.bytes())) {
+                pace(visit, shown, receiver);
+            } else {
+                logIn(visit, shown, receiver);
+            }
+        }
+    }
+
+    /** A credential, with the name that was typed beside it. */
+    private record Shown(String user, String scheme, String credential) {
+        byte[] bytes() {
+            return credential.getBytes(StandardCharsets.UTF_8);
+        }
+
+        String authorization() {
+            return scheme.equals(Identity.JWT)
+                    ? "Bearer " + credential
+                    : "Basic " + Base64.getEncoder().encodeToString(bytes());
+        }
+
+        /** Without what is secret. */
+        @Override
+        public String toString() {
+            return "credential of the scheme " + scheme;
+        }
+    }
+
+    private static JsonElement parsed(String body) {
+        try {
+            return JsonParser.parseString(body);
+        } catch (JsonParseException e) {
+            return JsonNull.INSTANCE;
         }
     }
 
@@ -82,13 +123,16 @@ final class LoginPage implements Page {
                 : null;
     }
 
-    private void examine(Visit visit, String user, byte[] credential, Consumer<HttpAnswer> receiver) {
+    /** A password can be guessed, so it waits for its turn. */
+    private void pace(Visit visit, Shown shown, Consumer<HttpAnswer> receiver) {
         Verdict verdict = guard.authenticate(
-                new PasswordGuard.Origin(calls.caller(visit, null), SessionId.NONE, null), Identity.DIGEST, credential);
-        String wrong = "this is not the password of " + user;
+                new PasswordGuard.Origin(calls.caller(visit.connection(), Caller.ANONYMOUS), SessionId.NONE, null),
+                shown.scheme(),
+                shown.bytes());
+        String wrong = "this is not the password of " + shown.user();
         Runnable answer = switch (verdict.outcome()) {
-            // The call refuses an invalid credential, and says why.
-            case ACCEPTED, INVALID -> () -> logIn(visit, user, credential, receiver);
+            // The login refuses an invalid credential, and says why.
+            case ACCEPTED, INVALID -> () -> logIn(visit, shown, receiver);
             case TOLERATED -> () -> receiver.accept(refusals.notLoggedIn(visit.question(), wrong));
             case WRONG -> () -> receiver.accept(tooMany(visit, wrong + ", and too many wrong ones were tried"));
             case BUSY -> () -> receiver.accept(tooMany(visit, PasswordGuard.BUSY));
@@ -101,27 +145,28 @@ final class LoginPage implements Page {
         return refusals.overloaded(visit.question(), 429, 1, message);
     }
 
-    private void logIn(Visit visit, String user, byte[] credential, Consumer<HttpAnswer> receiver) {
-        String authorization = "Basic " + Base64.getEncoder().encodeToString(credential);
+    private void logIn(Visit visit, Shown shown, Consumer<HttpAnswer> receiver) {
+        Caller known = calls.caller(visit.connection(), Caller.ANONYMOUS);
+        // A proof may arrive under the state lock.
         refusals.deliver(
-                calls.call(visit, authorization, "grove.v1.SessionService/WhoAmI", new JsonObject())
-                        .thenApply(who -> who.status() == 200 ? answer(visit, user, authorization, who) : who),
+                credentials
+                        .examineUnpaced(known, shown.scheme(), shown.bytes())
+                        .thenApplyAsync(proof -> answer(visit, shown, proof), visit::later),
                 visit,
                 receiver);
     }
 
-    private HttpAnswer answer(Visit visit, String user, String authorization, HttpAnswer who) {
-        boolean isSuper =
-                SelfPage.identities(who).asList().stream().anyMatch(identity -> SUPER.equals(text(identity, "scheme")));
-        Caller caller = calls.caller(visit, authorization);
-        if (entrance.isClosed(visit.connection(), isSuper)) {
-            String refusal = "without a certificate in the browser, only the superuser can log in here";
-            audit.refused(
-                    caller,
-                    SessionId.NONE,
-                    Operation.AUTHENTICATE,
-                    Reply.Refusal.of(RefusalReason.AUTH_FAILED, refusal));
-            return refusals.notLoggedIn(visit.question(), refusal);
+    private HttpAnswer answer(Visit visit, Shown shown, Proof proof) {
+        Caller caller = calls.caller(visit.connection(), proof.proven());
+        Reply.Refusal refusal = proof.refusal();
+        String closed = entrance.whyClosed(visit.connection(), proof.proven());
+        if (refusal == null && closed != null) {
+            refusal = Reply.Refusal.of(RefusalReason.AUTH_FAILED, closed);
+        }
+        if (refusal != null) {
+            audit.refused(caller, SessionId.NONE, Operation.AUTHENTICATE, refusal);
+            Overloads.count(meters, refusal);
+            throw ErrorMapping.toException(refusal);
         }
         audit.done(caller, SessionId.NONE, Operation.AUTHENTICATE);
         Login old = visit.login();
@@ -129,7 +174,12 @@ final class LoginPage implements Page {
             logins.end(old);
         }
         HttpAnswer answer = Answers.nothing();
-        Login login = logins.begin(visit.address(), user, authorization, isSuper);
+        String user = proof.proven().identities().stream()
+                .filter(identity -> identity.scheme().equals(Identity.JWT))
+                .map(Identity::id)
+                .findFirst()
+                .orElse(shown.user());
+        Login login = logins.begin(visit.address(), user, shown.authorization(), proof);
         answer.headers().put("set-cookie", entrance.cookie(login, visit.isEncrypted()));
         answer.headers().put(Entrance.TOKEN, login.token());
         return answer;

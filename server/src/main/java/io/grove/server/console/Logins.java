@@ -1,5 +1,6 @@
 package io.grove.server.console;
 
+import io.grove.server.pipeline.Proof;
 import io.grove.server.security.SessionSecret;
 import io.grove.server.shares.Owner;
 import io.grove.server.shares.Shares;
@@ -39,12 +40,13 @@ final class Logins {
     }
 
     /** Logs in a user who comes from an address. */
-    synchronized Login begin(String address, String user, String authorization, boolean isSuper) {
-        Login login = new Login(secret(), user, authorization, isSuper, secret());
+    synchronized Login begin(String address, String user, String authorization, Proof proof) {
+        Login login = new Login(secret(), user, authorization, proof, secret());
         byId.put(login.id(), new Used(login, ticker.nanos(), false));
         newestId = login.id();
-        // Only the superuser's password is checked, so invented users at the same address must not count against it.
-        Owner owner = new Owner(isSuper ? "superuser at " + address : address, user, Owner.ANY_CONNECTION);
+        // Invented users at the same address must not count against those whose credentials were checked.
+        String kind = proof.proven().isSuper() ? "superuser at " : Login.isVerified(proof.proven()) ? "user at " : "";
+        Owner owner = new Owner(kind + address, user, Owner.ANY_CONNECTION);
         String loser = places.add(owner, login.id());
         if (loser != null) {
             byId.remove(loser);

@@ -3,6 +3,7 @@ package io.grove.server.console;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.protobuf.Message;
+import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.grpc.GrpcEndpoint;
 import io.grove.server.endpoint.grpc.json.JsonCalls;
 import io.grove.server.endpoint.grpc.json.MemberStream;
@@ -12,45 +13,48 @@ import io.grove.server.http.HttpQuestion;
 import io.grove.server.read.Viewer;
 import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
+import io.grpc.Attributes;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /** Calls of the services for clients, in the name of a user. */
 final class MemberCalls {
     private final GrpcEndpoint clients;
     private final JsonCalls calls;
+    private final EndpointServices services;
 
-    MemberCalls(GrpcEndpoint clients) {
+    MemberCalls(GrpcEndpoint clients, EndpointServices services) {
+        this.services = services;
         this.clients = clients;
         calls = clients.consoleCalls();
     }
 
     /** Who makes the calls of a visit, for what is read without a call. */
     Viewer viewer(Visit visit) {
-        Login login = visit.login();
-        return new Viewer(SessionId.NONE, caller(visit, login == null ? null : login.authorization()));
+        return new Viewer(SessionId.NONE, caller(visit.connection(), Login.proven(visit.login())));
     }
 
-    /** The identities of a user with this credential. */
-    Caller caller(Visit visit, @Nullable String authorization) {
-        return clients.caller(visit.connection(), authorization);
+    /** The identities of a connection, together with those that a credential has proven. */
+    Caller caller(Attributes connection, Caller proven) {
+        return clients.caller(connection, null).with(proven);
+    }
+
+    /** Whether the token of a login has expired, or its secret was removed. */
+    boolean hasLapsed(Login login) {
+        return services.ticker().wallMillis() >= login.proof().expiresAtMs()
+                || services.core().state().accessOf(login.proof().proven()).isRevoked();
     }
 
     /** Makes a unary call with JSON. The answer comes on the thread of the visit's connection. */
     CompletableFuture<HttpAnswer> call(Visit visit, String method, JsonObject request) {
         Login login = visit.login();
-        return call(visit, login == null ? null : login.authorization(), method, request);
-    }
 
-    /** The same in the name of a user who is not logged in yet. */
-    CompletableFuture<HttpAnswer> call(Visit visit, @Nullable String authorization, String method, JsonObject request) {
         CompletableFuture<HttpAnswer> answered = new CompletableFuture<>();
-        Map<String, String> headers = authorization == null
+        Map<String, String> headers = login == null
                 ? Map.of("content-type", "application/json")
-                : Map.of("content-type", "application/json", "authorization", authorization);
+                : Map.of("content-type", "application/json", "authorization", login.authorization());
         HttpQuestion question = new HttpQuestion("POST", "/" + method, headers::get);
         visit.later(() -> {
             HttpExchange exchange = calls.begin(question, visit.connection(), visit.loop(), answered::complete);

@@ -2,23 +2,34 @@ package io.grove.server.console;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import io.grove.access.Duty;
+import io.grove.machine.MachineState;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
+import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.http.HttpAnswer;
+import io.grove.server.pipeline.MemberCore;
+import io.grove.server.pipeline.Proof;
+import io.grove.server.read.Viewer;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** {@code api/self}: which member this is, who the user is, and what the console allows. */
 final class SelfPage implements Page {
+    private static final int UNAUTHORIZED = 401;
     private static final int FORBIDDEN = 403;
 
     private final GroveConfig config;
+    private final MemberCore core;
     private final Logins logins;
     private final Entrance entrance;
     private final Refusals refusals;
     private final MemberCalls calls;
 
-    SelfPage(GroveConfig config, Logins logins, Entrance entrance, Refusals refusals, MemberCalls calls) {
-        this.config = config;
+    SelfPage(EndpointServices services, Logins logins, Entrance entrance, Refusals refusals, MemberCalls calls) {
+        this.config = services.config();
+        this.core = services.core();
         this.logins = logins;
         this.entrance = entrance;
         this.refusals = refusals;
@@ -27,13 +38,12 @@ final class SelfPage implements Page {
 
     @Override
     public void answer(Visit visit, Consumer<HttpAnswer> receiver) {
-        refusals.deliver(
-                calls.call(visit, "grove.v1.SessionService/WhoAmI", new JsonObject())
-                        .thenCombine(
-                                calls.call(visit, "grove.v1.TreeService/Exists", root()),
-                                (who, root) -> answer(visit, who, root.status() == FORBIDDEN)),
-                visit,
-                receiver);
+        refusals.deliver(ask(visit), visit, receiver);
+    }
+
+    private CompletableFuture<HttpAnswer> ask(Visit visit) {
+        return calls.call(visit, "grove.v1.SessionService/WhoAmI", new JsonObject())
+                .thenCompose(who -> answer(visit, who));
     }
 
     /** From the member's own state, since the console has to work without a leader, too. */
@@ -46,14 +56,27 @@ final class SelfPage implements Page {
         return request;
     }
 
-    private HttpAnswer answer(Visit visit, HttpAnswer who, boolean isRootHidden) {
-        if (who.status() != 200) {
-            return who;
+    private CompletableFuture<HttpAnswer> answer(Visit visit, HttpAnswer who) {
+        Login login = visit.login();
+        if (login != null && who.status() == UNAUTHORIZED) {
+            // The credential no longer counts, for example because its issuer has withdrawn the key.
+            logins.end(login);
+            return ask(new Visit(visit.question(), visit.connection(), visit.loop(), null, ""));
         }
+        if (who.status() != 200) {
+            return CompletableFuture.completedFuture(who);
+        }
+        boolean isClosed = entrance.whyClosed(visit.connection(), Login.proven(login)) != null;
+        return isClosed || login != null
+                ? CompletableFuture.completedFuture(describe(visit, who, isClosed))
+                : calls.call(visit, "grove.v1.TreeService/Exists", root())
+                        .thenApply(root -> describe(visit, who, root.status() == FORBIDDEN));
+    }
+
+    private HttpAnswer describe(Visit visit, HttpAnswer who, boolean isLoginNeeded) {
         Login login = visit.login();
         boolean isReadOnly = config.get(Settings.CONSOLE_READ_ONLY);
-        boolean isClosed = entrance.isClosed(visit.connection(), login != null && login.isSuper());
-        boolean isLoginNeeded = isClosed || (login == null && isRootHidden);
+
         JsonObject self = new JsonObject();
         self.addProperty("ensemble", config.ensemble().cluster());
         self.addProperty("member", config.ensemble().self().value());
@@ -63,10 +86,25 @@ final class SelfPage implements Page {
         self.addProperty("loginNeeded", isLoginNeeded);
         self.addProperty("token", logins.token(login));
         self.addProperty("editable", !isReadOnly && !isLoginNeeded);
+        self.add("duties", isLoginNeeded ? new JsonArray() : duties(calls.viewer(visit)));
+        if (login != null && login.proof().expiresAtMs() != Proof.NEVER) {
+            self.addProperty("expiresMs", Long.toString(login.proof().expiresAtMs()));
+        }
         return Answers.json(self);
     }
 
-    static JsonArray identities(HttpAnswer whoAmI) {
+    private JsonArray duties(Viewer viewer) {
+        MachineState state = core.state();
+        JsonArray duties = new JsonArray();
+        for (Duty duty : Duty.values()) {
+            if (viewer.has(duty, state)) {
+                duties.add(duty.name().toLowerCase(Locale.ROOT));
+            }
+        }
+        return duties;
+    }
+
+    private static JsonArray identities(HttpAnswer whoAmI) {
         JsonArray identities = MemberCalls.content(whoAmI).getAsJsonArray("identities");
         return identities == null ? new JsonArray() : identities;
     }

@@ -4,10 +4,11 @@ import { askEnsemble, ensemble } from "./base/ensemble.js";
 import { useKey, useRepeated } from "./base/hooks.js";
 import { lost, reportLost, returns } from "./base/member.js";
 import { address, route } from "./base/route.js";
-import { askSelf, editing, mayEdit, self } from "./base/self.js";
+import { askSelf, canLapse, editing, mayEdit, self } from "./base/self.js";
 import { settings } from "./base/settings.js";
 import { useStore } from "./base/store.js";
 import { visible } from "./base/text.js";
+import { AccessPage } from "./pages/access/page.js";
 import { AuditPage } from "./pages/audit.js";
 import { LocksPage } from "./pages/locks.js";
 import { MembersPage } from "./pages/members/page.js";
@@ -27,6 +28,7 @@ const pages = {
   sessions: { name: "Sessions", content: SessionsPage },
   members: { name: "Members", content: MembersPage },
   audit: { name: "Audit", content: AuditPage },
+  access: { name: "Access", content: AccessPage },
 };
 
 /** What is around every page. */
@@ -37,9 +39,11 @@ export function Frame() {
   const isEditing = useStore(editing);
   const page = Object.hasOwn(pages, here.page) ? pages[here.page] : undefined;
 
+  // Again for each page, because duties change.
   useEffect(() => {
-    void askSelf().then((isAnswered) => isAnswered || reportLost());
-  }, []);
+    void askSelf().then((isAnswered) => isAnswered || self.value || reportLost());
+  }, [here.page]);
+  useRepeated(() => void askSelf(), canLapse(me) ? 5000 : undefined);
   useEffect(() => {
     document.documentElement.dataset["theme"] = theme;
   }, [theme]);

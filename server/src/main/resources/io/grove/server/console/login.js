@@ -6,26 +6,28 @@ import { settings } from "./base/settings.js";
 import { useStore } from "./base/store.js";
 import { visible } from "./base/text.js";
 import { keepLoginToken } from "./base/token.js";
+import { choice } from "./parts/choice.js";
 import { Dialog } from "./parts/dialog.js";
-import { Notice, Problem } from "./parts/small.js";
+import { Moment, Notice, Problem } from "./parts/small.js";
 
 /** @import { Self } from "./base/protocol.js" */
 
 /**
- * Asks for a name and a password.
+ * Asks for a name with its password or secret, or for a token.
  *
  * @param {{ me: Self, onDone?: () => void }} properties
  */
 export function Login({ me, onDone }) {
   const [error, setError] = useState(/** @type {Error | undefined} */ (undefined));
   const [isBusy, setBusy] = useState(false);
+  const [kind, setKind] = useState(/** @type {"name" | "token"} */ ("name"));
   const login = async (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
     const form = new FormData(/** @type {HTMLFormElement} */ (event.currentTarget));
     setBusy(true);
     setError(undefined);
     try {
-      await post("api/login", { user: form.get("user"), password: form.get("password") });
+      await post("api/login", Object.fromEntries(form));
       await askSelf();
       onDone?.();
     } catch (failure) {
@@ -37,13 +39,26 @@ export function Login({ me, onDone }) {
     "form",
     { class: "login", onSubmit: login },
     !onDone && h("h1", null, `Log in to ${me.ensemble}`),
-    h("label", null, "User", h("input", { name: "user", autocomplete: "username", required: true, autofocus: true })),
-    h(
-      "label",
-      null,
-      "Password",
-      h("input", { name: "password", type: "password", autocomplete: "current-password", required: true }),
-    ),
+    choice({
+      label: "Log in with",
+      value: kind,
+      values: { name: "Name", token: "Token" },
+      onChoose: (chosen) => {
+        setKind(chosen);
+        setError(undefined);
+      },
+    }),
+    kind === "name" && [
+      h("label", null, "User", h("input", { name: "user", autocomplete: "username", required: true, autofocus: true })),
+      h(
+        "label",
+        null,
+        "Password or secret",
+        h("input", { name: "password", type: "password", autocomplete: "current-password", required: true }),
+      ),
+    ],
+    kind === "token" &&
+      h("label", null, "Token", h("input", { name: "token", type: "password", autocomplete: "off", required: true })),
     error && h(Problem, { error }),
     h("button", { type: "submit", class: "main", disabled: isBusy }, "Log in"),
   );
@@ -80,6 +95,9 @@ export function User({ me }) {
           h("strong", null, identities.map(visible).join(", ") || "everyone"),
           ".",
         ),
+        !me.loginNeeded &&
+          h("p", null, me.duties.length ? `Your duties are ${me.duties.join(", ")}.` : "You have no duties."),
+        me.expiresMs && h("p", null, "Your login ends with its token, at ", h(Moment, { at: me.expiresMs }), "."),
         me.readOnly && h(Notice, null, "This console is read-only for all users."),
         me.user ? h("button", { type: "button", onClick: logout }, "Log out") : h(Login, { me, onDone: close }),
         h(

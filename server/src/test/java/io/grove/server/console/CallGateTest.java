@@ -2,6 +2,7 @@ package io.grove.server.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grove.api.v1.AccessServiceGrpc;
 import io.grove.api.v1.ClusterServiceGrpc;
 import io.grove.api.v1.SessionServiceGrpc;
 import io.grove.api.v1.TreeServiceGrpc;
@@ -18,7 +19,8 @@ class CallGateTest {
         return Stream.of(
                         TreeServiceGrpc.getServiceDescriptor(),
                         SessionServiceGrpc.getServiceDescriptor(),
-                        ClusterServiceGrpc.getServiceDescriptor())
+                        ClusterServiceGrpc.getServiceDescriptor(),
+                        AccessServiceGrpc.getServiceDescriptor())
                 .map(ServiceDescriptor::getMethods)
                 .flatMap(methods -> methods.stream())
                 .filter(method -> method.getType() == MethodType.UNARY)
@@ -32,7 +34,7 @@ class CallGateTest {
         HttpQuestion question = new HttpQuestion("POST", "/api/call/" + call, name -> null);
 
         assertThat(new CallGate(true).allows(question))
-                .isEqualTo(call.matches(".*/(Exists|Get|List|Count|BatchRead|Sync|WhoAmI).*"));
+                .isEqualTo(call.matches(".*/(Exists|Get|List|Count|BatchRead|Sync|CheckAccess|WhoAmI).*"));
         assertThat(new CallGate(false).allows(question)).isTrue();
     }
 }

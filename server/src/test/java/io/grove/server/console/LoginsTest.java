@@ -2,7 +2,10 @@ package io.grove.server.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grove.server.pipeline.Proof;
 import io.grove.server.sim.SimTime;
+import io.grove.tree.Caller;
+import io.grove.tree.Identity;
 import org.junit.jupiter.api.Test;
 
 class LoginsTest {
@@ -10,11 +13,11 @@ class LoginsTest {
 
     @Test
     void manyLoginsOfOneUserEndOnlyItsOwn() {
-        Login ann = logins.begin("a", "ann", "", false);
-        Login first = logins.begin("a", "ben", "", false);
+        Login ann = logins.begin("a", "ann", "", Proof.NONE);
+        Login first = logins.begin("a", "ben", "", Proof.NONE);
 
         for (int i = 0; i < Logins.MAX; i++) {
-            logins.begin("a", "ben", "", false);
+            logins.begin("a", "ben", "", Proof.NONE);
         }
 
         assertThat(logins.find(ann.id(), ann.token())).isEqualTo(ann);
@@ -22,26 +25,28 @@ class LoginsTest {
     }
 
     @Test
-    void inventedUsersEndNeitherLoginsFromElsewhereNorTheSuperuser() {
-        Login elsewhere = logins.begin("b", "ann", "", false);
-        Login root = logins.begin("a", "root", "", true);
+    void inventedUsersEndNeitherLoginsFromElsewhereNorVerifiedOnes() {
+        Login elsewhere = logins.begin("b", "ann", "", Proof.NONE);
+        Login root = logins.begin("a", "root", "", Proof.of(Caller.ENSEMBLE));
+        Login user = logins.begin("a", "user 1", "", Proof.of(Caller.ANONYMOUS.with(new Identity(Identity.USER, "u"))));
 
         for (int i = 0; i < Logins.MAX + 10; i++) {
-            Login invented = logins.begin("a", "user " + i, "", false);
+            Login invented = logins.begin("a", "user " + i, "", Proof.NONE);
             assertThat(logins.find(invented.id(), invented.token())).isEqualTo(invented);
         }
 
         assertThat(logins.find(elsewhere.id(), elsewhere.token())).isEqualTo(elsewhere);
         assertThat(logins.find(root.id(), root.token())).isEqualTo(root);
+        assertThat(logins.find(user.id(), user.token())).isEqualTo(user);
     }
 
     @Test
     void aLoginThatIsUsedOutlivesThoseThatNeverWere() {
-        Login ann = logins.begin("a", "ann", "", false);
+        Login ann = logins.begin("a", "ann", "", Proof.NONE);
         logins.find(ann.id(), ann.token());
 
         for (int i = 0; i < Logins.MAX + 10; i++) {
-            logins.begin("a", "user " + i, "", false);
+            logins.begin("a", "user " + i, "", Proof.NONE);
         }
 
         assertThat(logins.find(ann.id(), ann.token())).isEqualTo(ann);

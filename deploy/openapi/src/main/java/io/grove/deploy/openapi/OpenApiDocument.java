@@ -7,6 +7,7 @@ import com.google.gson.JsonObject;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
+import io.grove.api.v1.AccessProto;
 import io.grove.api.v1.ClusterProto;
 import io.grove.api.v1.CommonProto;
 import io.grove.api.v1.SessionProto;
@@ -26,7 +27,8 @@ public final class OpenApiDocument {
             TreeProto.getDescriptor(),
             SessionProto.getDescriptor(),
             WatchProto.getDescriptor(),
-            ClusterProto.getDescriptor());
+            ClusterProto.getDescriptor(),
+            AccessProto.getDescriptor());
 
     private final ProtoComments comments = new ProtoComments();
     private final Schemas schemas = new Schemas(comments);
@@ -124,10 +126,14 @@ public final class OpenApiDocument {
                 """, JsonObject.class);
         JsonObject responses = new JsonObject();
         responses.add("Error", Schemas.described(content(error), "Refused or failed."));
-        JsonObject user = Schemas.type("http");
+        JsonObject user = Schemas.described(Schemas.type("http"), "A name with a user's secret, or with a password.");
         user.addProperty("scheme", "basic");
+        JsonObject token = Schemas.described(Schemas.type("http"), "A token of an issuer that the member knows.");
+        token.addProperty("scheme", "bearer");
+        token.addProperty("bearerFormat", "JWT");
         JsonObject schemes = new JsonObject();
         schemes.add("user", user);
+        schemes.add("token", token);
         JsonObject components = new JsonObject();
         components.add("schemas", schemas.all());
         components.add("responses", responses);
@@ -135,12 +141,14 @@ public final class OpenApiDocument {
         return components;
     }
 
-    /** A user, or none. */
+    /** A user, a token, or neither. */
     private static JsonArray security() {
-        JsonObject user = new JsonObject();
-        user.add("user", new JsonArray());
         JsonArray security = new JsonArray();
-        security.add(user);
+        for (String scheme : List.of("user", "token")) {
+            JsonObject one = new JsonObject();
+            one.add(scheme, new JsonArray());
+            security.add(one);
+        }
         security.add(new JsonObject());
         return security;
     }

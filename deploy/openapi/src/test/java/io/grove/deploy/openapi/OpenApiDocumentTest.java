@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.grove.api.v1.AccessServiceGrpc;
 import io.grove.api.v1.ClusterServiceGrpc;
 import io.grove.api.v1.SessionServiceGrpc;
 import io.grove.api.v1.TreeServiceGrpc;
@@ -29,7 +30,8 @@ class OpenApiDocumentTest {
                                 TreeServiceGrpc.getServiceDescriptor(),
                                 SessionServiceGrpc.getServiceDescriptor(),
                                 WatchServiceGrpc.getServiceDescriptor(),
-                                ClusterServiceGrpc.getServiceDescriptor())
+                                ClusterServiceGrpc.getServiceDescriptor(),
+                                AccessServiceGrpc.getServiceDescriptor())
                         .map(ServiceDescriptor::getMethods)
                         .flatMap(methods -> methods.stream())
                         .filter(method -> method.getType() == MethodType.UNARY)

@@ -134,6 +134,8 @@ export async function open(address, request) {
     lost.set(undefined);
     return answer;
   }
+  // The login may have ended.
+  if (answer.status === 401 && self.value?.user) void askSelf();
   throw await refusal(answer);
 }
 

@@ -1,4 +1,5 @@
 import { open, Refusal } from "./api.js";
+import { askSelf } from "./self.js";
 
 /**
  * Server-sent events, read with `fetch`: unlike `EventSource` it says why a member refuses.
@@ -24,6 +25,7 @@ export async function* events(address, signal) {
       const data = fields.flatMap((field) => (field.startsWith("data:") ? [field.slice(5)] : [])).join("\n");
       if (!data) continue;
       const event = JSON.parse(data);
+      if (event.code === "unauthenticated") await askSelf();
       // A stream that has begun can only report a failure as an event.
       if (event.code && event.message) throw new Refusal(event.message, 0, event.code, {});
       yield event;

@@ -29,11 +29,20 @@
  *   header?: Header, type?: string, path?: string, zxid?: string, node?: { stat?: Stat, data?: string }
  * }} WatchResponse
  *
+ * @typedef {{ name: string, secrets: { id: string, createdMs: string }[] }} User
+ *
+ * @typedef {{
+ *   name: string, members: { scheme: string, id?: string }[], grants: { path: string, permissions: string[] }[],
+ *   duties: string[]
+ * }} Role
+ *
+ * @typedef {{ users: User[], roles: Role[], closedPaths: { path: string, mode: string }[] }} Policy
+ *
  * What the console itself answers:
  *
  * @typedef {{
  *   ensemble: string, member: string, user: string, identities: (string | { scheme: string, id?: string })[],
- *   readOnly: boolean, loginNeeded: boolean, token: string, editable?: boolean
+ *   readOnly: boolean, loginNeeded: boolean, token: string, editable?: boolean, duties: string[], expiresMs?: string
  * }} Self
  *
  * @typedef {{
@@ -43,7 +52,7 @@
  * @typedef {{
  *   znode: string, session: string, name?: string, client?: string, since: string | number, token: string,
  *   mayHold?: boolean
- * }} Contender `name`: what it has written into its znode; `client`: the name of its session, for administrators;
+ * }} Contender `name`: what it has written into its znode; `client`: the name of its session, for observers;
  *   `mayHold`: it waits only for names that clients of earlier releases ignore
  *
  * @typedef {{ path: string, holders: Contender[], waiting: Contender[] }} Lock

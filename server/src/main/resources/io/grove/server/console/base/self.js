@@ -1,4 +1,4 @@
-import { Store } from "./store.js";
+import { Store, useStore } from "./store.js";
 import { loginToken, onOtherLogin, TOKEN_HEADER } from "./token.js";
 
 /** @import { Self } from "./protocol.js" */
@@ -24,6 +24,24 @@ onOtherLogin(() => void askSelf());
 /** @param {Self | undefined} me */
 export function mayEdit(me) {
   return !!me && !me.readOnly && me.editable !== false;
+}
+
+/**
+ * Whether the user has a duty, for a component.
+ *
+ * @param {"observe" | "sessions" | "quotas"} duty
+ */
+export function useDuty(duty) {
+  return !!useStore(self)?.duties.includes(duty);
+}
+
+/**
+ * Whether the login can end by itself: a token expires, and a secret can be removed.
+ *
+ * @param {Self | undefined} me
+ */
+export function canLapse(me) {
+  return !!me?.identities.some((one) => typeof one !== "string" && ["user", "jwt"].includes(one.scheme));
 }
 
 /**

@@ -18,6 +18,9 @@ import { table } from "../parts/table.js";
  * @typedef {{ records: AuditRecord[], more: boolean, missing: string[], enabled: boolean }} Answer
  */
 
+/** The outcome of a request that lacks a grant at a path in report mode. */
+const WOULD_REFUSE = "WOULD_REFUSE";
+
 /** The periods to choose from, as the command line writes them, in milliseconds. */
 const periods = { "1h": 3_600_000, "1d": 86_400_000, "7d": 604_800_000 };
 
@@ -122,6 +125,13 @@ function Records({ route: { path, query }, answer: { records, more, missing, ena
     !enabled && h(Notice, { kind: "warning" }, "This member records nothing at present."),
     !!missing.length &&
       h(Notice, { kind: "warning" }, `No answer from ${missing.join(", ")}: what was recorded there is missing.`),
+    records.some(({ outcome }) => outcome === WOULD_REFUSE) &&
+      h(
+        Notice,
+        null,
+        'Requests with "would be refused" were not refused: their path is in report mode. ',
+        "Each caller is named once a minute for each path and permission.",
+      ),
     records.length
       ? table({
           label: "Records",
@@ -150,7 +160,11 @@ const columnsFor = (path) => [
     cell: (/** @type {AuditRecord} */ { outcome, detail }) =>
       !outcome || outcome === "OK"
         ? "done"
-        : h("strong", { class: "refused", title: detail && visible(detail) }, outcome),
+        : h(
+            "strong",
+            { class: outcome === WOULD_REFUSE ? "reported" : "refused", title: detail && visible(detail) },
+            outcome === WOULD_REFUSE ? "would be refused" : outcome,
+          ),
   },
   { name: "Zxid", width: "short", isNumber: true, cell: (/** @type {AuditRecord} */ { zxid }) => zxid ?? "0" },
 ];
@@ -159,7 +173,7 @@ const columnsFor = (path) => [
  * @param {AuditRecord} record
  * @param {string} asked of several paths, one at or below this is named
  */
-function subjectOf({ paths = [], detail = "" }, asked) {
+function subjectOf({ paths = [], detail = "", outcome }, asked) {
   const path = paths.find((one) => `${one}/`.startsWith(`${asked}/`)) ?? paths[0];
   if (!path) return visible(detail);
   return [
@@ -169,6 +183,7 @@ function subjectOf({ paths = [], detail = "" }, asked) {
       visible(path),
     ),
     paths.length > 1 && ` and ${paths.length - 1} more`,
+    outcome === WOULD_REFUSE && h("span", { class: "quiet", title: visible(detail) }, ` ${visible(detail)}`),
   ];
 }
 

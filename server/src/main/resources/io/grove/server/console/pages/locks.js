@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { get } from "../base/api.js";
 import { useLoaded } from "../base/hooks.js";
 import { address } from "../base/route.js";
-import { editing } from "../base/self.js";
+import { editing, useDuty } from "../base/self.js";
 import { useStore } from "../base/store.js";
 import { commandLine, count, dateOf, duration, naturally, visible } from "../base/text.js";
 import { Filter, filtered } from "../parts/filter.js";
@@ -91,6 +91,8 @@ const WAITING_MAX = 200;
 /** @param {{ lock: Lock, reload: () => void }} properties */
 function Detail({ lock, reload }) {
   const isEditing = useStore(editing);
+  const mayEnd = useDuty("sessions");
+  const mayObserve = useDuty("observe");
   const [ending, setEnding] = useState(/** @type {Contender | undefined} */ (undefined));
   const line = [...lock.holders, ...lock.waiting].slice(0, WAITING_MAX);
   return h(
@@ -105,15 +107,20 @@ function Detail({ lock, reload }) {
           "li",
           { key: contender.znode, class: lock.holders.includes(contender) ? "holder" : undefined },
           h("strong", null, lock.holders.includes(contender) ? "holds" : "waits"),
-          h("a", { href: address("sessions", "/", { session: contender.session }) }, nameOf(contender)),
+          mayObserve
+            ? h("a", { href: address("sessions", "/", { session: contender.session }) }, nameOf(contender))
+            : h("span", null, nameOf(contender)),
           h("span", null, "since ", h(Moment, { at: contender.since }), ` (${ageOf(contender)})`),
           h("span", { class: "quiet" }, `token ${contender.token}`),
           contender.mayHold && h("span", { class: "quiet" }, "holds too, if its client is of an earlier release"),
-          isEditing && h("button", { type: "button", onClick: () => setEnding(contender) }, "End this session …"),
+          isEditing &&
+            mayEnd &&
+            h("button", { type: "button", onClick: () => setEnding(contender) }, "End this session …"),
         ),
       ),
     ),
     lock.waiting.length >= WAITING_MAX && h("p", { class: "quiet" }, `${count(lock.waiting.length)} wait in all.`),
+    isEditing && !mayEnd && h("p", { class: "quiet" }, "Ending a session needs the duty sessions."),
     h("p", null, h("a", { href: address("tree", lock.path, { tab: "children" }) }, "Show its znodes")),
     ending &&
       h(EndSession, {

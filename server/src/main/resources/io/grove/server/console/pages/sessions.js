@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { get, readHere } from "../base/api.js";
 import { useLoaded } from "../base/hooks.js";
 import { address } from "../base/route.js";
-import { editing } from "../base/self.js";
+import { editing, useDuty } from "../base/self.js";
 import { useStore } from "../base/store.js";
 import { commandLine, count, naturally, visible } from "../base/text.js";
 import { Filter, filtered } from "../parts/filter.js";
@@ -124,6 +124,7 @@ function textOf(session) {
  */
 function Detail({ id, session, reload }) {
   const isEditing = useStore(editing);
+  const mayEnd = useDuty("sessions");
   const [isEnding, setEnding] = useState(false);
   /** @type {import("../base/hooks.js").Loaded<{ paths?: string[], nextPageToken?: string }>} */
   const { value, error } = useLoaded(
@@ -161,7 +162,8 @@ function Detail({ id, session, reload }) {
       paths.map((path) => h("li", { key: path }, h("a", { href: address("tree", path) }, visible(path)))),
     ),
     value?.nextPageToken && h("p", { class: "quiet" }, `These are the first ${paths.length}.`),
-    isEditing && h("button", { type: "button", onClick: () => setEnding(true) }, "End this session …"),
+    isEditing && mayEnd && h("button", { type: "button", onClick: () => setEnding(true) }, "End this session …"),
+    isEditing && !mayEnd && h("p", { class: "quiet" }, "Ending a session needs the duty sessions."),
     isEnding &&
       h(EndSession, { id, client: session.clientName ?? "", onClose: () => setEnding(false), onEnded: reload }),
     h(Command, { command: commandLine("sessions", "ephemerals", id) }),

@@ -288,9 +288,17 @@ public final class JsonCalls implements HttpService {
     HttpAnswer answer(HttpQuestion question, int status, BodyFormat format, ByteString body) {
         Map<String, String> headers = guard.origins().headers(question);
         if (status == 401) {
-            headers.put("www-authenticate", "Basic realm=\"grove\"");
+            headers.put("www-authenticate", challenge(question.header("authorization")));
         }
         headers.put("content-type", format.type());
         return new HttpAnswer(status, headers, body);
+    }
+
+    /** A refused token is not answered with Basic, for which a browser would ask for a password. */
+    private static String challenge(@Nullable String authorization) {
+        String bearer = "Bearer ";
+        return authorization != null && authorization.regionMatches(true, 0, bearer, 0, bearer.length())
+                ? "Bearer realm=\"grove\", error=\"invalid_token\""
+                : "Basic realm=\"grove\", Bearer realm=\"grove\"";
     }
 }

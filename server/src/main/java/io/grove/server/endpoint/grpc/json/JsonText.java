@@ -6,6 +6,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
+import io.grove.api.v1.AccessProto;
 import io.grove.api.v1.ClusterProto;
 import io.grove.api.v1.CommonProto;
 import io.grove.api.v1.SessionProto;
@@ -37,7 +38,8 @@ final class JsonText {
                         TreeProto.getDescriptor(),
                         SessionProto.getDescriptor(),
                         WatchProto.getDescriptor(),
-                        ClusterProto.getDescriptor())
+                        ClusterProto.getDescriptor(),
+                        AccessProto.getDescriptor())
                 .flatMap(file -> file.getMessageTypes().stream())
                 .flatMap(JsonText::fields)
                 .filter(field -> !field.hasPresence())

@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { readHere, Refusal } from "../../base/api.js";
 import { useLoaded } from "../../base/hooks.js";
 import { address } from "../../base/route.js";
-import { editing } from "../../base/self.js";
+import { editing, useDuty } from "../../base/self.js";
 import { useStore } from "../../base/store.js";
 import { bytes, commandLine, count, parentOf, visible } from "../../base/text.js";
 import { Command, Loading, Problem } from "../../parts/small.js";
@@ -72,7 +72,14 @@ function AccessList({ path, aversion }) {
           ),
         ),
       ),
-    h("p", { class: "quiet" }, "It allows what any of its lines allows. It does not hold for children."),
+    h(
+      "p",
+      { class: "quiet" },
+      "It allows what any of its lines allows. It does not hold for children. ",
+      "At and below a ",
+      h("a", { href: address("access") }, "closed path"),
+      ", a request also needs a grant.",
+    ),
     isEditing && value && h("button", { type: "button", onClick: () => setOpen(true) }, "Change the list …"),
     isOpen && value && h(AclDialog, { path, entries, stat: value.stat, onClose: () => setOpen(false), reload }),
     h(Command, { command: commandLine("acl", "get", path) }),
@@ -88,6 +95,7 @@ function identityText({ identity }) {
 function Quotas({ path }) {
   const isEditing = useStore(editing);
   const [isOpen, setOpen] = useState(false);
+  const hasDuty = useDuty("quotas");
   const { value: quotas, error, reload } = useLoaded(() => quotasAbove(path), [path]);
   return h(
     "section",
@@ -117,6 +125,9 @@ function Quotas({ path }) {
         ),
       ),
     isEditing && quotas && h("button", { type: "button", onClick: () => setOpen(true) }, "Set a quota here …"),
+    isEditing &&
+      !hasDuty &&
+      h("p", { class: "quiet" }, "At, above and below a closed path, a quota needs the duty quotas."),
     isOpen &&
       h(QuotaDialog, {
         path,

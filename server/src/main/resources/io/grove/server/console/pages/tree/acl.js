@@ -82,6 +82,7 @@ function AclField({ typed: { text, lines, bad }, onInput }) {
         onInput: (/** @type {any} */ event) => onInput(event.target.value),
       }),
     ),
+    h("p", { class: "quiet" }, "For example world:anyone:r, user:NAME:rw, sasl:NAME:r or jwt:ISSUER/SUBJECT:r."),
     bad && h(Notice, { kind: "error" }, `This line is no entry: ${visible(bad)}`),
   ];
 }

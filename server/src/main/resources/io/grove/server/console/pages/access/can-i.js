@@ -1,0 +1,97 @@
+import { h } from "preact";
+import { useRef, useState } from "preact/hooks";
+import { readHere } from "../../base/api.js";
+import { commandLine, visible } from "../../base/text.js";
+import { Command, Notice, Problem, sentence } from "../../parts/small.js";
+
+/** @typedef {{ allowed?: boolean, reason?: string, error?: Error, command?: string }} Answer */
+
+/** @type {Record<string, string>} */
+const permissions = { read: "read", write: "write", create: "create", delete: "delete", admin: "set the list of" };
+
+const duties = ["observe", "members", "sessions", "backup", "quotas"];
+
+/**
+ * Asks the member whether something would be allowed, and why.
+ *
+ * @param {{ mayObserve: boolean }} properties `mayObserve`: the user may ask about others, too
+ */
+export function CanI({ mayObserve }) {
+  const [action, setAction] = useState("read");
+  const [answer, setAnswer] = useState(/** @type {Answer} */ ({}));
+  // An answer is shown only beside the question that it belongs to.
+  const question = useRef(0);
+  const forget = () => {
+    question.current++;
+    setAnswer({});
+  };
+  const onSubmit = async (/** @type {SubmitEvent} */ event) => {
+    event.preventDefault();
+    const form = new FormData(/** @type {HTMLFormElement} */ (event.currentTarget));
+    const [path = "", others = ""] = ["path", "as"].map((name) => /** @type {string} */ (form.get(name) ?? ""));
+    const asked = ++question.current;
+    const given = await ask(action, path, others).catch((error) => ({ error }));
+    if (asked === question.current) setAnswer(given);
+  };
+  return h(
+    "section",
+    { class: "card", "aria-labelledby": "can-i" },
+    h("h2", { id: "can-i" }, "Can I?"),
+    h(
+      "form",
+      { class: "question", onSubmit, onInput: forget },
+      h(
+        "label",
+        null,
+        "Action",
+        h(
+          "select",
+          { value: action, onInput: (/** @type {any} */ event) => setAction(event.target.value) },
+          Object.entries(permissions).map(([value, text]) => h("option", { key: value, value }, text)),
+          duties.map((value) => h("option", { key: value, value }, `use the duty ${value}`)),
+        ),
+      ),
+      action in permissions &&
+        h("label", null, "Znode", h("input", { name: "path", defaultValue: "/", required: true, spellcheck: false })),
+      mayObserve &&
+        h(
+          "label",
+          null,
+          "As (one identity a line; empty: you)",
+          h("textarea", { name: "as", rows: 1, placeholder: "user:NAME", spellcheck: false }),
+        ),
+      h("button", { type: "submit" }, "Ask"),
+    ),
+    answer.error && h(Problem, { error: answer.error }),
+    answer.command && [
+      h(
+        Notice,
+        { kind: answer.allowed ? "good" : "warning" },
+        h("strong", null, answer.allowed ? "Yes. " : "No. "),
+        sentence(answer.reason ?? ""),
+      ),
+      h(Command, { command: answer.command }),
+    ],
+  );
+}
+
+/**
+ * @param {string} action a permission or a duty
+ * @param {string} path empty for a duty
+ * @param {string} others
+ * @returns {Promise<Answer>}
+ */
+async function ask(action, path, others) {
+  const lines = others.split("\n").flatMap((line) => line.trim() || []);
+  const identities = lines.map((line) => {
+    const [, scheme, id] = /^([^:]+):(.+)$/.exec(line) ?? [];
+    if (!scheme) throw new Error(`An identity is SCHEME:ID, such as user:${visible(line)}`);
+    return { scheme, id };
+  });
+  const name = action.toUpperCase();
+  const what = action in permissions ? { permission: `PERMISSION_${name}`, path } : { duty: `DUTY_${name}` };
+  /** @type {Answer} */
+  const answer = await readHere("AccessService/CheckAccess", { ...what, identities });
+  const command = commandLine("can-i", action, ...(path ? [path] : []), ...lines.flatMap((line) => ["--as", line]));
+  return { ...answer, command };
+}

@@ -1,0 +1,267 @@
+package io.grove.server.console;
+
+import static io.grove.server.testing.TestEnsemble.LONG;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import io.grove.api.v1.AccessServiceGrpc;
+import io.grove.api.v1.ClusterServiceGrpc;
+import io.grove.api.v1.SessionServiceGrpc;
+import io.grove.api.v1.TreeServiceGrpc;
+import io.grove.server.testing.Browser;
+import io.grove.server.testing.TestEnsemble;
+import io.grove.testing.FreePorts;
+import io.grpc.MethodDescriptor;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * CLOSED_IS_CLOSED at every address of the console. All names and data below {@code /closed} contain a mark. A user with
+ * the rights finds it by the same requests, so that no case passes because it asks for nothing.
+ */
+@Timeout(120)
+class ClosedIsClosedTest {
+    private static final String MARK = "hidden";
+    private static final String DATA = Base64.getEncoder().encodeToString(MARK.getBytes(UTF_8));
+    private static final int PORT = FreePorts.next();
+    private static final Browser INSIDER = new Browser(PORT);
+    private static final Browser OUTSIDER = new Browser(PORT);
+    private static final Browser ANONYMOUS = new Browser(PORT);
+
+    @TempDir
+    static Path folder;
+
+    private static TestEnsemble member;
+    private static Policies root;
+    private static String session;
+
+    @BeforeAll
+    static void start() throws Exception {
+        member = TestEnsemble.start(folder, 1, "--console.port=" + PORT, "--session.timeout.max=1h", Policies.SUPER);
+        root = new Policies(PORT);
+        JsonObject owner = JsonParser.parseString(root.call("SessionService/OpenSession", "{'timeout':'3600s'}"))
+                .getAsJsonObject()
+                .getAsJsonObject("session");
+        session = owner.get("sessionId").getAsString();
+        for (String path : List.of("/closed", "/closed/known", "/closed/hidden")) {
+            root.call("TreeService/Create", "{'path':'" + path + "','data':'" + DATA + "'}");
+        }
+        root.call("TreeService/Create", "{'path':'/open'}");
+        root.call(
+                "TreeService/Create",
+                "{'path':'/closed/hidden/lock-','mode':'CREATE_MODE_EPHEMERAL_SEQUENTIAL','owner':" + owner + "}");
+        root.call("TreeService/SetQuota", "{'path':'/closed/hidden','quota':{'hardCount':'100'}}");
+        INSIDER.logIn("insider", root.addUser("insider"));
+        OUTSIDER.logIn("outsider", root.addUser("outsider"));
+        ANONYMOUS.load();
+        root.addRole("inside", "user", "insider");
+        root.addRole("outside", "user", "outsider");
+        root.change(
+                "{'setGrant':{'role':'inside','grant':{'path':'/closed','permissions':['PERMISSION_READ']}}}",
+                "{'setGrant':{'role':'outside','grant':{'path':'/open','permissions':['PERMISSION_READ']}}}",
+                "{'setDuties':{'role':'inside','duties':['DUTY_OBSERVE']}}",
+                "{'setMode':{'path':'/closed','mode':'PATH_MODE_CLOSED'}}",
+                "{'setMode':{'path':'/closed/hidden','mode':'PATH_MODE_CLOSED'}}");
+        await().atMost(LONG).until(() -> isMarked(INSIDER.get("api/audit").body()));
+    }
+
+    @AfterAll
+    static void stop() {
+        member.close();
+    }
+
+    private static boolean isMarked(String text) {
+        return text.contains(MARK) || text.contains(DATA);
+    }
+
+    /** What a user learns from some requests. */
+    private interface Look {
+        String at(Browser browser) throws Exception;
+    }
+
+    private static void onlyTheInsiderFinds(Look look) throws Exception {
+        assertThat(look.at(INSIDER)).matches(ClosedIsClosedTest::isMarked);
+        noOtherFinds(look);
+    }
+
+    private static void noOtherFinds(Look look) throws Exception {
+        assertThat(look.at(OUTSIDER) + look.at(ANONYMOUS)).doesNotContain(MARK, DATA);
+    }
+
+    private static Look pages(Api api, String... queries) {
+        return browser -> {
+            StringBuilder all = new StringBuilder();
+            for (String query : queries) {
+                HttpResponse<String> answer = browser.get(api.path() + "?" + query);
+                assertThat(answer.statusCode()).as(answer.body()).isIn(200, 403);
+                all.append(answer.body());
+            }
+            return all.toString();
+        };
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void noPageTellsAnything(Api api) throws Exception {
+        switch (api) {
+            case SELF, LOAD, MEMBERS -> noOtherFinds(pages(api, ""));
+            case LOGIN, LOGOUT -> {
+                Browser browser = new Browser(PORT);
+                browser.load();
+                HttpResponse<String> answer = browser.post(api.path(), "{\"user\":\"ann\",\"password\":\"p\"}");
+                assertThat(answer.statusCode()).isEqualTo(204);
+            }
+            case SEARCH -> onlyTheInsiderFinds(pages(api, "text=hid", "text=hid&in=data", "text=hid&path=/closed"));
+            case LOCKS -> onlyTheInsiderFinds(pages(api, "path=/", "path=/closed"));
+            case AUDIT -> onlyTheInsiderFinds(pages(api, "", "path=/closed"));
+            case HISTORY -> {
+                onlyTheInsiderFinds(pages(api, "path=/closed", "path=/closed/known"));
+                assertThat(pages(api, "path=/closed/known").at(OUTSIDER))
+                        .isEqualTo(pages(api, "path=/closed/none").at(OUTSIDER));
+            }
+            case SESSIONS -> {
+                assertThat(pages(api, "").at(INSIDER)).contains(session);
+                assertThat(pages(api, "").at(OUTSIDER)).contains("NO_AUTH").doesNotContain(session);
+            }
+            case WATCH -> {
+                onlyTheInsiderFinds(ClosedIsClosedTest::watch);
+                assertThat(OUTSIDER.get("api/watch?path=/closed/known").statusCode())
+                        .isEqualTo(403);
+            }
+            default -> throw new AssertionError("add a case for " + api);
+        }
+    }
+
+    /** All events from before the path was closed until a change of now. */
+    private static String watch(Browser browser) throws Exception {
+        try (Browser.Events events = browser.events("api/watch?path=/&recursive=true&after=1")) {
+            root.call("TreeService/Set", "{'path':'/closed/hidden','data':'" + DATA + "'}");
+            String last = JsonParser.parseString(root.call(
+                            "TreeService/Create", "{'path':'/open/n','mode':'CREATE_MODE_PERSISTENT_SEQUENTIAL'}"))
+                    .getAsJsonObject()
+                    .get("path")
+                    .getAsString();
+            StringBuilder all = new StringBuilder();
+            while (all.indexOf(last) < 0) {
+                String event = events.next();
+                assertThat(event).isNotEmpty();
+                all.append(event);
+            }
+            return all.toString();
+        }
+    }
+
+    static Stream<String> calls() {
+        return Stream.of(
+                        TreeServiceGrpc.getServiceDescriptor(),
+                        SessionServiceGrpc.getServiceDescriptor(),
+                        ClusterServiceGrpc.getServiceDescriptor(),
+                        AccessServiceGrpc.getServiceDescriptor())
+                .flatMap(service -> service.getMethods().stream())
+                .filter(method -> method.getType() == MethodDescriptor.MethodType.UNARY)
+                .map(method -> method.getFullMethodName().substring("grove.v1.".length()));
+    }
+
+    /** The pages of the tree make these calls. */
+    @ParameterizedTest
+    @MethodSource("calls")
+    void noCallTellsAnything(String call) throws Exception {
+        switch (call.substring(call.indexOf('/') + 1)) {
+            case "Get" -> onlyTheInsiderFinds(asking(call, "{'path':'/closed'}", "{'path':'/closed/known'}"));
+            case "ListChildren" ->
+                onlyTheInsiderFinds(asking(call, "{'path':'/closed'}", "{'path':'/','withData':true}"));
+            case "BatchRead" ->
+                onlyTheInsiderFinds(asking(
+                        call, "{'operations':[{'get':{'path':'/closed/known'}},{'listChildren':{'path':'/closed'}}]}"));
+            case "ListEphemerals" -> onlyTheInsiderFinds(asking(call, "{'sessionId':'" + session + "'}"));
+            case "ListQuotas" -> onlyTheInsiderFinds(asking(call, "{'path':'/'}", "{'path':'/closed'}"));
+            case "GetAccess", "ListAuditRecords" -> onlyTheInsiderFinds(asking(call, "{}"));
+            case "Exists",
+                    "GetAcl",
+                    "GetQuota",
+                    "CountDescendants",
+                    "Create",
+                    "Delete",
+                    "DeleteTree",
+                    "Set",
+                    "SetQuota" -> hidesWhatExists(call, "{'path':'PATH'}", "NO_AUTH");
+            case "SetAcl" ->
+                hidesWhatExists(
+                        call,
+                        "{'path':'PATH','acl':{'entries':[{'identity':{'scheme':'world','id':'anyone'},"
+                                + "'permissions':['PERMISSION_READ']}]}}",
+                        "NO_AUTH");
+            case "Commit" ->
+                hidesWhatExists(call, "{'operations':[{'check':{'path':'PATH','expectedVersion':'0'}}]}", "NO_AUTH");
+            case "CheckAccess" ->
+                hidesWhatExists(call, "{'path':'PATH','permission':'PERMISSION_READ'}", "\"allowed\":false");
+            case "ChangeAccess" ->
+                hidesWhatExists(call, "{'edits':[{'setMode':{'path':'PATH','mode':'PATH_MODE_OPEN'}}]}", "NO_AUTH");
+            // These name no znode.
+            case "Sync",
+                    "WhoAmI",
+                    "OpenSession",
+                    "CloseSession",
+                    "ListSessions",
+                    "KillSession",
+                    "GetStatus",
+                    "GetLoad",
+                    "FinishUpgrade",
+                    "ListMembers",
+                    "AddMember",
+                    "PromoteMember",
+                    "RemoveMember",
+                    "ReplaceMember",
+                    "TransferLeadership" -> noOtherFinds(asking(call, "{}"));
+            default -> throw new AssertionError("add a case for " + call);
+        }
+    }
+
+    private static Look asking(String call, String... requests) {
+        return browser -> {
+            StringBuilder all = new StringBuilder();
+            for (String request : requests) {
+                all.append(Policies.call(browser, call, request).body());
+            }
+            return all.toString();
+        };
+    }
+
+    /** The answer is the same for a znode that exists and for one that does not. */
+    private static void hidesWhatExists(String call, String request, String refusal) throws Exception {
+        for (Browser browser : List.of(OUTSIDER, ANONYMOUS)) {
+            List<String> answers = new ArrayList<>();
+            for (String path : List.of("/closed/known", "/closed/other")) {
+                answers.add(asking(call, request.replace("PATH", path))
+                        .at(browser)
+                        .replace(path, "PATH")
+                        .replaceAll("\"value\":\"[^\"]*\"|\"header\":\\{[^}]*}", ""));
+            }
+            assertThat(answers.get(0))
+                    .contains(refusal)
+                    .doesNotContain(MARK, DATA)
+                    .isEqualTo(answers.get(1));
+        }
+    }
+
+    @Test
+    void thePageLearnsTheDutiesOfItsUser() throws Exception {
+        assertThat(INSIDER.load().get("duties")).hasToString("[\"observe\"]");
+        assertThat(OUTSIDER.load().get("duties")).hasToString("[]");
+    }
+}
