@@ -4,6 +4,7 @@ import "./empty.test.js";
 import "./pages.test.js";
 import "./editing.test.js";
 import "./users.test.js";
+import "./access.test.js";
 import "./truth.test.js";
 import "./deleting.test.js";
 import "./large.test.js";

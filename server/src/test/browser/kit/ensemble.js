@@ -6,6 +6,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
+import { writeIssuer } from "./issuer.js";
 
 /** Of every user; `root` is the superuser. */
 export const PASSWORD = "secret";
@@ -38,7 +39,8 @@ export class Ensemble {
 
   async start(...options) {
     this.#folder = mkdtempSync(join(tmpdir(), "grove-"));
-    const settings = SETTINGS.flatMap((setting) => ["--set", setting]);
+    const issuers = `jwt.issuers.file=${writeIssuer(this.#folder)}`;
+    const settings = [...SETTINGS, issuers].flatMap((setting) => ["--set", setting]);
     const words = ["up", "--data", join(this.#folder, "data"), "--base-port", "0", "--json", ...settings, ...options];
     // Members that live for minutes gain nothing by the second compiler.
     const env = { GROVE_JAVA_OPTS: "-XX:TieredStopAtLevel=1", ...process.env };
