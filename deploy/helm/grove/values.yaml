@@ -146,6 +146,17 @@ superuser:
   # Name of a secret with GROVE_SUPER_DIGEST for the members and GROVE_AUTH for commands. README.md makes one.
   secret: ""
 
+authentication:
+  # Whether members refuse clients that have not authenticated. It needs superuser.secret, for the chart's own jobs.
+  required: false
+
+tokens:
+  # Whether members accept the tokens of this cluster's service accounts, as the issuer k8s.
+  kubernetes: false
+  # Other issuers by their names, each with issuer and audience, and optionally keys, trustFile, subjectClaim and
+  # groupsClaim. docs/operate/tokens.md explains them.
+  issuers: {}
+
 backup:
   # When to take a backup, as in cron: "0 3 * * *". Empty: never.
   schedule: ""

@@ -66,3 +66,11 @@
   says: extraEnv has GROVE_SERVERS, a name that the chart itself uses
 - set: affinity=null
   says: Use --reset-then-reuse-values instead of --reuse-values
+- set: authentication.required=true
+  says: authentication.required needs superuser.secret
+- set: tokens.issuers.sso.issuer=https://sso.example.com
+  says: missing property 'audience'
+- set: tokens.issuers.sso.issuer=http://sso.example.com,tokens.issuers.sso.audience=grove
+  says: tokens.issuers.sso.issuer must begin with https://
+- set: tokens.kubernetes=true,tokens.issuers.k8s.issuer=https://sso.example.com,tokens.issuers.k8s.audience=grove
+  says: tokens.kubernetes takes that name

@@ -24,7 +24,7 @@
   {{- fail (printf "heap is %s, but memory is %s: a member needs a quarter of its memory besides the heap, or Kubernetes kills it. Set memory to at least %.0fMi, or a smaller heap." $v.heap $v.memory (ceil (divf $heap 0.75))) -}}
 {{- end -}}
 
-{{- $own := list "cluster" "member" "members" "data" "bootstrap" "join" "listen.host" "admin.port" "admin.tls" "zookeeper.port" "restore.file" "backup.plan.file" -}}
+{{- $own := list "cluster" "member" "members" "data" "bootstrap" "join" "listen.host" "admin.port" "admin.tls" "zookeeper.port" "restore.file" "backup.plan.file" "authentication.required" "jwt.kubernetes" -}}
 {{- range $key, $_ := $v.settings -}}
   {{- if or (has $key $own) (hasPrefix "client.tls." $key) (hasPrefix "peer.tls." $key) -}}
     {{- fail (printf "settings has %s, which the chart itself sets: use the value of the chart for it, if there is one." $key) -}}
@@ -32,6 +32,7 @@
 {{- end -}}
 {{- include "grove.checkTls" . -}}
 {{- include "grove.checkPorts" . -}}
+{{- include "grove.checkAuthentication" . -}}
 {{- include "grove.checkExtras" . -}}
 
 {{- if and $v.restore.from (not (regexMatch "^[^/]+/.*[^/]$" $v.restore.from)) -}}
@@ -130,7 +131,7 @@
 
 {{/* Keys that this chart does not have, such as those of another chart, and missing ones. */}}
 {{- define "grove.checkKeys" -}}
-{{- $known := list "enabled" "nameOverride" "fullnameOverride" "commonLabels" "commonAnnotations" "clusterDomain" "affinity" "podSecurityContext" "containerSecurityContext" "extraVolumes" "extraVolumeMounts" "extraEnv" "initContainers" "extraContainers" "console" "replicas" "changeMembers" "image" "cluster" "settings" "heap" "memory" "cpu" "javaOptions" "storage" "spread" "nodeSelector" "tolerations" "priorityClassName" "podLabels" "podAnnotations" "service" "zookeeper" "networkPolicy" "tls" "superuser" "backup" "restore" "monitoring" "checkCluster" -}}
+{{- $known := list "enabled" "nameOverride" "fullnameOverride" "commonLabels" "commonAnnotations" "clusterDomain" "affinity" "podSecurityContext" "containerSecurityContext" "extraVolumes" "extraVolumeMounts" "extraEnv" "initContainers" "extraContainers" "console" "replicas" "changeMembers" "image" "cluster" "settings" "heap" "memory" "cpu" "javaOptions" "storage" "spread" "nodeSelector" "tolerations" "priorityClassName" "podLabels" "podAnnotations" "service" "zookeeper" "networkPolicy" "tls" "superuser" "authentication" "tokens" "backup" "restore" "monitoring" "checkCluster" -}}
 {{- $elsewhere := dict "replicaCount" "replicas" "persistence" "storage" "resources" "memory and cpu" "heapSize" "heap" "jvmFlags" "javaOptions" "auth" "superuser and tls" "metrics" "monitoring" "disasterRecovery" "backup" "topologySpreadConstraints" "spread" "securityContext" "podSecurityContext and containerSecurityContext" "sidecars" "extraContainers" "imagePullSecrets" "image.pullSecrets" "fourlwCommandsWhitelist" "zookeeper.words in settings" "podAntiAffinityPreset" "spread" "clusterName" "cluster" "extraEnvVars" "extraEnv or settings" "env" "extraEnv or settings" "configuration" "settings" "config" "settings" -}}
 {{- range $key, $_ := .Values -}}
   {{- if not (or (has $key $known) (eq $key "global")) -}}

@@ -229,6 +229,15 @@ election.timeout.max=2s
 {{- end }}
 {{- end }}
 {{- end }}
+{{- if .Values.authentication.required }}
+authentication.required=true
+{{- end }}
+{{- if .Values.tokens.kubernetes }}
+jwt.kubernetes=true
+{{- end }}
+{{- if include "grove.issuers" . }}
+jwt.issuers.file=/etc/grove/issuers.properties
+{{- end }}
 {{- if .Values.restore.from }}
 restore.file=/restore/{{ include "grove.restoreFile" . }}
 {{- end }}

@@ -26,6 +26,10 @@ spec:
         # Part of the pod, and no ConfigMap: a pod that an update has not reached restarts with the settings that it had.
         grove.io/settings: |
           {{- include "grove.settings" . | nindent 10 }}
+        {{- with include "grove.issuers" . }}
+        grove.io/issuers: |
+          {{- . | nindent 10 }}
+        {{- end }}
         {{- $annotations := dict "prometheus.io/scrape" "true" "prometheus.io/port" "9290" "prometheus.io/path" "/metrics" }}
         {{- range list .Values.commonAnnotations .Values.podAnnotations }}
         {{- $annotations = mergeOverwrite $annotations (include "grove.texts" . | fromYaml) }}
@@ -107,6 +111,10 @@ spec:
             {{- if .Values.changeMembers }}
             # Members follow the number of replicas. No line of the settings, which an earlier release would refuse.
             - name: GROVE_KUBERNETES_API
+              value: $(KUBERNETES_SERVICE_HOST):$(KUBERNETES_SERVICE_PORT)
+            {{- end }}
+            {{- if and .Values.tokens.kubernetes (not (index .Values.settings "jwt.kubernetes.api")) }}
+            - name: GROVE_JWT_KUBERNETES_API
               value: $(KUBERNETES_SERVICE_HOST):$(KUBERNETES_SERVICE_PORT)
             {{- end }}
             {{- if include "grove.ownsCertificate" . }}
@@ -225,7 +233,7 @@ spec:
               readOnly: true
             - name: tmp
               mountPath: /tmp
-            {{- if include "grove.usesApi" . }}
+            {{- if or (include "grove.usesApi" .) .Values.tokens.kubernetes }}
             - name: grove-account
               mountPath: /var/run/secrets/kubernetes.io/serviceaccount
               readOnly: true
@@ -264,6 +272,11 @@ spec:
               - path: grove.properties
                 fieldRef:
                   fieldPath: metadata.annotations['grove.io/settings']
+              {{- if include "grove.issuers" . }}
+              - path: issuers.properties
+                fieldRef:
+                  fieldPath: metadata.annotations['grove.io/issuers']
+              {{- end }}
         - name: backup-files
           configMap:
             name: {{ include "grove.fullname" . }}-backup
@@ -273,7 +286,7 @@ spec:
         - name: tmp
           emptyDir:
             sizeLimit: 256Mi
-        {{- if include "grove.usesApi" . }}
+        {{- if or (include "grove.usesApi" .) .Values.tokens.kubernetes }}
         - name: grove-account
           projected:
             sources:

@@ -31,3 +31,7 @@ networkPolicy:
     - namespaceSelector: {}
 image:
   pullSecrets: [registry]
+tokens:
+  kubernetes: true
+  issuers:
+    sso: {issuer: "https://sso.example.com", audience: grove, subjectClaim: email, groupsClaim: ""}

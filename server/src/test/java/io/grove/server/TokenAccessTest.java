@@ -1,0 +1,282 @@
+package io.grove.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.google.protobuf.ByteString;
+import io.grove.api.v1.AccessEdit;
+import io.grove.api.v1.AccessServiceGrpc;
+import io.grove.api.v1.Acl;
+import io.grove.api.v1.AclEntry;
+import io.grove.api.v1.AuthenticateRequest;
+import io.grove.api.v1.Binding;
+import io.grove.api.v1.ChangeAccessRequest;
+import io.grove.api.v1.ClosedPath;
+import io.grove.api.v1.CreateRequest;
+import io.grove.api.v1.ErrorReason;
+import io.grove.api.v1.ExistsRequest;
+import io.grove.api.v1.GetRequest;
+import io.grove.api.v1.Grant;
+import io.grove.api.v1.Identity;
+import io.grove.api.v1.NodeKind;
+import io.grove.api.v1.PathMode;
+import io.grove.api.v1.Permission;
+import io.grove.api.v1.Request;
+import io.grove.api.v1.Response;
+import io.grove.api.v1.SessionCredential;
+import io.grove.api.v1.SetAclRequest;
+import io.grove.api.v1.SetGrant;
+import io.grove.api.v1.TreeServiceGrpc;
+import io.grove.api.v1.WatchMode;
+import io.grove.api.v1.WatchRequest;
+import io.grove.api.v1.WatchResponse;
+import io.grove.api.v1.WatchServiceGrpc;
+import io.grove.server.testing.Failures;
+import io.grove.server.testing.LocalIssuer;
+import io.grove.server.testing.StreamClient;
+import io.grove.server.testing.TestEnsemble;
+import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
+import io.grpc.Metadata;
+import io.grpc.stub.MetadataUtils;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tokens at a real member that requires authentication, by gRPC and JSON. */
+@Tag("ensemble")
+@Timeout(120)
+class TokenAccessTest {
+    private static final Duration HOUR = Duration.ofHours(1);
+    private static final Duration BRIEFLY = Duration.ofSeconds(3);
+
+    /** The superuser {@code super} with the password {@code test}. */
+    private static final String SUPER_DIGEST = "--super.digest=super:D/InIHSb7yEEbrWz8b9l71RjZJU=";
+
+    private static LocalIssuer issuer;
+    private static TestEnsemble ensemble;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws Exception {
+        issuer = LocalIssuer.start();
+        ensemble = TestEnsemble.start(
+                folder,
+                1,
+                "--jwt.issuers.file=" + issuer.writeIssuersFile(folder),
+                "--authentication.required=true",
+                SUPER_DIGEST);
+    }
+
+    @AfterAll
+    static void stop() {
+        ensemble.close();
+        issuer.close();
+    }
+
+    private static Channel with(String authorization) {
+        Metadata headers = new Metadata();
+        headers.put(Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER), authorization);
+        return ClientInterceptors.intercept(ensemble.channel("m1"), MetadataUtils.newAttachHeadersInterceptor(headers));
+    }
+
+    private static String token(Duration lifetime, String... groups) {
+        return issuer.token("ann", List.of(groups), lifetime);
+    }
+
+    private static Response show(StreamClient stream, long xid, String token) {
+        stream.send(Request.newBuilder()
+                .setXid(xid)
+                .setAuthenticate(AuthenticateRequest.newBuilder()
+                        .setScheme("jwt")
+                        .setCredential(ByteString.copyFromUtf8(token))));
+        return stream.response(xid);
+    }
+
+    private static Response exists(StreamClient stream, long xid, String path) {
+        stream.send(Request.newBuilder()
+                .setXid(xid)
+                .setExists(ExistsRequest.newBuilder().setPath(path)));
+        return stream.response(xid);
+    }
+
+    private static HttpResponse<String> post(String method, String token, String body) throws Exception {
+        URI url = URI.create("http://127.0.0.1:" + ensemble.clientPort("m1") + "/grove.v1." + method);
+        return HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .build()
+                .send(
+                        HttpRequest.newBuilder(url)
+                                .header("Content-Type", "application/json")
+                                .header("Authorization", "Bearer " + token)
+                                .POST(HttpRequest.BodyPublishers.ofString(body))
+                                .build(),
+                        HttpResponse.BodyHandlers.ofString());
+    }
+
+    @Test
+    void jsonTakesABearer() throws Exception {
+        Map<String, Object> claims = issuer.claims("ann", List.of(), HOUR);
+        claims.put("aud", "other");
+        HttpResponse<String> wrong = post("SessionService/WhoAmI", issuer.sign(claims), "{}");
+
+        assertThat(post("SessionService/WhoAmI", token(HOUR), "{}").body()).contains("local/ann");
+        assertThat(wrong.statusCode()).isEqualTo(401);
+        assertThat(wrong.body()).contains("AUTH_FAILED", "not for the audience grove");
+        assertThat(post("TreeService/Get", token(HOUR.negated()), "{\"path\":\"/\"}")
+                        .body())
+                .contains("TOKEN_EXPIRED");
+    }
+
+    @Test
+    void aGroupGetsTheGrantsOfItsRole() {
+        Channel root =
+                with("Basic " + Base64.getEncoder().encodeToString("super:test".getBytes(StandardCharsets.UTF_8)));
+        Identity group =
+                Identity.newBuilder().setScheme("group").setId("local/billing").build();
+        Acl onlyAdmins = Acl.newBuilder()
+                .addEntries(AclEntry.newBuilder()
+                        .setIdentity(group.toBuilder().setId("local/admins"))
+                        .addPermissions(Permission.PERMISSION_ADMIN))
+                .build();
+        TreeServiceGrpc.newBlockingStub(root)
+                .create(CreateRequest.newBuilder().setPath("/billing").build());
+        TreeServiceGrpc.newBlockingStub(root)
+                .setAcl(SetAclRequest.newBuilder()
+                        .setPath("/zookeeper")
+                        .setAcl(onlyAdmins)
+                        .build());
+        AccessServiceGrpc.newBlockingStub(with("Bearer " + token(HOUR, "admins")))
+                .changeAccess(ChangeAccessRequest.newBuilder()
+                        .addEdits(AccessEdit.newBuilder().setAddRole("team"))
+                        .addEdits(AccessEdit.newBuilder()
+                                .setBind(Binding.newBuilder().setRole("team").setMember(group)))
+                        .addEdits(AccessEdit.newBuilder()
+                                .setSetGrant(SetGrant.newBuilder()
+                                        .setRole("team")
+                                        .setGrant(Grant.newBuilder()
+                                                .setPath("/billing")
+                                                .addPermissions(Permission.PERMISSION_READ))))
+                        .addEdits(AccessEdit.newBuilder()
+                                .setSetMode(ClosedPath.newBuilder()
+                                        .setPath("/billing")
+                                        .setMode(PathMode.PATH_MODE_CLOSED)))
+                        .build());
+        GetRequest get = GetRequest.newBuilder().setPath("/billing").build();
+
+        assertThat(TreeServiceGrpc.newBlockingStub(with("Bearer " + token(HOUR, "x", "billing")))
+                        .get(get)
+                        .hasStat())
+                .isTrue();
+        assertThat(Failures.reasonOf(() -> TreeServiceGrpc.newBlockingStub(with("Bearer " + token(HOUR, "x")))
+                        .get(get)))
+                .contains("NO_AUTH");
+        assertThat(Failures.reasonOf(() ->
+                        TreeServiceGrpc.newBlockingStub(ensemble.channel("m1")).get(get)))
+                .contains("AUTH_FAILED");
+    }
+
+    @Test
+    void streamsEndWithTheirTokenUnlessItIsRenewedAndTheSessionContinues() {
+        StreamClient renewed = StreamClient.open(ensemble.channel("m1"), 30_000);
+        StreamClient lapsed = StreamClient.open(ensemble.channel("m1"), 30_000);
+        assertThat(renewed.isOpened()).isTrue();
+        SessionCredential session = lapsed.opened().getSession();
+        assertThat(show(lapsed, 1, token(HOUR)).hasAuthenticate()).isTrue();
+        lapsed.send(Request.newBuilder()
+                .setXid(2)
+                .setWriteNumber(1)
+                .setCreate(CreateRequest.newBuilder().setPath("/held").setKind(NodeKind.NODE_KIND_EPHEMERAL)));
+        assertThat(lapsed.response(2).hasCreate()).isTrue();
+        String next = token(HOUR);
+        String brief = token(BRIEFLY);
+
+        assertThat(show(renewed, 1, brief).hasAuthenticate()).isTrue();
+        assertThat(show(renewed, 2, next).hasAuthenticate()).isTrue();
+        assertThat(show(lapsed, 3, brief).hasAuthenticate()).isTrue();
+        Iterator<WatchResponse> watch = WatchServiceGrpc.newBlockingStub(with("Bearer " + brief))
+                .watch(WatchRequest.newBuilder()
+                        .setPath("/held")
+                        .setMode(WatchMode.WATCH_MODE_PERSISTENT)
+                        .build());
+        assertThat(watch.next().hasHeader()).isTrue();
+
+        assertThat(Failures.reason(lapsed.failure())).contains("TOKEN_EXPIRED");
+        assertThat(Failures.reasonOf(() -> watch.forEachRemaining(event -> {}))).contains("TOKEN_EXPIRED");
+        assertThat(exists(renewed, 3, "/held").getExists().hasStat()).isTrue();
+        StreamClient again = StreamClient.attach(ensemble.channel("m1"), session, 0);
+        assertThat(again.isOpened()).isTrue();
+        assertThat(show(again, 1, brief).getError().getReason()).isEqualTo(ErrorReason.ERROR_REASON_TOKEN_EXPIRED);
+        assertThat(show(again, 2, next).hasAuthenticate()).isTrue();
+        assertThat(exists(again, 3, "/held").getExists().getStat().getEphemeralOwner())
+                .isEqualTo(session.getSessionId());
+    }
+
+    @Test
+    void aStreamThatWaitsForTheIssuerKeepsItsSessionBeyondTheTimeout() {
+        issuer.goDown();
+        try {
+            issuer.rotateKeys();
+            String token = token(HOUR);
+            StreamClient stream = StreamClient.open(ensemble.channel("m1"), 2_000);
+            assertThat(stream.isOpened()).isTrue();
+            AtomicLong xid = new AtomicLong();
+
+            // Each attempt waits up to a second for a fetch.
+            await().during(Duration.ofSeconds(3)).atMost(TestEnsemble.LONG).until(() -> {
+                stream.heartbeat();
+                return show(stream, xid.incrementAndGet(), token).getError().getReason()
+                        == ErrorReason.ERROR_REASON_ISSUER_UNAVAILABLE;
+            });
+            issuer.comeUp();
+            stream.heartbeat();
+
+            assertThat(show(stream, xid.incrementAndGet(), token).hasAuthenticate())
+                    .isTrue();
+            assertThat(exists(stream, xid.incrementAndGet(), "/").hasExists()).isTrue();
+        } finally {
+            issuer.comeUp();
+        }
+    }
+
+    @Test
+    void aMemberRestartsDuringAnOutageButNotWithAMistakeInItsFile(@TempDir Path folder) throws Exception {
+        try (LocalIssuer own = LocalIssuer.start();
+                TestEnsemble alone =
+                        TestEnsemble.start(folder, 1, "--jwt.issuers.file=" + own.writeIssuersFile(folder))) {
+            await().atMost(TestEnsemble.LONG)
+                    .until(() -> Files.exists(alone.folder("m1").resolve("issuers/local.json")));
+            alone.stopMember("m1");
+            own.goDown();
+            Files.writeString(own.writeIssuersFile(folder), "\nlocal.isuer=x");
+            assertThatThrownBy(() -> alone.startMember("m1"))
+                    .isInstanceOf(ServerStartException.class)
+                    .hasMessageContaining("line 2");
+
+            own.writeIssuersFile(folder);
+            alone.startMember("m1");
+            alone.awaitReady();
+
+            StreamClient stream = StreamClient.open(alone.channel("m1"), 30_000);
+            assertThat(stream.isOpened()).isTrue();
+            assertThat(show(stream, 1, own.token("ann", List.of(), HOUR)).hasAuthenticate())
+                    .isTrue();
+        }
+    }
+}
