@@ -13,13 +13,13 @@ import io.grove.api.v1.AuthenticateRequest;
 import io.grove.api.v1.Binding;
 import io.grove.api.v1.ChangeAccessRequest;
 import io.grove.api.v1.ClosedPath;
+import io.grove.api.v1.CreateMode;
 import io.grove.api.v1.CreateRequest;
 import io.grove.api.v1.ErrorReason;
 import io.grove.api.v1.ExistsRequest;
 import io.grove.api.v1.GetRequest;
 import io.grove.api.v1.Grant;
 import io.grove.api.v1.Identity;
-import io.grove.api.v1.NodeKind;
 import io.grove.api.v1.PathMode;
 import io.grove.api.v1.Permission;
 import io.grove.api.v1.Request;
@@ -202,7 +202,7 @@ class TokenAccessTest {
         lapsed.send(Request.newBuilder()
                 .setXid(2)
                 .setWriteNumber(1)
-                .setCreate(CreateRequest.newBuilder().setPath("/held").setKind(NodeKind.NODE_KIND_EPHEMERAL)));
+                .setCreate(CreateRequest.newBuilder().setPath("/held").setMode(CreateMode.CREATE_MODE_EPHEMERAL)));
         assertThat(lapsed.response(2).hasCreate()).isTrue();
         String next = token(HOUR);
         String brief = token(BRIEFLY);

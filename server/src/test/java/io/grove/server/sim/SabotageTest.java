@@ -7,7 +7,6 @@ import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
 import io.grove.machine.Applied;
 import io.grove.machine.CoordinationMachine;
-import io.grove.machine.Footprint;
 import io.grove.machine.MachineState;
 import io.grove.replication.MemberId;
 import io.grove.server.request.Answer;
@@ -284,8 +283,9 @@ class SabotageTest {
                                     right.next().timeMs(),
                                     right.next().contentDigest(),
                                     before.featureLevel(),
-                                    Footprint.of(
-                                            before.tree(), right.next().sessions(), before.quotas(), before.access())),
+                                    MachineState.restored(
+                                                    before.tree(), right.next().sessions(), before.quotas(), 0, 0)
+                                            .footprint()),
                             right.envelope(),
                             right.writeZxid(),
                             right.result(),
