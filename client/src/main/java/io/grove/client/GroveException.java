@@ -108,6 +108,15 @@ public final class GroveException extends RuntimeException {
         QUORUM_AT_RISK,
         /** Another change of the membership is in progress. */
         CHANGE_IN_PROGRESS,
+        /** The request needs a higher feature level: see {@link GroveAdmin#finishUpgrade}. */
+        UPGRADE_NOT_FINISHED,
+        /**
+         * The token has expired. A client that was connected before handles this itself: it keeps its session, and
+         * waits for a new token.
+         */
+        TOKEN_EXPIRED,
+        /** The member lacks the key of the token, and its issuer does not answer. Try again. */
+        ISSUER_UNAVAILABLE,
         /** From the client: no answer to a read, or no connection to send a write, within the request timeout. */
         REQUEST_TIMEOUT,
         /**

@@ -213,14 +213,16 @@ public final class GroveCli implements ClientSource {
     /** The exit code for this failure. */
     public static int exitCode(GroveException failure) {
         return switch (failure.reason()) {
-            case REQUEST_TIMEOUT, TLS_FAILED, OUTCOME_UNKNOWN, SESSION_EXPIRED, NO_LEADER, CLOSED -> NO_CONNECTION;
+            case REQUEST_TIMEOUT, TLS_FAILED, OUTCOME_UNKNOWN, SESSION_EXPIRED, NO_LEADER, ISSUER_UNAVAILABLE, CLOSED ->
+                NO_CONNECTION;
             case INTERNAL -> INTERNAL;
             default -> REFUSED;
         };
     }
 
     /** Reads the data folders of members; null when this program cannot. */
-    @Nullable DataFolders folders() {
+    @Nullable
+    DataFolders folders() {
         return folders;
     }
 

@@ -30,6 +30,8 @@ final class LastingWatch implements AutoCloseable {
     private static final Set<Reason> PASSING = Set.of(
             Reason.SESSION_EXPIRED,
             Reason.NO_LEADER,
+            Reason.TOKEN_EXPIRED,
+            Reason.ISSUER_UNAVAILABLE,
             Reason.STALE_READ_REFUSED,
             Reason.REQUEST_TIMEOUT,
             Reason.OVERLOADED);

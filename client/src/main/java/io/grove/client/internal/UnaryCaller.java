@@ -80,7 +80,8 @@ final class UnaryCaller {
         return callbackQueue;
     }
 
-    @Nullable Tracing tracing() {
+    @Nullable
+    Tracing tracing() {
         return config.tracing();
     }
 
@@ -242,7 +243,7 @@ final class UnaryCaller {
                 return;
             }
             switch (lastProblem.reason()) {
-                case REQUEST_TIMEOUT, TLS_FAILED, NO_LEADER, OVERLOADED, STALE_READ_REFUSED -> {
+                case REQUEST_TIMEOUT, TLS_FAILED, NO_LEADER, OVERLOADED, STALE_READ_REFUSED, ISSUER_UNAVAILABLE -> {
                     long delayMs = rotation.current().equals(member) ? rotation.failed() : 0;
                     long leftMs = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - loop.nowNanos()) + 1;
                     next = loop.after(Math.max(0, Math.min(Math.max(delayMs, pauseMs(end)), leftMs)), this::ask);
