@@ -9,11 +9,14 @@ import com.google.protobuf.Duration;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
 import com.google.rpc.ErrorInfo;
+import io.grove.api.v1.AccessEdit;
+import io.grove.api.v1.AccessServiceGrpc;
 import io.grove.api.v1.Acl;
 import io.grove.api.v1.AclEntry;
 import io.grove.api.v1.AddMemberRequest;
 import io.grove.api.v1.AddMemberResponse;
 import io.grove.api.v1.AddWatchRequest;
+import io.grove.api.v1.ChangeAccessRequest;
 import io.grove.api.v1.CheckRequest;
 import io.grove.api.v1.CloseSessionRequest;
 import io.grove.api.v1.ClusterServiceGrpc;
@@ -43,9 +46,12 @@ import io.grove.api.v1.SessionServiceGrpc;
 import io.grove.api.v1.SetRequest;
 import io.grove.api.v1.TreeServiceGrpc;
 import io.grove.api.v1.WatchMode;
+import io.grove.machine.MachineState;
 import io.grove.server.ServerStartException;
+import io.grove.server.testing.LocalIssuer;
 import io.grove.server.testing.StreamClient;
 import io.grove.server.testing.TestEnsemble;
+import io.grove.snapshot.SnapshotWriter;
 import io.grove.testing.FreePorts;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
@@ -58,9 +64,12 @@ import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.protobuf.StatusProto;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
@@ -79,13 +88,16 @@ class EveryErrorTest {
 
     private static final AtomicInteger PLACES = new AtomicInteger();
 
+    private static LocalIssuer issuer;
     private static TestEnsemble ensemble;
 
     @BeforeAll
     static void start() throws ServerStartException {
+        issuer = LocalIssuer.start();
         ensemble = TestEnsemble.start(
                 folder,
                 1,
+                "--jwt.issuers.file=" + issuer.writeIssuersFile(lonelyFolder),
                 "--data.bytes.max=1KiB",
                 "--session.ephemerals.max=1",
                 "--watches.max=1",
@@ -95,6 +107,7 @@ class EveryErrorTest {
     @AfterAll
     static void stop() {
         ensemble.close();
+        issuer.close();
     }
 
     @EnumSource(
@@ -145,7 +158,7 @@ class EveryErrorTest {
                         .setPath(path)
                         .setAcl(Acl.getDefaultInstance())
                         .build()));
-            case ERROR_REASON_AUTH_FAILED -> wrongCredential();
+            case ERROR_REASON_AUTH_FAILED -> withAuthorization("Bearer of a token");
             case ERROR_REASON_QUOTA_EXCEEDED -> tooManyEphemerals(path);
             case ERROR_REASON_COMPACTED ->
                 refusal(() -> tree().get(GetRequest.newBuilder()
@@ -160,6 +173,9 @@ class EveryErrorTest {
                         .removeMember(
                                 RemoveMemberRequest.newBuilder().setId("m1").build()));
             case ERROR_REASON_CHANGE_IN_PROGRESS -> whileAnotherIsAdded();
+            case ERROR_REASON_UPGRADE_NOT_FINISHED -> atTheFirstLevel();
+            case ERROR_REASON_TOKEN_EXPIRED -> withAuthorization("Bearer " + token(-1));
+            case ERROR_REASON_ISSUER_UNAVAILABLE -> withAKeyThatCannotBeFetched();
             case ERROR_REASON_UNSPECIFIED, UNRECOGNIZED -> throw new IllegalArgumentException("never answered");
         };
     }
@@ -279,9 +295,38 @@ class EveryErrorTest {
         return stream.response(2).getError().getReason();
     }
 
-    private static ErrorReason wrongCredential() {
+    private static ErrorReason atTheFirstLevel() throws Exception {
+        Path backup = lonelyFolder.resolve("first.backup");
+        try (OutputStream out = Files.newOutputStream(backup)) {
+            SnapshotWriter.write(MachineState.EMPTY, out);
+        }
+        try (TestEnsemble old = TestEnsemble.start(lonelyFolder.resolve("first"), 1, "--restore.file=" + backup)) {
+            return refusal(() -> {
+                var unused = AccessServiceGrpc.newBlockingStub(old.channel("m1"))
+                        .changeAccess(ChangeAccessRequest.newBuilder()
+                                .addEdits(AccessEdit.newBuilder().setAddUser("ann"))
+                                .build());
+            });
+        }
+    }
+
+    private static String token(int hours) {
+        return issuer.token("ann", List.of(), java.time.Duration.ofHours(hours));
+    }
+
+    private static ErrorReason withAKeyThatCannotBeFetched() {
+        issuer.goDown();
+        try {
+            issuer.rotateKeys();
+            return withAuthorization("Bearer " + token(1));
+        } finally {
+            issuer.comeUp();
+        }
+    }
+
+    private static ErrorReason withAuthorization(String header) {
         Metadata metadata = new Metadata();
-        metadata.put(Callers.AUTHORIZATION, "Bearer of a token");
+        metadata.put(Callers.AUTHORIZATION, header);
         return refusal(() -> tree().withInterceptors(MetadataUtils.newAttachHeadersInterceptor(metadata))
                 .get(GetRequest.newBuilder().setPath("/").build()));
     }
