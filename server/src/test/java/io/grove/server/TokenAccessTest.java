@@ -152,7 +152,7 @@ class TokenAccessTest {
                 Identity.newBuilder().setScheme("group").setId("local/billing").build();
         Acl onlyAdmins = Acl.newBuilder()
                 .addEntries(AclEntry.newBuilder()
-                        .setIdentity(group.toBuilder().setId("local/admins"))
+                        .setIdentity(Identity.newBuilder().setScheme("jwt").setId("local/root"))
                         .addPermissions(Permission.PERMISSION_ADMIN))
                 .build();
         TreeServiceGrpc.newBlockingStub(root)
@@ -162,7 +162,7 @@ class TokenAccessTest {
                         .setPath("/zookeeper")
                         .setAcl(onlyAdmins)
                         .build());
-        AccessServiceGrpc.newBlockingStub(with("Bearer " + token(HOUR, "admins")))
+        AccessServiceGrpc.newBlockingStub(with("Bearer " + issuer.token("root", List.of(), HOUR)))
                 .changeAccess(ChangeAccessRequest.newBuilder()
                         .addEdits(AccessEdit.newBuilder().setAddRole("team"))
                         .addEdits(AccessEdit.newBuilder()

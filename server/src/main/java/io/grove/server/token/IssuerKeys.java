@@ -21,6 +21,7 @@ import org.slf4j.LoggerFactory;
  * The current keys of one issuer. Its own thread fetches them: periodically, and for tokens with an unknown key.
  * Thread-safe; its lock calls only the scheduler.
  */
+@SuppressWarnings("CollectionUndefinedEquality") // A waiter is found by its identity.
 final class IssuerKeys implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(IssuerKeys.class);
 

@@ -46,12 +46,11 @@ import io.grove.api.v1.SessionServiceGrpc;
 import io.grove.api.v1.SetRequest;
 import io.grove.api.v1.TreeServiceGrpc;
 import io.grove.api.v1.WatchMode;
-import io.grove.machine.MachineState;
 import io.grove.server.ServerStartException;
+import io.grove.server.testing.FirstLevel;
 import io.grove.server.testing.LocalIssuer;
 import io.grove.server.testing.StreamClient;
 import io.grove.server.testing.TestEnsemble;
-import io.grove.snapshot.SnapshotWriter;
 import io.grove.testing.FreePorts;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
@@ -64,10 +63,8 @@ import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.protobuf.StatusProto;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
-import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -296,11 +293,7 @@ class EveryErrorTest {
     }
 
     private static ErrorReason atTheFirstLevel() throws Exception {
-        Path backup = lonelyFolder.resolve("first.backup");
-        try (OutputStream out = Files.newOutputStream(backup)) {
-            SnapshotWriter.write(MachineState.EMPTY, out);
-        }
-        try (TestEnsemble old = TestEnsemble.start(lonelyFolder.resolve("first"), 1, "--restore.file=" + backup)) {
+        try (TestEnsemble old = FirstLevel.start(lonelyFolder.resolve("first"))) {
             return refusal(() -> {
                 var unused = AccessServiceGrpc.newBlockingStub(old.channel("m1"))
                         .changeAccess(ChangeAccessRequest.newBuilder()

@@ -1,0 +1,40 @@
+package io.grove.server.testing;
+
+import io.grove.api.v1.GetStatusResponse;
+import io.grove.machine.MachineState;
+import io.grove.ratis.folder.SnapshotFiles;
+import io.grove.server.ServerStartException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.apache.ratis.server.protocol.TermIndex;
+
+/** Starts a member at feature level 1, where the ensembles of earlier releases are. New ones leave it at once. */
+public final class FirstLevel {
+    private FirstLevel() {}
+
+    /** A member whose log begins behind a snapshot of that level. */
+    public static TestEnsemble start(Path folder, String... flags) throws ServerStartException, IOException {
+        TestEnsemble ensemble = TestEnsemble.start(folder, 1, flags);
+        GetStatusResponse status = ensemble.status("m1");
+        ensemble.stopMember("m1");
+        Path snapshots = SnapshotFiles.entries(ensemble.folder("m1").resolve("raft"), "")
+                .get(0)
+                .resolve("sm");
+        for (Path file : SnapshotFiles.entries(snapshots, "")) {
+            Files.delete(file);
+        }
+        MachineState empty = MachineState.EMPTY;
+        MachineState state = MachineState.restored(
+                empty.tree(),
+                empty.sessions(),
+                empty.quotas(),
+                status.getHeader().getZxid(),
+                0);
+        SnapshotFiles.write(
+                snapshots, TermIndex.valueOf(status.getHeader().getTerm(), status.getAppliedIndex()), state, () -> {});
+        ensemble.startMember("m1");
+        ensemble.awaitReady();
+        return ensemble;
+    }
+}
