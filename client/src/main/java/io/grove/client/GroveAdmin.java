@@ -1,11 +1,13 @@
 package io.grove.client;
 
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Operations of administrators: sessions of other clients, members, and backups. Needs no session of its own.
- * Asynchronous and thread-safe.
+ * Operations of administrators: sessions of other clients, members, backups, and the access policy. Needs no session
+ * of its own. Except for changes of the policy, a role with the matching {@link Duty} can replace ADMIN on
+ * {@code /zookeeper}. Asynchronous and thread-safe.
  */
 public interface GroveAdmin extends AutoCloseable {
     /** Lists a page of the sessions of clients, by id. Needs ADMIN on {@code /zookeeper}. Errors: NO_AUTH. */
@@ -50,6 +52,49 @@ public interface GroveAdmin extends AutoCloseable {
      */
     default CompletableFuture<AuditPage> auditRecords(AuditOptions options) {
         throw new UnsupportedOperationException("auditRecords");
+    }
+
+    /**
+     * Returns the policy, with every change that was acknowledged before. Needs {@link Duty#OBSERVE}. Errors: NO_AUTH;
+     * UNIMPLEMENTED from members of earlier versions.
+     */
+    default CompletableFuture<AccessPolicy> policy() {
+        throw new UnsupportedOperationException("policy");
+    }
+
+    /** Changes the policy, whatever its version is; see {@link #changePolicy(List, OptionalLong)}. */
+    default CompletableFuture<Long> changePolicy(List<AccessEdit> edits) {
+        return changePolicy(edits, OptionalLong.empty());
+    }
+
+    /**
+     * Applies 1 to 10,000 edits in their order, all or none. Needs ADMIN on {@code /zookeeper}. Errors: NO_AUTH,
+     * UPGRADE_NOT_FINISHED, BAD_VERSION, TOO_LARGE; NO_NODE and NODE_EXISTS for a user, secret, role, grant or binding
+     * that is missing or exists, with the index of the edit as {@code edit} in the metadata; BAD_ARGUMENTS, also if the
+     * caller would no longer be an administrator, or if a path would be closed while everyone is one. A change is never
+     * applied twice: after OUTCOME_UNKNOWN, REQUEST_TIMEOUT, CLOSED and INTERNAL, {@link #policy()} shows the outcome.
+     *
+     * @param expectedVersion when present, the version that the policy must have
+     * @return the new version of the policy
+     */
+    default CompletableFuture<Long> changePolicy(List<AccessEdit> edits, OptionalLong expectedVersion) {
+        throw new UnsupportedOperationException("changePolicy");
+    }
+
+    /**
+     * Returns whether a client may read, set, create or delete the znode at a path, or set its list. Errors:
+     * BAD_ARGUMENTS, NO_AUTH.
+     *
+     * @param identities those of the client, which needs {@link Duty#OBSERVE}; empty to ask about the caller
+     */
+    default CompletableFuture<AccessDecision> checkPermission(
+            Permission permission, String path, List<Identity> identities) {
+        throw new UnsupportedOperationException("checkPermission");
+    }
+
+    /** Returns whether a client has a duty; identities and errors are those of {@link #checkPermission}. */
+    default CompletableFuture<AccessDecision> checkDuty(Duty duty, List<Identity> identities) {
+        throw new UnsupportedOperationException("checkDuty");
     }
 
     /** Returns the identities of the caller. */

@@ -266,7 +266,7 @@ final class RequestMapping {
         return list.build();
     }
 
-    private static io.grove.api.v1.Identity identity(Identity identity) {
+    static io.grove.api.v1.Identity identity(Identity identity) {
         return io.grove.api.v1.Identity.newBuilder()
                 .setScheme(identity.scheme())
                 .setId(identity.id())

@@ -1,10 +1,17 @@
 package io.grove.client.internal;
 
+import io.grove.api.v1.AccessServiceGrpc;
 import io.grove.api.v1.AddMemberRequest;
 import io.grove.api.v1.AddMemberResponse;
+import io.grove.api.v1.ChangeAccessRequest;
+import io.grove.api.v1.ChangeAccessResponse;
+import io.grove.api.v1.CheckAccessRequest;
+import io.grove.api.v1.CheckAccessResponse;
 import io.grove.api.v1.ClusterServiceGrpc;
 import io.grove.api.v1.FinishUpgradeRequest;
 import io.grove.api.v1.FinishUpgradeResponse;
+import io.grove.api.v1.GetAccessRequest;
+import io.grove.api.v1.GetAccessResponse;
 import io.grove.api.v1.GetLoadRequest;
 import io.grove.api.v1.GetLoadResponse;
 import io.grove.api.v1.KillSessionRequest;
@@ -26,17 +33,23 @@ import io.grove.api.v1.TransferLeadershipRequest;
 import io.grove.api.v1.TransferLeadershipResponse;
 import io.grove.api.v1.WhoAmIRequest;
 import io.grove.api.v1.WhoAmIResponse;
+import io.grove.client.AccessDecision;
+import io.grove.client.AccessEdit;
+import io.grove.client.AccessPolicy;
 import io.grove.client.AuditOptions;
 import io.grove.client.AuditPage;
 import io.grove.client.BackupSummary;
 import io.grove.client.BackupTarget;
 import io.grove.client.ChangeOptions;
+import io.grove.client.Duty;
 import io.grove.client.GroveAdmin;
 import io.grove.client.Identity;
 import io.grove.client.MemberDescription;
 import io.grove.client.MemberLoad;
 import io.grove.client.NewMember;
 import io.grove.client.Page;
+import io.grove.client.Permission;
+import io.grove.client.ReadOptions;
 import io.grove.client.SessionDescription;
 import io.grove.client.SessionsOptions;
 import io.grove.client.UpgradeState;
@@ -44,6 +57,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -201,6 +215,54 @@ final class UnaryAdmin implements GroveAdmin {
                 "transfer_leadership",
                 (stub, out) -> stub.transferLeadership(request, out),
                 TransferLeadershipResponse::getLeader);
+    }
+
+    @Override
+    public CompletableFuture<AccessPolicy> policy() {
+        GetAccessRequest request = GetAccessRequest.newBuilder()
+                .setRead(ReadRequests.read(ReadOptions.linearizable()))
+                .build();
+        return caller.<GetAccessResponse, AccessPolicy>ask(
+                CallTrace.begin(caller.tracing(), "get_access", null),
+                0,
+                accessCall((stub, out) -> stub.getAccess(request, out)),
+                AccessMapping::policy);
+    }
+
+    @Override
+    public CompletableFuture<Long> changePolicy(List<AccessEdit> edits, OptionalLong expectedVersion) {
+        ChangeAccessRequest request = AccessMapping.change(edits, expectedVersion);
+        return caller.<ChangeAccessResponse, Long>ask(
+                CallTrace.begin(caller.tracing(), "change_access", null),
+                request.getSerializedSize(),
+                new UnrepeatedCall<>(accessCall((stub, out) -> stub.changeAccess(request, out))),
+                ChangeAccessResponse::getVersion);
+    }
+
+    @Override
+    public CompletableFuture<AccessDecision> checkPermission(
+            Permission permission, String path, List<Identity> identities) {
+        return check(AccessMapping.question(permission, path, identities));
+    }
+
+    @Override
+    public CompletableFuture<AccessDecision> checkDuty(Duty duty, List<Identity> identities) {
+        return check(AccessMapping.question(duty, identities));
+    }
+
+    private CompletableFuture<AccessDecision> check(CheckAccessRequest request) {
+        return caller.<CheckAccessResponse, AccessDecision>ask(
+                CallTrace.begin(caller.tracing(), "check_access", null),
+                request.getSerializedSize(),
+                accessCall((stub, out) -> stub.checkAccess(request, out)),
+                answer -> new AccessDecision(answer.getAllowed(), answer.getReason()));
+    }
+
+    private <A> UnaryCaller.Call<A> accessCall(
+            BiConsumer<AccessServiceGrpc.AccessServiceStub, StreamObserver<A>> call) {
+        return (channel, limitNanos, answered, failed) -> call.accept(
+                UnaryCall.stub(AccessServiceGrpc.newStub(channel), caller.loop(), limitNanos),
+                UnaryCall.observer(answered, failed));
     }
 
     /** A membership change has no typical duration, so one member may use the whole time. */

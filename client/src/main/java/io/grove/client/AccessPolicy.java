@@ -1,0 +1,65 @@
+package io.grove.client;
+
+import java.time.Instant;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * The users, roles and closed paths of an ensemble. At and below a closed path, a request needs a grant of one of the
+ * caller's roles, and also what the access control lists demand. Immutable; the maps are in the order of their keys.
+ *
+ * @param version zxid of its last change; 0 before the first
+ * @param users for each user's name at most two secrets, the older one first
+ * @param roles the roles by their names
+ * @param paths the paths that are not open
+ */
+public record AccessPolicy(
+        long version, Map<String, List<Secret>> users, Map<String, Role> roles, Map<String, PathMode> paths) {
+    /** Copies the maps. */
+    public AccessPolicy {
+        users = sorted(users, List::copyOf);
+        roles = sorted(roles, Function.identity());
+        paths = sorted(paths, Function.identity());
+    }
+
+    /**
+     * What the ensemble shows of a secret.
+     *
+     * @param id see {@link UserSecret#id()}
+     * @param created when it was added
+     */
+    public record Secret(String id, Instant created) {}
+
+    /**
+     * A role gives its grants and duties to its members.
+     *
+     * @param members its members; only administrators see the hashes of {@code digest} identities
+     * @param grants for each path the permissions there and everywhere below
+     * @param duties its parts of administration
+     */
+    public record Role(Set<Identity> members, Map<String, Set<Permission>> grants, Set<Duty> duties) {
+        /** Copies the collections. */
+        public Role {
+            members = Collections.unmodifiableSet(new LinkedHashSet<>(members));
+            grants = sorted(grants, AccessPolicy::inOrder);
+            duties = inOrder(duties);
+        }
+    }
+
+    private static <V> Map<String, V> sorted(Map<String, V> map, Function<V, V> copy) {
+        SortedMap<String, V> sorted = new TreeMap<>();
+        map.forEach((key, value) -> sorted.put(key, copy.apply(value)));
+        return Collections.unmodifiableMap(sorted);
+    }
+
+    static <E extends Enum<E>> Set<E> inOrder(Set<E> values) {
+        return values.isEmpty() ? Set.of() : Collections.unmodifiableSet(EnumSet.copyOf(values));
+    }
+}

@@ -1,0 +1,56 @@
+package io.grove.client.internal;
+
+import io.grove.client.GroveException;
+import io.grove.client.GroveException.Reason;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ClientInterceptors;
+import io.grpc.ClientStreamTracer;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import java.util.function.Consumer;
+
+/**
+ * A call that must not be applied twice. The {@link UnaryCaller} may try another member after a refusal, or when no
+ * connection was made; a request that has left without an answer ends with OUTCOME_UNKNOWN.
+ */
+record UnrepeatedCall<A>(UnaryCaller.Call<A> call) implements UnaryCaller.Call<A> {
+    @Override
+    public void begin(Channel channel, long limitNanos, Consumer<A> answered, Consumer<StreamEnd> failed) {
+        Departure departure = new Departure();
+        call.begin(ClientInterceptors.intercept(channel, departure), limitNanos, answered, end -> {
+            // Members never give this reason: it represents all failures of the network.
+            boolean isUnknown = departure.hasLeft && end.error().reason() == Reason.REQUEST_TIMEOUT;
+            failed.accept(isUnknown ? unknown(end) : end);
+        });
+    }
+
+    private static StreamEnd unknown(StreamEnd end) {
+        return new StreamEnd(new GroveException(
+                Reason.OUTCOME_UNKNOWN,
+                "the change was sent and not answered, so it may have been applied: "
+                        + end.error().getMessage()));
+    }
+
+    /** Notices when the call gets a connection. */
+    private static final class Departure extends ClientStreamTracer.Factory implements ClientInterceptor {
+        private volatile boolean hasLeft;
+
+        @Override
+        public <Q, R> ClientCall<Q, R> interceptCall(MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
+            return next.newCall(method, options.withStreamTracerFactory(this));
+        }
+
+        @Override
+        public ClientStreamTracer newClientStreamTracer(ClientStreamTracer.StreamInfo info, Metadata headers) {
+            return new ClientStreamTracer() {
+                @Override
+                public void outboundMessage(int number) {
+                    hasLeft = true;
+                }
+            };
+        }
+    }
+}
