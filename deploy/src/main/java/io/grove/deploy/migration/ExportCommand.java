@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
         description = {
             "Converts a backup of `grove backup` to another format.",
             "One JSON object per znode and line, data in Base64; or the data folder of a ZooKeeper, without"
-                    + " ephemerals. 'grove import' reads both."
+                    + " ephemerals. 'grove import' reads both. Neither has the policy of 'grove access'."
         })
 public final class ExportCommand extends SnapshotFileCommand {
     @Option(
@@ -38,6 +38,7 @@ public final class ExportCommand extends SnapshotFileCommand {
 
     @Override
     protected int run(MachineState state, long bytes) throws IOException {
+        Remarks.aboutLost(state.access()).ifPresent(output()::incomplete);
         if (zookeeper != null) {
             return write(state, zookeeper);
         }
@@ -68,7 +69,7 @@ public final class ExportCommand extends SnapshotFileCommand {
                 new BufferedOutputStream(Files.newOutputStream(PrivateFiles.createFile(file)), 1 << 16)) {
             SnapshotFile.write(tree, out);
         }
-        List<String> remarks = Remarks.about(state.tree()).lines();
+        List<String> remarks = Remarks.about(state).lines();
         List<String> text = Stream.concat(
                         remarks.stream(),
                         Stream.of("Wrote " + file + ". Start a ZooKeeper with dataDir=" + folder.toAbsolutePath()))

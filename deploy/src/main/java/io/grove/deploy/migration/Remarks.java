@@ -1,12 +1,16 @@
 package io.grove.deploy.migration;
 
+import io.grove.access.AccessTable;
+import io.grove.machine.MachineState;
+import io.grove.tree.Identity;
 import io.grove.tree.NodeKind;
 import io.grove.tree.TreeWalk;
 import io.grove.tree.ZnodePath;
-import io.grove.tree.ZnodeTree;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Information for the user who migrates a tree.
@@ -15,6 +19,7 @@ import java.util.List;
  */
 record Remarks(List<String> lines) {
     private static final String SASL = "sasl";
+    private static final Set<String> OWN_SCHEMES = Set.of(Identity.USER, Identity.JWT);
 
     /** Copies the list. */
     Remarks {
@@ -37,8 +42,9 @@ record Remarks(List<String> lines) {
             lines.add("ephemerals left out, as their sessions end with the old ensemble: " + counts[0]);
         }
         if (counts[1] > 0) {
-            lines.add("znodes with lists that name users of SASL, whom Grove does not know; only the superuser can give"
-                    + " them others (super.digest): " + counts[1]);
+            lines.add(
+                    "znodes with lists that name users of SASL, who can log in only at members with settings for SASL: "
+                            + counts[1]);
         }
         if (counts[2] > 0) {
             lines.add("znodes with times in the future, which become " + Instant.ofEpochMilli(nowMs) + ", the time of"
@@ -47,14 +53,39 @@ record Remarks(List<String> lines) {
         return new Remarks(lines);
     }
 
+    /** That an export lacks the policy; empty if there is none. */
+    static Optional<String> aboutLost(AccessTable policy) {
+        int users = policy.users().size();
+        int roles = policy.roles().size();
+        int paths = policy.paths().size();
+        return users + roles + paths == 0
+                ? Optional.empty()
+                : Optional.of("the export lacks the policy (users: " + users + ", roles: " + roles
+                        + ", closed or reported paths: " + paths + "), so only their access control lists protect the"
+                        + " znodes; a backup keeps the policy, and 'grove access show -o yaml' prints it");
+    }
+
     /** About a tree that moves to ZooKeeper. */
-    static Remarks about(ZnodeTree tree) {
-        for (TreeWalk walk = tree.walk(ZnodePath.ROOT); walk.advance(); ) {
-            if (walk.znode().kind() == NodeKind.TTL) {
-                return new Remarks(List.of("There are znodes with a time to live, which a ZooKeeper deletes at once"
-                        + " unless it has zookeeper.extendedTypesEnabled=true"));
-            }
+    static Remarks about(MachineState state) {
+        boolean hasTtl = false;
+        long withOwnSchemes = 0;
+        for (TreeWalk walk = state.tree().walk(ZnodePath.ROOT); walk.advance(); ) {
+            hasTtl |= walk.znode().kind() == NodeKind.TTL;
+            withOwnSchemes += walk.znode().acl().entries().stream()
+                            .anyMatch(entry ->
+                                    OWN_SCHEMES.contains(entry.identity().scheme()))
+                    ? 1
+                    : 0;
         }
-        return new Remarks(List.of());
+        List<String> lines = new ArrayList<>();
+        if (hasTtl) {
+            lines.add("There are znodes with a time to live, which a ZooKeeper deletes at once"
+                    + " unless it has zookeeper.extendedTypesEnabled=true");
+        }
+        if (withOwnSchemes > 0) {
+            lines.add("Znodes with lists that name user: or jwt:, which no client of a ZooKeeper can prove: "
+                    + withOwnSchemes);
+        }
+        return new Remarks(lines);
     }
 }

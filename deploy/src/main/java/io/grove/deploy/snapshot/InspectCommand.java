@@ -1,5 +1,7 @@
 package io.grove.deploy.snapshot;
 
+import io.grove.access.AccessTable;
+import io.grove.access.PathMode;
 import io.grove.cli.JsonLine;
 import io.grove.cli.TextTable;
 import io.grove.machine.MachineState;
@@ -11,6 +13,7 @@ import io.grove.tree.ZnodePath;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -27,7 +30,7 @@ final class InspectCommand extends SnapshotFileCommand {
     @Override
     protected int run(MachineState state, long bytes) {
         if (path == null) {
-            summary(SnapshotSummary.of(state), bytes);
+            summary(SnapshotSummary.of(state), state.access(), bytes);
             return 0;
         }
         ZnodePath top;
@@ -45,7 +48,12 @@ final class InspectCommand extends SnapshotFileCommand {
         return 0;
     }
 
-    private void summary(SnapshotSummary summary, long bytes) {
+    private void summary(SnapshotSummary summary, AccessTable policy, long bytes) {
+        int closed = 0;
+        for (Map.Entry<ZnodePath, PathMode> entry : policy.paths()) {
+            closed += entry.getValue() == PathMode.CLOSED ? 1 : 0;
+        }
+        int reported = policy.paths().size() - closed;
         String ensemble = ensemble();
         String digest = HexFormat.of().toHexDigits(summary.digest());
         JsonLine fields = new JsonLine()
@@ -63,6 +71,10 @@ final class InspectCommand extends SnapshotFileCommand {
                 .put("member_sessions", summary.memberSessions())
                 .put("cached_results", summary.cachedResults())
                 .put("quotas", summary.quotas())
+                .put("users", policy.users().size())
+                .put("roles", policy.roles().size())
+                .put("closed_paths", closed)
+                .put("reported_paths", reported)
                 .put("file_bytes", bytes);
         TextTable table = new TextTable("format version", String.valueOf(SnapshotFormat.VERSION))
                 .row("feature level", summary.featureLevel())
@@ -77,6 +89,10 @@ final class InspectCommand extends SnapshotFileCommand {
                 .row("member sessions", summary.memberSessions())
                 .row("cached results", summary.cachedResults())
                 .row("quotas", summary.quotas())
+                .row("users", policy.users().size())
+                .row("roles", policy.roles().size())
+                .row("closed paths", closed)
+                .row("reported paths", reported)
                 .row("file bytes", bytes);
         output().result(fields, summary.zxid(), table);
     }
