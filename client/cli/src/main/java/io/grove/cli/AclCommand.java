@@ -1,5 +1,6 @@
 package io.grove.cli;
 
+import io.grove.cli.subtree.TreeLists;
 import io.grove.client.Acl;
 import io.grove.client.AclEntry;
 import io.grove.client.AclOptions;
@@ -23,7 +24,8 @@ import picocli.CommandLine.Parameters;
             "Reads and sets access control lists.",
             "A list is SCHEME:ID:PERMISSIONS, comma separated; permissions are r(ead), w(rite), c(reate children),"
                     + " d(elete children) and a(dmin). world:anyone is everyone, auth: the user who sets the list,"
-                    + " digest:USER:HASH a user with a password, ip:ADDRESS[/BITS] a network."
+                    + " user:NAME a user of 'grove user add', digest:USER:HASH a user with a password, x509:SUBJECT a"
+                    + " certificate, jwt:ISSUER/SUBJECT a token, sasl:NAME a user of SASL, ip:ADDRESS[/BITS] a network."
         },
         subcommands = {AclCommand.Get.class, AclCommand.Set.class})
 final class AclCommand {
@@ -67,8 +69,17 @@ final class AclCommand {
         @Option(names = "--aversion", paramLabel = "N", description = "Only if its aversion is this one.")
         private @Nullable Long aversion;
 
+        @Option(
+                names = {"-r", "--recursive"},
+                description = "Also of all descendants, one after the other and children first; from / without"
+                        + " /zookeeper. Names the znodes that keep their lists, and then ends with 1.")
+        private boolean isRecursive;
+
         @Override
         int run(GroveClient client) throws Exception {
+            if (isRecursive) {
+                return setAll(client);
+            }
             AclOptions options = aversion == null ? AclOptions.any() : AclOptions.ifAversion(aversion);
             OperationResult.Updated updated = client.blocking().setAcl(path, acl, options);
             long now = updated.stat().aversion();
@@ -80,6 +91,18 @@ final class AclCommand {
                             now,
                             "aversion " + now);
             return 0;
+        }
+
+        private int setAll(GroveClient client) throws InterruptedException {
+            if (aversion != null) {
+                throw wrongUsage("--aversion is for one znode, so it does not go with --recursive");
+            }
+            TreeLists lists = TreeLists.set(client.blocking(), path, acl);
+            output().result(
+                            new JsonLine().put("path", path).put("set", lists.set()),
+                            lists.set(),
+                            "set the list of " + Texts.count(lists.set(), "znode"));
+            return output().unread(lists.failures(), 0);
         }
     }
 }

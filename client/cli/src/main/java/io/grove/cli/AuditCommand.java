@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Prints who changed, deleted, was refused, logged in or administered, from the records of all members.",
             "The newest record comes last. Exit code 5: records of a member are missing, because it does not answer.",
-            "For administrators: needs ADMIN on /zookeeper."
+            "Needs ADMIN on /zookeeper, or the duty observe."
         })
 final class AuditCommand extends ConnectedCommand {
     private static final long PAUSE_MS = 1_000;
@@ -64,8 +65,15 @@ final class AuditCommand extends ConnectedCommand {
             description = "Only these operations, such as delete,delete_tree.")
     private Set<String> operations = Set.of();
 
-    @Option(names = "--refused", description = "Only what was refused.")
+    @Option(names = "--refused", description = "Only what was refused, or would be.")
     private boolean isRefused;
+
+    @Option(
+            names = "--outcome",
+            paramLabel = "NAME",
+            split = ",",
+            description = "Only these outcomes, such as OK, NO_AUTH, or WOULD_REFUSE of 'grove access close --report'.")
+    private Set<String> outcomes = Set.of();
 
     @Option(names = "--limit", paramLabel = "N", description = "Only the newest N records. Default: ${DEFAULT-VALUE}")
     private int limit = 100;
@@ -90,8 +98,8 @@ final class AuditCommand extends ConnectedCommand {
                 Optional.ofNullable(until),
                 user,
                 lowerCase(operations),
-                isRefused,
-                Math.min(limit, 1_000),
+                isRefused || (!outcomes.isEmpty() && !lowerCase(outcomes).contains("ok")),
+                outcomes.isEmpty() ? Math.min(limit, 1_000) : 1_000,
                 "",
                 "");
         return data == null ? ofEnsemble(wanted) : ofFolder(wanted, data);
@@ -103,8 +111,14 @@ final class AuditCommand extends ConnectedCommand {
                 .toList());
     }
 
+    /** Members do not select by outcome, so the command does. */
+    private Predicate<AuditRecord> hasOutcome() {
+        Set<String> names = lowerCase(outcomes);
+        return record -> names.isEmpty() || names.contains(record.outcome().toLowerCase(Locale.ROOT));
+    }
+
     private int ofEnsemble(AuditOptions wanted) throws InterruptedException {
-        try (AuditSurvey survey = new AuditSurvey(connection().configWithoutSession(), wanted)) {
+        try (AuditSurvey survey = new AuditSurvey(connection().configWithoutSession(), wanted, hasOutcome())) {
             print(survey.newest(limit));
             boolean isComplete = survey.isComplete();
             Set<String> remarks = survey.remarks();
@@ -147,7 +161,9 @@ final class AuditCommand extends ConnectedCommand {
             throw wrongUsage("this program does not contain the server, and can't read --data");
         }
         try {
-            print(AuditSurvey.merged(program.folders().auditRecords(folder, wanted, limit), limit));
+            List<AuditRecord> records =
+                    program.folders().auditRecords(folder, wanted, outcomes.isEmpty() ? limit : Integer.MAX_VALUE);
+            print(AuditSurvey.merged(records.stream().filter(hasOutcome()).toList(), limit));
             return 0;
         } catch (RefusedException e) {
             output().failure(e.reason(), String.valueOf(e.getMessage()), Optional.empty());

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,7 +35,7 @@ final class AuditSurvey implements AutoCloseable {
     private final List<AuditedMember> members;
     private final List<String> problems;
 
-    AuditSurvey(ClientConfig config, AuditOptions wanted) {
+    AuditSurvey(ClientConfig config, AuditOptions wanted, Predicate<AuditRecord> isWanted) {
         Duration given = config.requestTimeout();
         ClientConfig each = config.withRequestTimeout(given.compareTo(ANSWER_MAX) < 0 ? given : ANSWER_MAX)
                 .withLearnMembers(false);
@@ -42,7 +43,7 @@ final class AuditSurvey implements AutoCloseable {
         this.wanted = wanted;
         this.problems = routes.problems();
         this.members = routes.addresses().stream()
-                .map(address -> new AuditedMember(address, Grove.admin(each.withMembers(List.of(address)))))
+                .map(address -> new AuditedMember(address, Grove.admin(each.withMembers(List.of(address))), isWanted))
                 .toList();
     }
 

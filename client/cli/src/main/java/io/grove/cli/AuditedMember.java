@@ -12,19 +12,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
 
 /** The records of one member. Not thread-safe. */
 final class AuditedMember implements AutoCloseable {
     private final MemberAddress address;
     private final GroveAdmin admin;
+    private final Predicate<AuditRecord> isWanted;
     private String id = "";
     private String newestToken = "";
     private boolean isEnabled = true;
     private Optional<GroveException> failure = Optional.empty();
 
-    AuditedMember(MemberAddress address, GroveAdmin admin) {
+    AuditedMember(MemberAddress address, GroveAdmin admin, Predicate<AuditRecord> isWanted) {
         this.address = address;
         this.admin = admin;
+        this.isWanted = isWanted;
     }
 
     /** For what it records after its last answer; empty if it has not answered yet. */
@@ -47,11 +50,11 @@ final class AuditedMember implements AutoCloseable {
         List<AuditRecord> records = new ArrayList<>();
         try {
             AuditPage page = first.join();
-            records.addAll(page.records());
+            page.records().stream().filter(isWanted).forEach(records::add);
             String newest = page.newestToken();
             while (records.size() < limit && !page.nextPageToken().isEmpty()) {
                 page = admin.auditRecords(wanted.next(page.nextPageToken())).join();
-                records.addAll(page.records());
+                page.records().stream().filter(isWanted).forEach(records::add);
             }
             id = page.member();
             isEnabled = page.isEnabled();

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Writes a backup: the whole state of the ensemble at one zxid. Writes continue meanwhile.",
             "The file appears when it is complete and on disk. 'grove snapshot verify' checks it, 'grove server' with",
-            "restore.file starts a new ensemble from it. For administrators: needs ADMIN on /zookeeper.",
+            "restore.file starts a new ensemble from it. Needs ADMIN on /zookeeper, or the duty backup.",
             "With --data it needs no ensemble: it reads all data of a stopped member, including its log."
         })
 final class BackupCommand extends SessionsCommand.AdminCommand {

@@ -18,7 +18,8 @@ import picocli.CommandLine.Parameters;
         name = "members",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
-        description = "Lists and changes the members of the ensemble. Changes need ADMIN on /zookeeper.",
+        description = "Lists and changes the members of the ensemble. Changes need ADMIN on /zookeeper, or the"
+                + " duty members.",
         subcommands = {
             MembersCommand.Ls.class,
             MembersCommand.Add.class,

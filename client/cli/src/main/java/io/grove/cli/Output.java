@@ -114,7 +114,7 @@ public record Output(PrintWriter out, PrintWriter err, OutputFormat format) {
     }
 
     /** Says, in every format, what a result lacks. */
-    void incomplete(String what) {
+    public void incomplete(String what) {
         if (format == OutputFormat.TEXT) {
             remark("grove: " + what);
         } else {

@@ -20,7 +20,8 @@ import picocli.CommandLine.Parameters;
         name = "sessions",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
-        description = "Lists and kills the sessions of clients. For administrators: needs ADMIN on /zookeeper.",
+        description = "Lists and kills the sessions of clients. Needs ADMIN on /zookeeper, or the duty"
+                + " observe to list and the duty sessions to kill.",
         subcommands = {SessionsCommand.Ls.class, SessionsCommand.Ephemerals.class, SessionsCommand.Kill.class})
 final class SessionsCommand {
     private SessionsCommand() {}

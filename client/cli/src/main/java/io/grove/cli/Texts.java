@@ -1,7 +1,10 @@
 package io.grove.cli;
 
+import io.grove.cli.policy.PolicyWords;
+import io.grove.cli.subtree.TypedPasswords;
 import io.grove.client.Acl;
 import io.grove.client.Credential;
+import io.grove.client.Identity;
 import java.util.function.Function;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
@@ -27,7 +30,7 @@ final class Texts {
     static final class AclText implements ITypeConverter<Acl> {
         @Override
         public Acl convert(String value) {
-            return parsed(value, Acl::parse);
+            return parsed(value, TypedPasswords::list);
         }
     }
 
@@ -44,6 +47,22 @@ final class Texts {
         @Override
         public Long convert(String value) {
             return parsed(value, Long::decode);
+        }
+    }
+
+    /** The name of a user or role. */
+    static final class Name implements ITypeConverter<String> {
+        @Override
+        public String convert(String value) {
+            return parsed(value, PolicyWords::name);
+        }
+    }
+
+    /** An identity. */
+    static final class IdentityText implements ITypeConverter<Identity> {
+        @Override
+        public Identity convert(String value) {
+            return parsed(value, PolicyWords::identity);
         }
     }
 }

@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
             "Prints the clients, paths and operations with most requests, over the last one or two minutes at all",
             "members. In a terminal it prints them again every two seconds, until Ctrl-C.",
             "Exit code 5: the requests of a member are missing, because it does not answer.",
-            "For administrators: needs ADMIN on /zookeeper."
+            "Needs ADMIN on /zookeeper, or the duty observe."
         })
 final class TopCommand extends ConnectedCommand {
     private static final long PAUSE_MS = 2_000;

@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
         name = "upgrade",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
-        description = "Finishes a rolling upgrade. For administrators: needs ADMIN on /zookeeper.",
+        description = "Finishes a rolling upgrade. Needs ADMIN on /zookeeper, or the duty members.",
         subcommands = UpgradeCommand.Finish.class)
 final class UpgradeCommand {
     private UpgradeCommand() {}

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "whoami",
         mixinStandardHelpOptions = true,
-        description = "Prints your identities, by --auth, certificate and address.")
+        description = "Prints your identities, by --auth, token, certificate and address.")
 final class WhoAmICommand extends ReaderCommand {
     @Override
     int run(GroveReader reader) throws Exception {

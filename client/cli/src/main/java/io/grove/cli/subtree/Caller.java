@@ -26,13 +26,14 @@ record Caller(List<Identity> identities) {
                 || (listed.equals(Identity.CALLER) && proven().isPresent());
     }
 
-    /** The first identity that needed a password, a certificate or the like. */
+    /** The first identity that needed a password, a certificate or the like, and that a list can name. */
     Optional<Identity> proven() {
         return identities.stream().filter(Caller::isProven).findFirst();
     }
 
+    /** Whether {@link Identity#CALLER} represents it. No list can name the secret of a user, or a group. */
     static boolean isProven(Identity identity) {
-        return !Set.of("world", "ip", "super").contains(identity.scheme());
+        return !Set.of("world", "ip", "super", "secret", "group").contains(identity.scheme());
     }
 
     /** Whether a list lets some clients read that have no credentials. */

@@ -89,11 +89,15 @@ public final class Description {
      * @param isNamedYaml whether the name of the file says that it is YAML
      */
     public static Description parse(String text, boolean isNamedYaml) {
-        List<Node> documents = Documents.parse(text, isNamedYaml);
+        return of(Documents.parse(text, isNamedYaml), text.length());
+    }
+
+    /** The same for the documents of a text with this number of characters. */
+    public static Description of(List<Node> documents, int chars) {
         if (documents.isEmpty()) {
             throw new IllegalArgumentException("it is empty");
         }
-        Description description = new Description(text.length());
+        Description description = new Description(chars);
         documents.forEach(description::addDocument);
         return description;
     }
@@ -126,7 +130,7 @@ public final class Description {
         }
         for (Field field : mapping.fields()) {
             String path = field.name();
-            if (!path.startsWith("/") || (path.length() > 1 && isForbidden(path.substring(1)))) {
+            if (!isPath(path)) {
                 throw field.key().wrong("'" + path + "' is not the path of a znode");
             }
             tops.add(path);
@@ -243,11 +247,16 @@ public final class Description {
                 throw item.wrong("an entry of " + ACL + " is a text, such as \"world:anyone:r\"");
             }
             spend(0, scalar.text().length(), item);
+            int known = entries.size();
             try {
+                TypedPasswords.refuseSecret(scalar.text());
                 entries.addAll(
                         node instanceof Scalar
                                 ? Acl.parse(scalar.text()).entries()
                                 : List.of(AclEntry.parse(scalar.text())));
+                entries.subList(known, entries.size()).stream()
+                        .filter(entry -> !AccessLists.isHidden(entry))
+                        .forEach(entry -> TypedPasswords.refuse(entry.identity()));
             } catch (IllegalArgumentException e) {
                 throw item.wrong(String.valueOf(e.getMessage()));
             }
@@ -256,6 +265,11 @@ public final class Description {
             throw node.wrong(ACL + " needs at least one entry");
         }
         return new Acl(entries);
+    }
+
+    /** Whether a text has the form of the path of a znode. */
+    public static boolean isPath(String text) {
+        return text.startsWith("/") && (text.length() == 1 || !isForbidden(text.substring(1)));
     }
 
     static boolean isForbidden(String name) {

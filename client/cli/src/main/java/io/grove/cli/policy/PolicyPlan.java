@@ -1,0 +1,157 @@
+package io.grove.cli.policy;
+
+import io.grove.client.AccessEdit;
+import io.grove.client.AccessPolicy;
+import io.grove.client.GroveException;
+import io.grove.client.GroveException.Reason;
+import io.grove.client.Identity;
+import io.grove.client.PathMode;
+import io.grove.client.Permission;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The edits that bring a policy into the state that a file describes. */
+public final class PolicyPlan {
+    private static final AccessPolicy.Role NO_ROLE = new AccessPolicy.Role(Set.of(), Map.of(), Set.of());
+
+    private final AccessPolicy now;
+    private final PolicyFile wanted;
+    private final boolean isPruning;
+    private final List<Step> steps = new ArrayList<>();
+
+    /**
+     * An edit, and its description.
+     *
+     * @param edit the edit
+     * @param kind {@code user}, {@code role}, {@code grant}, {@code member}, {@code duties} or {@code path}
+     * @param role the role that has the grant, member or duties; otherwise empty
+     * @param name the user, role, member or path; empty for duties
+     * @param before its value before, which may be empty; null if it did not exist
+     * @param after its value afterwards, in the same way
+     */
+    public record Step(
+            AccessEdit edit,
+            String kind,
+            String role,
+            String name,
+            @Nullable String before,
+            @Nullable String after) {}
+
+    private PolicyPlan(AccessPolicy now, PolicyFile wanted, boolean isPruning) {
+        this.now = now;
+        this.wanted = wanted;
+        this.isPruning = isPruning;
+    }
+
+    /**
+     * The steps in their order. Roles that the file names become as it describes them.
+     *
+     * @param isPruning whether to remove what the sections of the file do not name
+     * @throws GroveException NO_NODE if a role names a user that neither the policy nor the file has
+     */
+    public static List<Step> steps(AccessPolicy now, PolicyFile wanted, boolean isPruning) {
+        PolicyPlan plan = new PolicyPlan(now, wanted, isPruning);
+        plan.addUsers();
+        wanted.roles().forEach(plan::setRole);
+        wanted.paths().forEach(plan::setMode);
+        plan.prune();
+        return List.copyOf(plan.steps);
+    }
+
+    private void addUsers() {
+        for (String user : wanted.users()) {
+            if (!now.users().containsKey(user)) {
+                steps.add(new Step(new AccessEdit.AddUser(user), "user", "", user, null, ""));
+            }
+        }
+        for (String user : boundUsers()) {
+            if (!now.users().containsKey(user) && !wanted.users().contains(user)) {
+                throw new GroveException(Reason.NO_NODE, "there is no user " + user + "; 'grove user add' adds one");
+            }
+        }
+    }
+
+    private Set<String> boundUsers() {
+        return wanted.roles().values().stream()
+                .flatMap(role -> role.members().stream())
+                .filter(member -> member.scheme().equals("user"))
+                .map(Identity::id)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private void setRole(String name, AccessPolicy.Role after) {
+        if (!now.roles().containsKey(name)) {
+            steps.add(new Step(new AccessEdit.AddRole(name), "role", "", name, null, ""));
+        }
+        AccessPolicy.Role before = now.roles().getOrDefault(name, NO_ROLE);
+        Set<String> paths = new TreeSet<>(before.grants().keySet());
+        paths.addAll(after.grants().keySet());
+        for (String path : paths) {
+            Set<Permission> old = before.grants().getOrDefault(path, Set.of());
+            Set<Permission> given = after.grants().getOrDefault(path, Set.of());
+            if (!old.equals(given)) {
+                steps.add(new Step(
+                        new AccessEdit.SetGrant(name, path, given), "grant", name, path, letters(old), letters(given)));
+            }
+        }
+        if (!before.duties().equals(after.duties())) {
+            steps.add(new Step(
+                    new AccessEdit.SetDuties(name, after.duties()), "duties", name, "", duties(before), duties(after)));
+        }
+        before.members().stream()
+                .filter(member -> !after.members().contains(member))
+                .forEach(member -> steps.add(
+                        new Step(new AccessEdit.Unbind(name, member), "member", name, member.toString(), "", null)));
+        after.members().stream()
+                .filter(member -> !before.members().contains(member))
+                .forEach(member -> steps.add(
+                        new Step(new AccessEdit.Bind(name, member), "member", name, member.toString(), null, "")));
+    }
+
+    private void setMode(String path, PathMode after) {
+        PathMode before = now.paths().getOrDefault(path, PathMode.OPEN);
+        if (before != after) {
+            steps.add(new Step(new AccessEdit.SetMode(path, after), "path", "", path, word(before), word(after)));
+        }
+    }
+
+    private void prune() {
+        now.paths().forEach((path, mode) -> {
+            if (prunes(PolicyWords.word(mode)) && !wanted.paths().containsKey(path)) {
+                setMode(path, PathMode.OPEN);
+            }
+        });
+        for (String role : now.roles().keySet()) {
+            if (prunes(PolicyFile.ROLES) && !wanted.roles().containsKey(role)) {
+                steps.add(new Step(new AccessEdit.RemoveRole(role), "role", "", role, "", null));
+            }
+        }
+        Set<String> bound = boundUsers();
+        for (String user : now.users().keySet()) {
+            if (prunes(PolicyFile.USERS) && !wanted.users().contains(user) && !bound.contains(user)) {
+                steps.add(new Step(new AccessEdit.RemoveUser(user), "user", "", user, "", null));
+            }
+        }
+    }
+
+    private boolean prunes(String section) {
+        return isPruning && wanted.sections().contains(section);
+    }
+
+    private static @Nullable String letters(Set<Permission> permissions) {
+        return permissions.isEmpty() ? null : PolicyWords.letters(permissions);
+    }
+
+    private static @Nullable String duties(AccessPolicy.Role role) {
+        return role.duties().isEmpty() ? null : String.join(",", PolicyWords.names(role.duties()));
+    }
+
+    private static @Nullable String word(PathMode mode) {
+        return mode == PathMode.OPEN ? null : PolicyWords.word(mode);
+    }
+}

@@ -1,0 +1,5 @@
+/** The access policy as text: its words, its file, and the edits that a file demands. */
+@NullMarked
+package io.grove.cli.policy;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,57 @@
+package io.grove.cli.subtree;
+
+import io.grove.client.Acl;
+import io.grove.client.AclOptions;
+import io.grove.client.BlockingGrove;
+import io.grove.client.GroveException;
+import io.grove.client.GroveException.Facts;
+import io.grove.client.GroveException.Reason;
+import io.grove.client.ReadOptions;
+import io.grove.client.ScanOptions;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+
+/**
+ * The outcome of setting one access control list on a znode and its descendants.
+ *
+ * @param set the number of znodes that have the new list
+ * @param failures why others lack it
+ */
+public record TreeLists(int set, List<GroveException> failures) {
+    /**
+     * Sets the lists, children before their parents, so that an interrupted run can still reach the rest. From above,
+     * it leaves out the znodes of the ensemble itself, whose lists name its administrators.
+     *
+     * @throws GroveException for a failure that is not about one znode, with the number of lists that were set
+     */
+    public static TreeLists set(BlockingGrove grove, String top, Acl list) throws InterruptedException {
+        boolean withSystem = Subtree.isOfTheSystem(top);
+        Deque<String> paths = new ArrayDeque<>();
+        List<GroveException> failures;
+        try (CheckedScan scan = new CheckedScan(grove, top, ScanOptions.all(), ReadOptions.linearizable())) {
+            scan.forEachRemaining(znode -> paths.push(znode.path()));
+            Gaps gaps = withSystem ? scan.gaps() : scan.gaps().outsideTheSystem();
+            failures = new ArrayList<>(gaps.failures(grove, "the lists there are unchanged"));
+        }
+        paths.removeIf(path -> !withSystem && Subtree.isOfTheSystem(path));
+        int set = 0;
+        for (String path : paths) {
+            try {
+                grove.setAcl(path, list, AclOptions.any());
+                set++;
+            } catch (GroveException e) {
+                if (e.reason() == Reason.NO_AUTH) {
+                    failures.add(new GroveException(
+                            e.reason(),
+                            "the list of " + path + " is unchanged: " + e.getMessage(),
+                            Facts.ofPath(path)));
+                } else if (e.reason() != Reason.NO_NODE) {
+                    throw set == 0 ? e : Commits.with(e, "; lists that were set before: " + set);
+                }
+            }
+        }
+        return new TreeLists(set, failures);
+    }
+}

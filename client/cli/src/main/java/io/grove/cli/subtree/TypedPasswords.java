@@ -1,0 +1,53 @@
+package io.grove.cli.subtree;
+
+import io.grove.client.Acl;
+import io.grove.client.Identity;
+import java.util.regex.Pattern;
+
+/**
+ * Finds passwords and secrets that were typed in place of an identity. The ensemble would store them, and no client
+ * would have that identity. Refusals are {@link IllegalArgumentException}s, and repeat nothing of the text.
+ */
+public final class TypedPasswords {
+    private static final String SECRET_PREFIX = "grove-secret-";
+
+    /** A user, and the padded Base64 of a hash of 16 to 64 bytes. */
+    private static final Pattern HASHED =
+            Pattern.compile("[^:]*:(?=.{24,88}\\z)([A-Za-z0-9+/]{4})*+([A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?");
+
+    private TypedPasswords() {}
+
+    /** Reads the short form of a list. */
+    public static Acl list(String text) {
+        refuseSecret(text);
+        Acl list;
+        try {
+            list = Acl.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw text.contains("digest:")
+                    ? new IllegalArgumentException("a list is SCHEME:ID:PERMISSIONS, comma separated, such as"
+                            + " digest:USER:HASH:rwcda,world:anyone:r")
+                    : e;
+        }
+        list.entries().forEach(entry -> refuse(entry.identity()));
+        return list;
+    }
+
+    /** Refuses a {@code digest} identity without a hash. */
+    public static void refuse(Identity identity) {
+        if (identity.scheme().equals("digest") && !HASHED.matcher(identity.id()).matches()) {
+            throw new IllegalArgumentException(
+                    identity.id().endsWith(":x")
+                            ? "digest:USER:x is what callers without ADMIN see in place of a hash, and names no client"
+                            : "digest:USER:HASH takes the hash of the password, not the password;"
+                                    + " 'grove whoami' prints it for that user");
+        }
+    }
+
+    /** Refuses a text that contains the secret of a user. */
+    public static void refuseSecret(String text) {
+        if (text.contains(SECRET_PREFIX)) {
+            throw new IllegalArgumentException("a secret was given in place of a name; a user is written user:NAME");
+        }
+    }
+}

@@ -1,0 +1,27 @@
+package io.grove.cli.policy;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.grove.cli.document.Documents;
+import org.junit.jupiter.api.Test;
+
+/** Mistakes in the file of a policy. */
+class PolicyFileTest {
+    private static void isRefused(String text, String message) {
+        assertThatThrownBy(() -> PolicyFile.of(Documents.parse(text, true)))
+                .as(message)
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining(message);
+    }
+
+    @Test
+    void eachMistakeIsNamed() {
+        PolicyFileFuzzTest.REFUSED.forEach(PolicyFileTest::isRefused);
+    }
+
+    @Test
+    void aliasesCannotFillTheMemory() {
+        String member = "&m 'sasl:" + "x".repeat(1_000_000) + "'";
+        isRefused("access: {roles: {r: {members: [" + member + ", *m ".repeat(9) + "]}}}", "more than 8 MiB");
+    }
+}
