@@ -27,7 +27,7 @@ public final class Grove {
 
     /**
      * Creates a reader without a session, which asks any member that answers. Returns without waiting. The caller has
-     * to close the reader. It can send only one credential of the configuration, of scheme {@code digest}; throws
+     * to close the reader. It can send a token or one credential of scheme {@code digest}; throws
      * {@link IllegalArgumentException} when there are others. Throws TLS_FAILED when files of its {@link ClientTls}
      * cannot be used.
      */
@@ -37,7 +37,7 @@ public final class Grove {
 
     /**
      * Creates a client for the administration of sessions and members. Returns without waiting. The caller has to close
-     * the client. It can send only one credential of the configuration, of scheme {@code digest}; throws
+     * the client. It can send a token or one credential of scheme {@code digest}; throws
      * {@link IllegalArgumentException} when there are others.
      */
     public static GroveAdmin admin(ClientConfig config) {

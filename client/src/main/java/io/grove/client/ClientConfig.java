@@ -1,5 +1,6 @@
 package io.grove.client;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -151,12 +152,27 @@ public record ClientConfig(
 
     /** The same with these human-readable facts, which the ensemble shows. */
     public ClientConfig withLabels(Map<String, String> labels) {
-        return with(new ClientIdentity(labels, identity.credentials(), identity.session()));
+        return with(new ClientIdentity(labels, identity.credentials(), identity.session(), identity.token()));
     }
 
     /** The same with these credentials, which the client proves on every connection. */
     public ClientConfig withCredentials(List<Credential> credentials) {
-        return with(new ClientIdentity(identity.labels(), credentials, identity.session()));
+        return with(new ClientIdentity(identity.labels(), credentials, identity.session(), identity.token()));
+    }
+
+    /**
+     * The same with tokens from this source. If the first token has expired or is missing, the client is closed with
+     * TOKEN_EXPIRED or TOKEN_UNAVAILABLE. Later, a client without a valid token is SUSPENDED until it gets one: its
+     * session and lease continue, requests wait, and watches resume without a gap.
+     */
+    public ClientConfig withToken(TokenSource source) {
+        return with(
+                new ClientIdentity(identity.labels(), identity.credentials(), identity.session(), Optional.of(source)));
+    }
+
+    /** The same with the token in this file, which is read again for each use. See {@link #withToken}. */
+    public ClientConfig withTokenFile(Path file) {
+        return withToken(TokenSource.ofFile(file));
     }
 
     /**
@@ -164,7 +180,8 @@ public record ClientConfig(
      * expired meanwhile, every operation fails with SESSION_EXPIRED.
      */
     public ClientConfig withSession(SessionHandover session) {
-        return with(new ClientIdentity(identity.labels(), identity.credentials(), Optional.of(session)));
+        return with(
+                new ClientIdentity(identity.labels(), identity.credentials(), Optional.of(session), identity.token()));
     }
 
     private ClientConfig with(ClientIdentity other) {

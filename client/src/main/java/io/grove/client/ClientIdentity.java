@@ -12,19 +12,30 @@ import java.util.Optional;
  * @param credentials proofs of identities, sent on every connection. If one is refused, the client is closed with
  *     AUTH_FAILED
  * @param session the session to continue; absent means a new one
+ * @param token supplies the tokens; absent means none. If a token is refused as invalid, the client is closed with
+ *     AUTH_FAILED
  */
 public record ClientIdentity(
-        Map<String, String> labels, List<Credential> credentials, Optional<SessionHandover> session) {
+        Map<String, String> labels,
+        List<Credential> credentials,
+        Optional<SessionHandover> session,
+        Optional<TokenSource> token) {
     /** No labels or credentials, new session. */
     public static final ClientIdentity NONE = new ClientIdentity(Map.of(), List.of(), Optional.empty());
 
     private static final int LABELS_MAX = 16;
     private static final int CHARACTERS_MAX = 200;
 
-    /** Copies map and list. Throws {@link IllegalArgumentException} for too many or too long labels. */
+    /**
+     * Copies map and list. Throws {@link IllegalArgumentException} for too many or too long labels, and for a token
+     * among the credentials.
+     */
     public ClientIdentity {
         labels = Map.copyOf(labels);
         credentials = List.copyOf(credentials);
+        if (credentials.stream().anyMatch(credential -> credential.scheme().equals("jwt"))) {
+            throw new IllegalArgumentException("a token is given by ClientConfig.withToken");
+        }
         if (labels.size() > LABELS_MAX) {
             throw new IllegalArgumentException(labels.size() + " labels, at most " + LABELS_MAX + " are allowed");
         }
@@ -33,5 +44,10 @@ public record ClientIdentity(
                 throw new IllegalArgumentException("a label is longer than " + CHARACTERS_MAX + " characters");
             }
         });
+    }
+
+    /** An identity without tokens. */
+    public ClientIdentity(Map<String, String> labels, List<Credential> credentials, Optional<SessionHandover> session) {
+        this(labels, credentials, session, Optional.empty());
     }
 }

@@ -92,7 +92,8 @@ public interface GroveClient extends GroveReader {
 
     /**
      * Proves an identity for all later operations; returns all proven identities. The client proves it again on every
-     * new connection. Errors: AUTH_FAILED, which changes nothing.
+     * new connection. Errors: AUTH_FAILED, which changes nothing; BAD_ARGUMENTS for a token, see
+     * {@link ClientConfig#withToken}.
      */
     CompletableFuture<List<Identity>> authenticate(Credential credential);
 

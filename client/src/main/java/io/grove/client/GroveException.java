@@ -21,7 +21,7 @@ public final class GroveException extends RuntimeException {
     private final transient Facts facts;
 
     /**
-     * Why an operation failed. The names are those of {@code grove.v1.ErrorReason}, plus three that only the client
+     * Why an operation failed. The names are those of {@code grove.v1.ErrorReason}, plus those that only the client
      * uses. Later versions may add values, so a {@code switch} needs a default.
      */
     public enum Reason {
@@ -85,7 +85,8 @@ public final class GroveException extends RuntimeException {
         INVALID_ACL,
         /**
          * The credential was not accepted. After {@link GroveClient#authenticate} the session continues without it. If
-         * the credential is one of {@link ClientConfig} or was accepted before, the client is closed.
+         * the credential is one of {@link ClientConfig} or was accepted before, the client is closed; so it
+         * is if the member requires an identity that the client lacks.
          */
         AUTH_FAILED,
         /**
@@ -126,6 +127,11 @@ public final class GroveException extends RuntimeException {
          * configuration have changed. Nothing was sent.
          */
         TLS_FAILED,
+        /**
+         * From the client: its {@link TokenSource} has failed, has not answered in time, or has returned no token.
+         * Nothing was sent. A client that was connected before handles this itself, like TOKEN_EXPIRED.
+         */
+        TOKEN_UNAVAILABLE,
         /**
          * From the client: it is closed. {@link GroveException#mayBeApplied()} says whether a write may have been
          * applied.

@@ -11,7 +11,7 @@ public interface WatchListener {
 
     /**
      * The watch has ended without being removed or, if it is one-shot, without having fired: the session has expired or
-     * was closed. No further call follows.
+     * was closed, or the client has lost its grant for the path (NO_AUTH). No further call follows.
      */
     default void ended(GroveException why) {}
 

@@ -31,6 +31,7 @@ final class LastingWatch implements AutoCloseable {
             Reason.SESSION_EXPIRED,
             Reason.NO_LEADER,
             Reason.TOKEN_EXPIRED,
+            Reason.TOKEN_UNAVAILABLE,
             Reason.ISSUER_UNAVAILABLE,
             Reason.STALE_READ_REFUSED,
             Reason.REQUEST_TIMEOUT,

@@ -20,6 +20,7 @@ final class Arrivals {
     private final SessionStatus status;
     private final CallbackQueue callbackQueue;
     private final Runnable take;
+    private volatile String overMessage = "the session is over";
     private final Queue<PendingRequest<?>> queue = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean isTakeDue = new AtomicBoolean();
 
@@ -75,14 +76,22 @@ final class Arrivals {
     }
 
     /** Takes one request. */
-    @Nullable PendingRequest<?> next() {
+    @Nullable
+    PendingRequest<?> next() {
         return queue.poll();
+    }
+
+    /** The session has ended for this reason, which later requests name. */
+    void ended(GroveException why) {
+        if (why.reason() != Reason.CLOSED && why.reason() != Reason.SESSION_EXPIRED) {
+            overMessage = "the session is over: " + why.getMessage();
+        }
     }
 
     /** Takes the requests that came too late, once the session has ended; returns the callbacks of their failure. */
     List<Runnable> fail() {
         Reason reason = status.state() == SessionState.EXPIRED ? Reason.SESSION_EXPIRED : Reason.CLOSED;
-        GroveException over = new GroveException(reason, "the session is over");
+        GroveException over = new GroveException(reason, overMessage);
         List<Runnable> failures = new ArrayList<>();
         for (PendingRequest<?> request = next(); request != null; request = next()) {
             watches.forget(request);

@@ -15,13 +15,16 @@ final class ItemIntake {
     private final SessionStatus status;
     private final Admission admission;
     private final CredentialStore credentials;
+    private final @Nullable StreamTokens tokens;
 
     ItemIntake(
             RequestWindow window,
             WatchRegistry watches,
             SessionStatus status,
             Admission admission,
-            CredentialStore credentials) {
+            CredentialStore credentials,
+            @Nullable StreamTokens tokens) {
+        this.tokens = tokens;
         this.credentials = credentials;
         this.window = window;
         this.watches = watches;
@@ -35,7 +38,8 @@ final class ItemIntake {
      * @param calls receives the callbacks
      * @return null, or the answer that ends the stream; neither it nor the items after it are processed
      */
-    @Nullable GroveException take(Items items, List<Runnable> calls) {
+    @Nullable
+    GroveException take(Items items, List<Runnable> calls) {
         for (Item item : items.getItemsList()) {
             switch (item.getItemCase()) {
                 case RESPONSE -> {
@@ -59,7 +63,10 @@ final class ItemIntake {
     private @Nullable GroveException take(Response response, List<Runnable> calls) {
         PendingRequest<?> request = window.find(response.getXid());
         if (request == null) {
-            return null; // The request was abandoned.
+            if (tokens != null) {
+                tokens.take(response);
+            }
+            return null; // Otherwise the request was abandoned.
         }
         if (response.hasError()
                 && endsStream(request, ErrorMapping.reason(response.getError().getReason()))) {
@@ -69,14 +76,17 @@ final class ItemIntake {
         admission.leave(request);
         status.saw(response.getZxid());
         watches.completeUpTo(response.getZxid());
-        if (request.template().hasAuthenticate() && !response.hasError()) {
-            credentials.accepted(request.template());
+        if (request.template().hasAuthenticate()) {
+            credentials.answered(request.template(), response);
         }
         if (request.watch() != null) {
             if (request.template().hasRemoveWatch()) {
                 watches.drop(request.watch());
             } else if (request.template().hasCreate()) {
                 calls.addAll(watches.created(request.watch(), response));
+            } else if (request.isOfStream() && response.hasError()) {
+                calls.add(watches.refused(
+                        request.watch(), ErrorMapping.exception(response.getError(), response.getZxid())));
             } else {
                 watches.answered(request.watch(), !response.hasError());
             }
@@ -94,6 +104,7 @@ final class ItemIntake {
             case SESSION_EXPIRED -> !request.template().hasListEphemerals(); // The request may name another one.
             case SESSION_MOVED, WRITE_OUT_OF_ORDER -> true;
             case OVERLOADED, NO_LEADER, OUTCOME_UNKNOWN -> request.isWrite() || request.isOfStream();
+            case NO_AUTH -> request.isOfStream() && request.watch() == null; // A watch that has lost its grant ends.
             default -> request.isOfStream();
         };
     }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The search of a session for a member: where to try, for how long, and what the failed attempts prove. Used on the
@@ -88,6 +89,12 @@ final class MemberSearch {
         outcomes.clear();
         tlsFailuresInARow = 0;
         attemptsInDoubt = 0;
+    }
+
+    /** The current member serves the session, but has accepted no token yet; with the cause, if one is known. */
+    void waitsForToken(@Nullable GroveException why) {
+        outcomes.put(
+                current(), "member " + current() + " waits for a token" + (why == null ? "" : ": " + why.getMessage()));
     }
 
     /** The attempt at the current address has run out of time; {@link #failed} follows. */

@@ -122,6 +122,14 @@ final class RequestMapping {
         return Request.newBuilder().setCommit(commit).build();
     }
 
+    /** A token would be proven again on each stream, also after its expiry. */
+    static Request authenticateOfProgram(Credential credential) {
+        if (credential.scheme().equals(CredentialStore.JWT)) {
+            throw new IllegalArgumentException("a token is given by ClientConfig.withToken");
+        }
+        return authenticate(credential);
+    }
+
     static Request authenticate(Credential credential) {
         return Request.newBuilder()
                 .setAuthenticate(AuthenticateRequest.newBuilder()

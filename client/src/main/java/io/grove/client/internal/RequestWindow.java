@@ -65,7 +65,8 @@ final class RequestWindow {
      * @param refuse receives requests that can never be sent, with the reason
      * @return null when nothing may be sent
      */
-    @Nullable Requests nextFrame(BiConsumer<PendingRequest<?>, GroveException> refuse) {
+    @Nullable
+    Requests nextFrame(BiConsumer<PendingRequest<?>, GroveException> refuse) {
         Requests.Builder frame = Requests.newBuilder();
         int bytes = 0;
         for (PendingRequest<?> next = outgoing.peek(); next != null; next = outgoing.peek()) {
@@ -123,6 +124,11 @@ final class RequestWindow {
         }
     }
 
+    /** An xid for a request that is sent past this window. */
+    long takeXid() {
+        return ++lastXid;
+    }
+
     /** The session belonged to another client, whose last write had this number. */
     void continueAfter(long writeNumber) {
         lastWriteNumber = writeNumber;
@@ -134,7 +140,8 @@ final class RequestWindow {
     }
 
     /** Removes the first request in flight that proves an identity, if there is one. */
-    @Nullable PendingRequest<?> takeAuthenticate() {
+    @Nullable
+    PendingRequest<?> takeAuthenticate() {
         for (PendingRequest<?> request : inFlight.values()) {
             if (request.template().hasAuthenticate()) {
                 inFlight.remove(request.xid);
@@ -151,7 +158,8 @@ final class RequestWindow {
     }
 
     /** The request in flight with this xid, if there is one. */
-    @Nullable PendingRequest<?> find(long xid) {
+    @Nullable
+    PendingRequest<?> find(long xid) {
         return inFlight.get(xid);
     }
 

@@ -15,7 +15,6 @@ import io.grove.client.internal.SessionLife.State;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -174,35 +173,21 @@ final class SessionConnection implements StreamAttempt.Owner {
 
     private void begin() {
         traffic.begin();
-        announceServed(SessionEvent.CONNECTED);
-        SessionInfo info = Objects.requireNonNull(status.info(), "it was served just now");
-        callbackQueue.post(opened.completion(info));
         pump();
     }
 
     private void suspend() {
-        status.become(SessionState.SUSPENDED);
         closing.streamEnded();
         LOG.info("event=session_suspended client={} reason=\"{}\"", config.clientName(), lastProblem.getMessage());
+        List<Runnable> calls = status.suspend();
         traffic.broken();
-        callbackQueue.post(status.notifyListeners(SessionEvent.SUSPENDED));
+        callbackQueue.post(calls);
         backOff();
     }
 
     private void resume() {
-        announceServed(SessionEvent.RECONNECTED);
         traffic.resume();
         pump();
-    }
-
-    private void announceServed(SessionEvent event) {
-        status.become(SessionState.CONNECTED);
-        LOG.debug(
-                "event=session_event client={} type={} member={}",
-                config.clientName(),
-                event,
-                streams.search().current());
-        callbackQueue.post(status.notifyListeners(event));
     }
 
     private void expire() {
@@ -258,15 +243,35 @@ final class SessionConnection implements StreamAttempt.Owner {
     /** Sends what waits, and after that the end of the session if it is due. */
     private void pump() {
         StreamAttempt present = streams.attempt();
-        if (present == null || !isServed()) {
+        if (present == null || !isServed() || closing.isSentOnStream()) {
             return;
         }
+        GroveException refusal = traffic.refusal();
+        if (refusal != null) {
+            refuse(refusal);
+            return;
+        }
+        if (!traffic.isAdmitted()) {
+            streams.search().waitsForToken(traffic.obstacle());
+        } else if (status.state() != SessionState.CONNECTED) {
+            // For the program, a stream counts from when it has its token.
+            LOG.debug(
+                    "event=session_served client={} member={}",
+                    config.clientName(),
+                    streams.search().current());
+            callbackQueue.post(status.connect(opened));
+        }
         traffic.send(present);
-        if (life.state() == State.CLOSING && traffic.window().isAllSent() && !closing.isSentOnStream()) {
+        if (life.state() == State.CLOSING && traffic.isDrained()) {
             closing.sent();
             lease.ended();
             present.send(handshake.last());
         }
+    }
+
+    private void refuse(GroveException why) {
+        end = why;
+        step(life.state() == State.CLOSING ? Event.CLOSE_LATE : Event.REFUSED);
     }
 
     private boolean isServed() {
@@ -280,7 +285,7 @@ final class SessionConnection implements StreamAttempt.Owner {
         long now = loop.nowNanos();
         boolean wasPaused = ticks.lateNanos() > lease.timeoutNanos() / 6;
         streams.delivery().giveRoom();
-        String detail = life.state() == State.CONNECTED ? "" : "; " + streams.search();
+        String detail = life.state() == State.CONNECTED && traffic.isAdmitted() ? "" : "; " + streams.search();
         traffic.giveUpLate(now, detail);
         if (ticks.takeProgress(now)) {
             traffic.reportProgress();
@@ -362,12 +367,13 @@ final class SessionConnection implements StreamAttempt.Owner {
             closing.failed(lastProblem);
         }
         boolean isFatal = lastProblem.reason() == Reason.AUTH_FAILED
-                && traffic.isFatal(lastProblem, life.state() == State.CONNECTED);
+                && traffic.isFatal(lastProblem, life.state() == State.CONNECTED, isServed());
         Event event = isFatal ? Event.REFUSED : streams.meaning(streamEnd, isServed());
         if (event == Event.REFUSED) {
-            end = lastProblem;
+            refuse(lastProblem);
+        } else {
+            step(event);
         }
-        step(event);
         continueClosing();
     }
 

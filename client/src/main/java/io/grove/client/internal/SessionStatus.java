@@ -4,7 +4,9 @@ import io.grove.client.SessionEvent;
 import io.grove.client.SessionInfo;
 import io.grove.client.SessionListener;
 import io.grove.client.SessionState;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +21,8 @@ final class SessionStatus {
         return state;
     }
 
-    @Nullable SessionInfo info() {
+    @Nullable
+    SessionInfo info() {
         return info;
     }
 
@@ -42,6 +45,27 @@ final class SessionStatus {
 
     void become(SessionState next) {
         state = next;
+    }
+
+    /** A member serves the session; returns the callbacks that report it. */
+    List<Runnable> connect(FirstConnection first) {
+        boolean isFirst = state == SessionState.CONNECTING;
+        state = SessionState.CONNECTED;
+        List<Runnable> calls =
+                new ArrayList<>(notifyListeners(isFirst ? SessionEvent.CONNECTED : SessionEvent.RECONNECTED));
+        if (isFirst) {
+            calls.add(first.completion(Objects.requireNonNull(info, "it is served")));
+        }
+        return calls;
+    }
+
+    /** The stream is lost; returns the callbacks that report it, none if the program has not learned of the stream. */
+    List<Runnable> suspend() {
+        if (state != SessionState.CONNECTED) {
+            return List.of();
+        }
+        state = SessionState.SUSPENDED;
+        return notifyListeners(SessionEvent.SUSPENDED);
     }
 
     void servedAs(SessionInfo session) {

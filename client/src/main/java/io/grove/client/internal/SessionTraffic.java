@@ -28,9 +28,10 @@ final class SessionTraffic {
     private final Arrivals arrivals;
     private final RequestWindow window = new RequestWindow();
     private final CredentialStore credentials;
+    private final @Nullable StreamTokens tokens;
     private final ItemIntake intake;
 
-    /** With the task that runs on the loop when requests have arrived, and calls {@link #takeArrivals}. */
+    /** With the task that runs on the loop when there is something to send, and calls {@link #takeArrivals}. */
     SessionTraffic(
             ClientConfig config,
             Loop loop,
@@ -44,7 +45,11 @@ final class SessionTraffic {
         this.admission = new Admission(config.limits());
         this.arrivals = new Arrivals(config, loop, admission, watches, status, callbackQueue, arrived);
         this.credentials = new CredentialStore(config.identity().credentials());
-        this.intake = new ItemIntake(window, watches, status, admission, credentials);
+        this.tokens = config.identity()
+                .token()
+                .map(source -> new StreamTokens(new TokenFetcher(source, loop, config.requestTimeout()), loop, arrived))
+                .orElse(null);
+        this.intake = new ItemIntake(window, watches, status, admission, credentials, tokens);
         config.identity().session().ifPresent(session -> {
             status.saw(session.zxid());
             window.continueAfter(session.lastWriteNumber());
@@ -75,7 +80,7 @@ final class SessionTraffic {
     /** Sends as much as stream and window allow. */
     void send(StreamAttempt present) {
         while (present.isReady()) {
-            Requests frame = window.nextFrame(this::giveUp);
+            Requests frame = nextFrame();
             if (frame == null) {
                 break;
             }
@@ -83,14 +88,48 @@ final class SessionTraffic {
         }
     }
 
+    private @Nullable Requests nextFrame() {
+        if (tokens == null) {
+            return window.nextFrame(this::giveUp);
+        }
+        Requests token = tokens.nextFrame(window);
+        return token != null || !tokens.isAccepted() || tokens.isUnanswered() ? token : window.nextFrame(this::giveUp);
+    }
+
+    /** Whether the stream has its token, or needs none. */
+    boolean isAdmitted() {
+        return tokens == null || tokens.isAccepted();
+    }
+
+    /** As {@link StreamTokens#obstacle}. */
+    @Nullable
+    GroveException obstacle() {
+        return tokens == null ? null : tokens.obstacle();
+    }
+
+    /** As {@link StreamTokens#refusal}. */
+    @Nullable
+    GroveException refusal() {
+        return tokens == null ? null : tokens.refusal();
+    }
+
+    /** Whether the end of the session may be sent: all requests were, or they wait for a token that does not come. */
+    boolean isDrained() {
+        return window.isAllSent() || (!isAdmitted() && (obstacle() != null || !window.isWaitedFor()));
+    }
+
     /** As {@link ItemIntake#take}. */
-    @Nullable GroveException take(Items items, List<Runnable> calls) {
+    @Nullable
+    GroveException take(Items items, List<Runnable> calls) {
         return intake.take(items, calls);
     }
 
     /** A member serves the session, with the limits of its answer. */
     void opened(Opened answer) {
         watches.opened(answer);
+        if (tokens != null) {
+            tokens.opened();
+        }
         window.allow(answer.getWritesInFlightMax(), answer.getDataBytesMax(), answer.getRequestBytesMax());
     }
 
@@ -102,6 +141,9 @@ final class SessionTraffic {
 
     /** The stream is lost. */
     void broken() {
+        if (tokens != null) {
+            tokens.broken();
+        }
         callbackQueue.post(watches.broken());
         window.overtakenWatches().forEach(request -> request.watchFrom(watches.completeZxid()));
         for (PendingRequest<?> dropped : window.broken()) {
@@ -119,11 +161,15 @@ final class SessionTraffic {
 
     /** Ends all requests and watches; returns their callbacks, in a list that may be extended. */
     List<Runnable> end(GroveException end) {
+        if (tokens != null) {
+            tokens.end();
+        }
         List<Runnable> calls = new ArrayList<>();
         for (PendingRequest<?> request : window.clear()) {
             admission.leave(request);
             calls.add(request.end(end));
         }
+        arrivals.ended(end);
         calls.addAll(arrivals.fail());
         calls.addAll(watches.end(end));
         return calls;
@@ -141,11 +187,14 @@ final class SessionTraffic {
         callbackQueue.post(request.failure(error));
     }
 
-    /** Handles a refused credential: a new one fails only the caller's request, an earlier one ends the client. */
-    boolean isFatal(GroveException refusal, boolean isConnected) {
+    /**
+     * Handles AUTH_FAILED. A new credential fails only the caller's request. The client ends for an earlier one, for a
+     * token, for a secret that was removed, and at a member that requires an identity which the client lacks.
+     */
+    boolean isFatal(GroveException refusal, boolean isConnected, boolean isServed) {
         PendingRequest<?> refused = window.takeAuthenticate();
         if (refused == null) {
-            return false; // The answer has arrived before the end of the stream.
+            return isServed && !credentials.wasRefusalAnswered() && (tokens == null || !tokens.forgetFallback());
         }
         admission.leave(refused);
         if (refused.isOfStream() && isConnected) {
@@ -155,8 +204,11 @@ final class SessionTraffic {
         return false;
     }
 
+    /** A heartbeat was answered. Before the token is accepted, the stream has no watches, and so that proves nothing. */
     void completeUpTo(long zxid) {
-        watches.completeUpTo(zxid);
+        if (isAdmitted()) {
+            watches.completeUpTo(zxid);
+        }
     }
 
     void reportProgress() {

@@ -10,7 +10,9 @@ import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import io.grpc.netty.shaded.io.netty.util.concurrent.FastThreadLocalThread;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,10 @@ final class SharedThreads {
     /** The threads can open about as many connections within the shortest time limit of one. */
     private final DialTurns dialTurns = new DialTurns(32 * PROCESSORS);
 
+    /** For the programs' sources of tokens, which may block. {@link TokenFetcher} limits the calls of each client. */
+    private final Executor tokens = new ThreadPoolExecutor(
+            0, Integer.MAX_VALUE, 5, TimeUnit.SECONDS, new SynchronousQueue<>(), daemons("grove-token"));
+
     private @Nullable EventLoopGroup loops;
     private int users;
 
@@ -40,6 +46,10 @@ final class SharedThreads {
 
     Executor callbacks() {
         return callbacks;
+    }
+
+    Executor tokens() {
+        return tokens;
     }
 
     DialTurns dialTurns() {

@@ -115,7 +115,7 @@ final class StreamClient extends Reads implements GroveClient {
 
     @Override
     public CompletableFuture<List<Identity>> authenticate(Credential credential) {
-        return call(null, null, () -> RequestMapping.authenticate(credential), ReadAnswers::identities);
+        return call(null, null, () -> RequestMapping.authenticateOfProgram(credential), ReadAnswers::identities);
     }
 
     @Override

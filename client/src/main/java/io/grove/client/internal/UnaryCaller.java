@@ -6,8 +6,6 @@ import io.grove.client.GroveException.Reason;
 import io.grove.client.MemberAddress;
 import io.grove.client.Tracing;
 import io.grpc.Channel;
-import io.grpc.ClientInterceptors;
-import io.grpc.stub.MetadataUtils;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -15,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +37,7 @@ final class UnaryCaller {
     private final MemberRotation rotation;
     private final Admission admission;
     private final Runnable release;
-    private final BasicAuthorization authorization;
+    private final CallAuthorization authorization;
     private final SharedChannels channels;
     private final Set<Lasting> underWay = new LinkedHashSet<>();
     private volatile boolean closed;
@@ -67,7 +66,7 @@ final class UnaryCaller {
         this.rotation = new MemberRotation(config.members(), runtime.random());
         this.admission = new Admission(config.limits());
         this.release = runtime.release();
-        this.authorization = new BasicAuthorization(config.identity().credentials());
+        this.authorization = new CallAuthorization(config, loop);
         this.channels = new SharedChannels(channels, loop, rotation);
         loop.onDefect(defect -> endAll(ErrorMapping.defect(defect)));
     }
@@ -150,6 +149,7 @@ final class UnaryCaller {
         closed = true;
         loop.execute(() -> {
             endAll(closedError());
+            authorization.close();
             channels.close();
             callbackQueue.post(release);
         });
@@ -165,14 +165,6 @@ final class UnaryCaller {
 
     private static GroveException closedError() {
         return new GroveException(Reason.CLOSED, "the reader is closed");
-    }
-
-    private Channel authorized(Channel channel) {
-        return authorization
-                .headers()
-                .<Channel>map(headers ->
-                        ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers)))
-                .orElse(channel);
     }
 
     /** A call that tries the members one after the other. On the loop. */
@@ -203,6 +195,12 @@ final class UnaryCaller {
         }
 
         private void ask() {
+            if (underWay.contains(this)) {
+                authorization.prepare(this::ask, this::end);
+            }
+        }
+
+        private void ask(UnaryOperator<Channel> authorized) {
             if (!underWay.contains(this)) {
                 return;
             }
@@ -219,7 +217,7 @@ final class UnaryCaller {
             connection.use(
                     channel -> {
                         if (underWay.contains(this)) {
-                            call.begin(authorized(channel), Math.min(left, share), this::succeed, ended);
+                            call.begin(authorized.apply(channel), Math.min(left, share), this::succeed, ended);
                         }
                     },
                     ended);

@@ -135,6 +135,17 @@ final class WatchRegistry {
         }
     }
 
+    /** A watch may not be moved to the new stream; returns the callback that notifies its listener. */
+    Runnable refused(Entry entry, GroveException why) {
+        boolean wasActive = holds(entry);
+        drop(entry);
+        return () -> {
+            if (wasActive && !entry.removed) {
+                entry.listener.ended(why);
+            }
+        };
+    }
+
     /** A stream was opened. Members of earlier releases give a contender its turn although others are before it. */
     void opened(Opened answer) {
         memberSeesAllContenders = answer.hasConfirmationLimit();
@@ -280,7 +291,7 @@ final class WatchRegistry {
     List<Runnable> progress() {
         long zxid = completeZxid;
         return entries.values().stream()
-                .filter(e -> e.left && e.options.isReportingProgress() && !e.mode.isOneShot())
+                .filter(e -> e.left && !e.beingCarriedOver && e.options.isReportingProgress() && !e.mode.isOneShot())
                 .<Runnable>map(e -> () -> {
                     if (!e.removed) {
                         e.listener.progressed(zxid);

@@ -76,10 +76,9 @@ public final class GroupMembership {
      */
     public CompletableFuture<Watch> watch(Consumer<List<String>> listener) {
         GroveClient patient = client.patient();
-        MemberWatch watch = new MemberWatch(() -> members(patient), listener);
-        return ensureGroup(patient)
-                .thenCompose(done -> patient.addWatch(path, WatchMode.PERSISTENT, watch))
-                .thenApply(watch::begin);
+        MemberWatch watch = new MemberWatch(
+                changes -> patient.addWatch(path, WatchMode.PERSISTENT, changes), () -> members(patient), listener);
+        return ensureGroup(patient).thenCompose(done -> watch.begin());
     }
 
     private CompletableFuture<OperationResult.Created> ensureGroup(GroveClient patient) {

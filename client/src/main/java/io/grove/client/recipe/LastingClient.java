@@ -2,6 +2,7 @@ package io.grove.client.recipe;
 
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
+import io.grove.client.GroveException.Reason;
 import io.grove.client.SessionEvent;
 import io.grove.client.SessionState;
 import java.util.List;
@@ -29,6 +30,7 @@ public final class LastingClient implements AutoCloseable {
     private final Supplier<GroveClient> connect;
     private final List<Consumer<GroveClient>> setUps = new CopyOnWriteArrayList<>();
     private final Retries retries = new Retries();
+    private final Retries tokenRetries = new Retries();
     private GroveClient current;
     private boolean isRenewing;
     private boolean isClosed;
@@ -126,6 +128,14 @@ public final class LastingClient implements AutoCloseable {
         LOG.info("event=session_renewed");
         due.forEach(setUp -> ProgramCode.run(() -> setUp.accept(next)));
         follow(next);
+        var unusedConnected = next.connected().whenComplete((session, failure) -> {
+            if (failure == null) {
+                tokenRetries.succeeded();
+            } else if (Failures.is(failure, Reason.TOKEN_EXPIRED) || Failures.is(failure, Reason.TOKEN_UNAVAILABLE)) {
+                // A new client ends without a valid token, but this program has had one, and may get the next.
+                tokenRetries.later(() -> renew(next));
+            }
+        });
     }
 
     /** Closes the present client, and with it the session. */
@@ -142,7 +152,7 @@ public final class LastingClient implements AutoCloseable {
 
     private static void end(Consumer<GroveClient> setUp) {
         if (setUp instanceof SessionUser recipe) {
-            recipe.closed(new GroveException(GroveException.Reason.CLOSED, "the client is closed"));
+            recipe.closed(new GroveException(Reason.CLOSED, "the client is closed"));
         }
     }
 }

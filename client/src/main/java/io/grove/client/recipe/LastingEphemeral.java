@@ -7,7 +7,6 @@ import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
 import io.grove.client.OperationResult.Created;
 import io.grove.client.ReadOptions;
-import io.grove.client.WatchEvent;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -85,7 +84,8 @@ public final class LastingEphemeral implements AutoCloseable {
         private final GroveClient client;
         private final GroveClient session;
         private final Retries retries = new Retries();
-        private final ReadOptions watching = ReadOptions.session().withWatch(this::changed);
+        private final ReadOptions watching =
+                ReadOptions.session().withWatch(new RevocableListener(event -> changed(), this::changed));
         private final AtomicBoolean isWatched = new AtomicBoolean();
         private CompletableFuture<@Nullable Created> made = CompletableFuture.completedFuture(null);
 
@@ -99,7 +99,7 @@ public final class LastingEphemeral implements AutoCloseable {
             }
         }
 
-        private void changed(WatchEvent event) {
+        private void changed() {
             isWatched.set(false);
             look();
         }

@@ -1,13 +1,18 @@
 package io.grove.client.recipe;
 
+import io.grove.client.GroveException;
+import io.grove.client.GroveException.Reason;
 import io.grove.client.Watch;
 import io.grove.client.WatchEvent;
 import io.grove.client.WatchListener;
 import io.grove.client.WatchMode;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Reads the members of a group after each change, one read at a time, and passes them to the listener. A read that
  * fails is repeated until it succeeds, the session has ended or the watch is removed, so that the listener does not
- * keep an old list.
+ * keep an old list. A watch that has lost its grant is added again in the same way.
  */
 final class MemberWatch implements WatchListener {
     private static final Logger LOG = LoggerFactory.getLogger(MemberWatch.class);
@@ -24,17 +29,47 @@ final class MemberWatch implements WatchListener {
     private final Consumer<List<String>> listener;
     private final AtomicBoolean isReading = new AtomicBoolean();
     private final Retries retries = new Retries();
+    private final Function<WatchListener, CompletableFuture<Watch>> add;
+    private final AtomicReference<Watch> present = new AtomicReference<>();
     private volatile boolean removed;
 
-    MemberWatch(Supplier<CompletableFuture<List<String>>> members, Consumer<List<String>> listener) {
+    MemberWatch(
+            Function<WatchListener, CompletableFuture<Watch>> add,
+            Supplier<CompletableFuture<List<String>>> members,
+            Consumer<List<String>> listener) {
+        this.add = add;
         this.members = members;
         this.listener = listener;
     }
 
-    /** Reads for the first time; returns the watch, whose removal also ends the reading. */
-    Watch begin(Watch watch) {
-        changed();
-        return new Removable(watch);
+    /** Adds the watch, and reads for the first time. The removal of the watch also ends the reading. */
+    CompletableFuture<Watch> begin() {
+        return add.apply(this).thenApply(watch -> {
+            present.set(watch);
+            changed();
+            return new Removable(watch);
+        });
+    }
+
+    @Override
+    public void ended(GroveException why) {
+        if (why.reason() == Reason.NO_AUTH) {
+            LOG.warn("event=members_not_read reason=\"{}\"", why.getMessage());
+            retries.later(this::addAgain);
+        }
+    }
+
+    private void addAgain() {
+        if (removed) {
+            return;
+        }
+        var unused = begin().whenComplete((watch, failure) -> {
+            if (failure == null && removed) {
+                var unusedRemoval = watch.remove();
+            } else if (failure != null && !Failures.isSessionOver(failure)) {
+                retries.later(this::addAgain);
+            }
+        });
     }
 
     @Override
@@ -92,7 +127,7 @@ final class MemberWatch implements WatchListener {
         @Override
         public CompletableFuture<Void> remove() {
             removed = true;
-            return watch.remove();
+            return Objects.requireNonNullElse(present.get(), watch).remove();
         }
     }
 }

@@ -51,7 +51,7 @@ final class QueuePlace {
     private final AtomicBoolean left = new AtomicBoolean();
     private final Retries retries = new Retries();
     private final SessionListener sessionListener = this::sessionChanged;
-    private final WatchListener ownListener = this::ownChanged;
+    private final WatchListener ownListener = new RevocableListener(this::ownChanged, this::ownRevoked);
 
     /** Whether the ensemble says when it is the turn of this place, and when its znode is deleted. */
     private volatile boolean isSaid;
@@ -255,6 +255,9 @@ final class QueuePlace {
         } else if (Failures.is(failure, Reason.NO_NODE)) {
             deleted();
         } else if (Failures.isTemporary(failure) || isFirst()) {
+            if (isFirst() && Failures.isMissingGrant(failure)) {
+                lost.complete(null); // This place would not notice the deletion of its znode.
+            }
             retries.later(this::check);
         } else {
             refuse(failure);
@@ -306,6 +309,11 @@ final class QueuePlace {
         if (event.type() == WatchEvent.Type.DELETED) {
             lost.complete(null);
         }
+        check();
+    }
+
+    private void ownRevoked() {
+        isWatched = false;
         check();
     }
 

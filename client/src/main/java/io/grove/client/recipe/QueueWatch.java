@@ -25,7 +25,8 @@ final class QueueWatch {
     private final Runnable check;
     private final BooleanSupplier hasLeft;
     private final BooleanSupplier isDecided;
-    private final WatchListener predecessorListener = this::predecessorChanged;
+    private final WatchListener predecessorListener =
+            new RevocableListener(event -> predecessorChanged(), this::predecessorChanged);
     private final WatchListener queueListener;
     private volatile @Nullable String predecessor;
     private volatile boolean isQueueWatched;
@@ -45,7 +46,10 @@ final class QueueWatch {
         this.check = check;
         this.hasLeft = hasLeft;
         this.isDecided = isDecided;
-        this.queueListener = event -> check.run();
+        this.queueListener = new RevocableListener(event -> check.run(), () -> {
+            isQueueWatched = false;
+            check.run();
+        });
     }
 
     /** The name of the contender for which the one with this name waits; empty if it is its turn. */
@@ -112,8 +116,8 @@ final class QueueWatch {
                 });
     }
 
-    private void predecessorChanged(WatchEvent event) {
-        predecessor = null; // The watch has fired, so there is none to remove.
+    private void predecessorChanged() {
+        predecessor = null; // The watch has fired or ended, so there is none to remove.
         check.run();
     }
 }

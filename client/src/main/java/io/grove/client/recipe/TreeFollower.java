@@ -49,6 +49,7 @@ final class TreeFollower<T> implements WatchListener {
     private @Nullable Map<String, ScannedZnode> scanned;
     private ReadOptions reading = ReadOptions.session();
     private int fetchMax = FETCHED_MAX;
+    private boolean mustWatch;
     private boolean mustScan;
     private boolean isBusy = true;
     private volatile boolean isOver;
@@ -126,12 +127,28 @@ final class TreeFollower<T> implements WatchListener {
         }
     }
 
+    /** After the loss of its grant the follower reports that, and begins again when it has one. */
+    @Override
+    public synchronized void ended(GroveException why) {
+        if (why.reason() == Reason.NO_AUTH && !isOver) {
+            events.clear();
+            mustWatch = true;
+            mustScan = true;
+            if (!isBusy) {
+                proceed();
+            }
+        }
+    }
+
     private void proceed() {
         isBusy = true;
         if (isOver) {
             return;
         }
-        if (mustScan) {
+        if (mustWatch) {
+            mustWatch = false;
+            begin(OptionalLong.empty());
+        } else if (mustScan) {
             mustScan = false;
             scanned = null;
             scan(client.scan(path, ScanOptions.all().includingData(), reading), new HashMap<>());

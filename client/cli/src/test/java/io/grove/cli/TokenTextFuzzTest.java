@@ -1,0 +1,44 @@
+package io.grove.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.grove.client.internal.TokenText;
+import java.util.Base64;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Any output of a token's source is refused, or fits into a header; any claims have an expiry or none. */
+class TokenTextFuzzTest {
+    static List<byte[]> seeds() {
+        return List.of("{\"exp\":17}".getBytes(UTF_8), "\uFEFFa.e30.c\r\n".getBytes(UTF_8), "a.*.c".getBytes(UTF_8));
+    }
+
+    private static String withClaims(byte[] claims) {
+        return "a." + Base64.getUrlEncoder().withoutPadding().encodeToString(claims) + ".c";
+    }
+
+    @MethodSource("seeds")
+    @FuzzTest
+    void isRefusedOrFitsIntoAHeader(byte[] text) {
+        assertThat(TokenText.expiryMs(withClaims(text)).orElse(0)).isNotNegative();
+        String token;
+        try {
+            token = TokenText.bare(new String(text, UTF_8));
+        } catch (IllegalArgumentException refused) {
+            return;
+        }
+        assertThat(token).matches("[!-~]+");
+        assertThat(TokenText.expiryMs(token).orElse(0)).isNotNegative();
+    }
+
+    @Test
+    void theEarliestExpiryCounts() {
+        assertThat(TokenText.expiryMs(withClaims("{\"a\":{\"exp\":99},\"exp\" : 17.5}".getBytes(UTF_8))))
+                .hasValue(17_000);
+        assertThat(TokenText.expiryMs(withClaims("{\"exp\":1.7e9}".getBytes(UTF_8))))
+                .isEmpty();
+    }
+}

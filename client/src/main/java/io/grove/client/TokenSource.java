@@ -1,0 +1,56 @@
+package io.grove.client;
+
+import io.grove.api.internal.text.SavedText;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+
+/**
+ * Supplies the token (a JWT) by which a client proves its identity. A client with a session asks for each connection,
+ * well before the token expires, and at least every minute. A client without a session asks for each call. So a source
+ * that requests tokens from an issuer should keep each one for a part of its lifetime.
+ *
+ * <p>The source runs on a thread of its own, and may block; the thread is interrupted shortly before the request
+ * timeout. Calls can overlap if several clients share the source, or if it ignores the interrupt.
+ */
+@FunctionalInterface
+public interface TokenSource {
+    /**
+     * The current token; whitespace around it is ignored.
+     *
+     * @throws Exception when there is none. Its message becomes that of a TOKEN_UNAVAILABLE, and may be logged
+     */
+    String token() throws Exception;
+
+    /** The token in this file of at most 64 KiB, which is read again for each use. */
+    static TokenSource ofFile(Path file) {
+        return () -> read(file);
+    }
+
+    private static String read(Path file) throws IOException {
+        int bytesMax = 64 << 10;
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(bytesMax + 1);
+            if (bytes.length > bytesMax) {
+                throw new IOException("it has more than 64 KiB");
+            }
+            String text = SavedText.of(bytes);
+            if (text.isBlank()) {
+                throw new IOException("it is empty");
+            }
+            return text;
+        } catch (NoSuchFileException e) {
+            throw new IOException("can't read " + file + ": there is no such file", e);
+        } catch (AccessDeniedException e) {
+            throw new IOException("can't read " + file + ": permission denied", e);
+        } catch (CharacterCodingException e) {
+            throw new IOException("can't read " + file + ": it is not text", e);
+        } catch (IOException e) {
+            throw new IOException("can't read " + file + ": " + e.getMessage(), e);
+        }
+    }
+}
