@@ -10,6 +10,7 @@ import io.grove.client.ClientConfig;
 import io.grove.client.ClientTls;
 import io.grove.client.Credential;
 import io.grove.client.MemberAddress;
+import io.grove.client.TokenSource;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +22,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
@@ -109,6 +111,9 @@ public final class ConnectionOptions {
             paramLabel = "FILE",
             description = "A file with your credentials, one per line. Default: $GROVE_AUTH_FILE, or none")
     private @Nullable Path credentialsFile;
+
+    @Mixin
+    private final TokenOptions tokens = new TokenOptions();
 
     /** Not read by picocli, which would look for further variables in the values. */
     private final Map<String, String> environment;
@@ -207,7 +212,9 @@ public final class ConnectionOptions {
 
     /** Whether this is one of these options. */
     static boolean has(OptionSpec option) {
-        return option.userObject() instanceof Field field && field.getDeclaringClass() == ConnectionOptions.class;
+        return option.userObject() instanceof Field field
+                && (field.getDeclaringClass() == ConnectionOptions.class
+                        || field.getDeclaringClass() == TokenOptions.class);
     }
 
     /** The same limits for the ensemble of a context. */
@@ -242,7 +249,8 @@ public final class ConnectionOptions {
     }
 
     /** The given limit of waiting, null without one. */
-    @Nullable Duration waitingLimit() {
+    @Nullable
+    Duration waitingLimit() {
         return waiting;
     }
 
@@ -262,7 +270,9 @@ public final class ConnectionOptions {
         refuseEmptyFileNames();
         ClientConfig config =
                 ClientConfig.of(servers()).withRequestTimeout(timeout).withClientName("grove cli");
-        List<Credential> identity = identity();
+        Optional<TokenSource> token = token();
+        config = token.map(config::withToken).orElse(config);
+        List<Credential> identity = token.isPresent() ? null : identity();
         if (identity != null) {
             config = config.withCredentials(identity);
         }
@@ -294,6 +304,14 @@ public final class ConnectionOptions {
     static boolean needsSession(ClientConfig config) {
         List<Credential> all = config.identity().credentials();
         return all.size() > 1 || all.stream().anyMatch(one -> !one.scheme().equals("digest"));
+    }
+
+    private Optional<TokenSource> token() {
+        try {
+            return tokens.source(credentials != null || credentialsFile != null, chosen().variables());
+        } catch (IllegalArgumentException e) {
+            throw wrongUsage((contextName().isEmpty() ? "" : "context " + contextName() + ": ") + e.getMessage());
+        }
     }
 
     private @Nullable List<Credential> identity() {

@@ -10,8 +10,10 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -81,7 +83,7 @@ final class ContextCommand {
                         context.name(),
                         context.value(Context.SERVERS),
                         context.value(Context.TLS_CA).isEmpty() ? "no" : "yes",
-                        context.value(Context.AUTH_FILE).isEmpty() ? "-" : context.value(Context.AUTH_FILE));
+                        context.credentials().isEmpty() ? "-" : context.credentials());
             }
             listing.end();
             for (Context context : which) {
@@ -130,6 +132,12 @@ final class ContextCommand {
                 description = "A file with your credentials, such as digest:user:password, one per line.")
         private @Nullable Path credentials;
 
+        @Option(names = "--token-file", paramLabel = "FILE", description = "A file with your token.")
+        private @Nullable Path tokenFile;
+
+        @Option(names = "--token-command", paramLabel = "COMMAND", description = "A shell command that prints it.")
+        private @Nullable String tokenCommand;
+
         @Option(names = "--replace", description = "Replaces the one with this name.")
         private boolean isReplacing;
 
@@ -147,6 +155,19 @@ final class ContextCommand {
             put(values, Context.TLS_CA_PASSWORD_FILE, authorityPassword);
             put(values, Context.TLS_KEY_PASSWORD_FILE, keyPassword);
             put(values, Context.AUTH_FILE, credentials);
+            put(values, Context.TOKEN_FILE, tokenFile);
+            if (Stream.of(credentials, tokenFile, tokenCommand)
+                            .filter(Objects::nonNull)
+                            .count()
+                    > 1) {
+                throw new ContextException("--token-file, --token-command and --auth-file exclude each other");
+            }
+            if (tokenCommand != null) {
+                if (tokenCommand.isBlank()) {
+                    throw new ContextException("--token-command is empty; it takes a command that prints a token");
+                }
+                values.put(Context.TOKEN_COMMAND, tokenCommand.strip());
+            }
             Context context = new Context(name, values);
             Contexts after = file.change(before -> {
                 if (before.all().containsKey(name) && !isReplacing) {

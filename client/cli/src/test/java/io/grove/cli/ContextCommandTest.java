@@ -73,6 +73,44 @@ class ContextCommandTest {
     }
 
     @Test
+    void aContextNamesTheSourceOfTokensAndFlagsReplaceIt() throws Exception {
+        Path file = Files.writeString(folder.resolve("token"), "of.the.file");
+        assertThat(run("context", "add", "sso", "--servers", "p:1", "--token-command", "'echo' 'of.the.command'"))
+                .isZero();
+
+        assertThat(config("--context", "sso").identity().token().orElseThrow().token())
+                .isEqualTo("of.the.command");
+        assertThat(config("--context", "sso", "--token-file", file.toString())
+                        .identity()
+                        .token()
+                        .orElseThrow()
+                        .token())
+                .isEqualTo("of.the.file");
+        assertThat(config("--context", "sso", "--auth", "digest:a:b").identity().token())
+                .isEmpty();
+        assertThatThrownBy(() -> config("--auth", "digest:a:b", "--token-file", "x"))
+                .hasMessageContaining("exclude each other");
+        assertThatThrownBy(() -> config("--token-file", "")).hasMessageContaining("--token-file is empty");
+        assertThatThrownBy(() -> config("--token-command", " ")).hasMessageContaining("--token-command is empty");
+    }
+
+    @Test
+    void variablesNameOneSourceOfTokens() throws Exception {
+        Path file = Files.writeString(folder.resolve("token"), "of.the.file");
+        Map<String, String> variables = Map.of("GROVE_TOKEN_FILE", "\"" + file + "\"\n", "GROVE_AUTH", "");
+
+        assertThat(new ConnectionOptions(variables)
+                        .clientConfig()
+                        .identity()
+                        .token()
+                        .orElseThrow()
+                        .token())
+                .isEqualTo("of.the.file");
+        assertThatThrownBy(() -> new TokenOptions().source(false, Map.of("GROVE_TOKEN_FILE", "x", "GROVE_AUTH", "y")))
+                .hasMessage("GROVE_TOKEN_FILE and GROVE_AUTH exclude each other");
+    }
+
+    @Test
     void aSavedConnectionIsUsed() throws Exception {
         Path password = Files.writeString(folder.resolve("my password"), "'digest:me:p:w '\n\n");
         assertThat(run("context", "add", "prod", "--servers", "p1:1,p2:2", "--auth-file", password.toString()))

@@ -7,7 +7,8 @@ import java.util.stream.Stream;
 /** The environment variables that say how to connect. */
 public final class Connection {
     /** The variables with credentials. */
-    static final List<String> CREDENTIALS = List.of("GROVE_AUTH", "GROVE_AUTH_FILE");
+    static final List<String> CREDENTIALS =
+            List.of("GROVE_AUTH", "GROVE_AUTH_FILE", "GROVE_TOKEN_FILE", "GROVE_TOKEN_COMMAND");
 
     private static final List<String> OTHERS = List.of(
             "GROVE_SERVERS",

@@ -5,9 +5,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * A named connection. It has no passwords, only the names of files.
+ * A named connection. It has no passwords, only the names of files and a command.
  *
  * @param name its name
  * @param values texts by the name of the option that they stand for, without its dashes
@@ -34,9 +35,23 @@ public record Context(String name, Map<String, String> values) {
     /** The file with credentials. */
     public static final String AUTH_FILE = "auth-file";
 
+    /** The file with a token. */
+    public static final String TOKEN_FILE = "token-file";
+
+    /** The shell command that prints a token. */
+    public static final String TOKEN_COMMAND = "token-command";
+
     /** All that a context can have. */
-    public static final List<String> OPTIONS =
-            List.of(SERVERS, TLS_CA, TLS_CERT, TLS_KEY, AUTH_FILE, TLS_CA_PASSWORD_FILE, TLS_KEY_PASSWORD_FILE);
+    public static final List<String> OPTIONS = List.of(
+            SERVERS,
+            TLS_CA,
+            TLS_CERT,
+            TLS_KEY,
+            AUTH_FILE,
+            TLS_CA_PASSWORD_FILE,
+            TLS_KEY_PASSWORD_FILE,
+            TOKEN_FILE,
+            TOKEN_COMMAND);
 
     private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}._-]{0,63}");
 
@@ -57,6 +72,15 @@ public record Context(String name, Map<String, String> values) {
     /** The value of an option; empty when the context does not have it. */
     public String value(String option) {
         return values.getOrDefault(option, "");
+    }
+
+    /** The file or command that its credentials come from; empty when it has none. */
+    public String credentials() {
+        return Stream.of(AUTH_FILE, TOKEN_FILE, TOKEN_COMMAND)
+                .map(this::value)
+                .filter(text -> !text.isEmpty())
+                .findFirst()
+                .orElse("");
     }
 
     /** The values as the environment variables that have the same meaning. */

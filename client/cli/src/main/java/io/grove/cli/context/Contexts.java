@@ -95,7 +95,7 @@ public record Contexts(SortedMap<String, Context> all, String current, String pr
 
     private static Chosen of(Context context, Map<String, String> environment) {
         Map<String, String> variables = context.asVariables();
-        if (context.value(Context.AUTH_FILE).isEmpty()) {
+        if (context.credentials().isEmpty()) {
             Connection.CREDENTIALS.forEach(name -> variables.put(name, environment.getOrDefault(name, "")));
         }
         return new Chosen(context.name(), variables);

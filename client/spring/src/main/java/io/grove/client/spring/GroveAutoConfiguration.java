@@ -6,6 +6,7 @@ import io.grove.client.SessionState;
 import io.grove.client.recipe.LastingClient;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import java.nio.file.Path;
 import net.javacrumbs.shedlock.core.LockProvider;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -36,6 +37,10 @@ public class GroveAutoConfiguration {
                 .withSessionTimeout(properties.sessionTimeout())
                 .withLearnMembers(properties.learnMembers())
                 .withClientName("spring");
+        String tokenFile = properties.tokenFile();
+        if (tokenFile != null && !tokenFile.isBlank()) {
+            config = config.withTokenFile(Path.of(tokenFile.strip()));
+        }
         GroveProperties.Tls tls = properties.tls();
         return tls == null ? config : config.withTls(tls.files());
     }

@@ -9,13 +9,14 @@ import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Settings under {@code grove}. A bean of type {@code ClientConfig} replaces them, for example for credentials.
+ * Settings under {@code grove}. A bean of type {@code ClientConfig} replaces them, for example for passwords.
  *
  * @param servers addresses of members, {@code host:port} separated by commas
  * @param sessionTimeout the session timeout
  * @param root the znode below which locks and elections of this application are
  * @param learnMembers whether the client also connects to the members that the ensemble names
  * @param tls the files for TLS; null for plain text
+ * @param tokenFile the file with the token of this application, which is read again for each use; null for none
  */
 @ConfigurationProperties("grove")
 public record GroveProperties(
@@ -23,7 +24,8 @@ public record GroveProperties(
         @DefaultValue("10s") Duration sessionTimeout,
         @DefaultValue("/spring") String root,
         @DefaultValue("true") boolean learnMembers,
-        @Nullable Tls tls) {
+        @Nullable Tls tls,
+        @Nullable String tokenFile) {
 
     /**
      * Settings under {@code grove.tls}: paths of files, in the forms that {@link ClientTls} takes.
@@ -65,6 +67,12 @@ public record GroveProperties(
     /** The constructor that Spring uses. */
     @ConstructorBinding
     public GroveProperties {}
+
+    /** Settings without a token. */
+    public GroveProperties(
+            String servers, Duration sessionTimeout, String root, boolean learnMembers, @Nullable Tls tls) {
+        this(servers, sessionTimeout, root, learnMembers, tls, null);
+    }
 
     /** Settings without TLS. */
     public GroveProperties(String servers, Duration sessionTimeout, String root, boolean learnMembers) {

@@ -12,6 +12,7 @@ import io.grove.test.GroveTest;
 import io.grove.test.TestMember;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,6 +30,7 @@ import net.javacrumbs.shedlock.core.SimpleLock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -99,6 +101,23 @@ class GroveAutoConfigurationTest {
                 .isEqualTo(ClientTls.trusting(Path.of("ca"))
                         .showing(Path.of("p12"))
                         .withKeyPasswordFile(Path.of("pw")));
+    }
+
+    @Test
+    void theTokenFileIsASetting(@TempDir Path folder) throws Exception {
+        Path file = Files.writeString(folder.resolve("token"), "a.b.c");
+        Map<String, String> settings = Map.of("grove.servers", "a:1", "grove.token-file", file + " ");
+        GroveProperties bound = new Binder(new MapConfigurationPropertySource(settings))
+                .bind("grove", GroveProperties.class)
+                .get();
+
+        assertThat(new GroveAutoConfiguration()
+                        .groveClientConfig(bound)
+                        .identity()
+                        .token()
+                        .orElseThrow()
+                        .token())
+                .isEqualTo("a.b.c");
     }
 
     @AfterEach

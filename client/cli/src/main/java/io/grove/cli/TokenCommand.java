@@ -1,0 +1,95 @@
+package io.grove.cli;
+
+import io.grove.api.internal.text.SavedText;
+import io.grove.client.TokenSource;
+import io.grove.client.internal.TokenText;
+import java.io.File;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * The token that a shell command prints. The command's standard error reaches the user, who may have to log in. No
+ * message quotes the command or its output, because both may contain secrets. Thread-safe.
+ */
+final class TokenCommand implements TokenSource {
+    private static final int BYTES_MAX = 64 << 10;
+
+    /** Calls without a session ask for a token each; a process for each of them would be slow. */
+    private static final long KEPT_MAX_MS = 30_000;
+
+    private final String command;
+    private final Lock lock = new ReentrantLock();
+    private String kept = "";
+    private long keptUntilMs;
+
+    TokenCommand(String command) {
+        this.command = command;
+    }
+
+    @Override
+    public String token() throws IOException, InterruptedException {
+        lock.lockInterruptibly();
+        try {
+            if (System.currentTimeMillis() >= keptUntilMs) {
+                kept = TokenText.bare(run());
+                long nowMs = System.currentTimeMillis();
+                long leftMs = TokenText.expiryMs(kept).orElse(nowMs) - nowMs;
+                keptUntilMs = nowMs + Math.min(KEPT_MAX_MS, leftMs / 4);
+            }
+            return kept;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private String run() throws IOException, InterruptedException {
+        List<String> words =
+                File.separatorChar == '/' ? List.of("/bin/sh", "-c", command) : List.of("cmd", "/c", command);
+        Process process = new ProcessBuilder(words)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        // The process may end before the client has interrupted this thread.
+        Thread atExit = new Thread(() -> kill(process));
+        try {
+            Runtime.getRuntime().addShutdownHook(atExit);
+            process.getOutputStream().close(); // The standard input may have data for the command of Grove.
+            byte[] printed = printed(process);
+            if (printed.length > BYTES_MAX) {
+                throw new IOException("the token command has printed more than 64 KiB");
+            }
+            if (process.waitFor() != 0) {
+                throw new IOException("the token command has ended with exit code " + process.exitValue());
+            }
+            return SavedText.orLatin1(printed);
+        } finally {
+            kill(process);
+            Runtime.getRuntime().removeShutdownHook(atExit);
+        }
+    }
+
+    /** On another thread, because an interrupt does not end the reading of a pipe. */
+    private static byte[] printed(Process process) throws IOException, InterruptedException {
+        FutureTask<byte[]> reading =
+                new FutureTask<>(() -> process.getInputStream().readNBytes(BYTES_MAX + 1));
+        Thread reader = new Thread(reading, "grove-token-command");
+        reader.setDaemon(true);
+        reader.start();
+        try {
+            return reading.get();
+        } catch (ExecutionException e) {
+            throw new IOException("can't read the output of the token command", e);
+        }
+    }
+
+    private static void kill(Process process) {
+        if (process.isAlive()) {
+            List<ProcessHandle> descendants = process.descendants().toList();
+            process.toHandle().destroyForcibly();
+            descendants.forEach(ProcessHandle::destroyForcibly);
+        }
+    }
+}

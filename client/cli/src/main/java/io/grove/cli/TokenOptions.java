@@ -1,0 +1,108 @@
+package io.grove.cli;
+
+import io.grove.cli.context.Connection;
+import io.grove.cli.file.UserPath;
+import io.grove.client.TokenSource;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The part of {@link ConnectionOptions} that says where tokens come from. */
+final class TokenOptions {
+    private static final String FILE = "GROVE_TOKEN_FILE";
+    private static final String COMMAND = "GROVE_TOKEN_COMMAND";
+
+    @Option(
+            names = "--token-file",
+            paramLabel = "FILE",
+            description = "A file with your token (JWT), which is read again for each use. Default: $GROVE_TOKEN_FILE")
+    private @Nullable Path file;
+
+    @Option(
+            names = "--token-command",
+            paramLabel = "COMMAND",
+            description = "A shell command that prints your token. Default: $GROVE_TOKEN_COMMAND")
+    private @Nullable String command;
+
+    /** All clients of a command share it. */
+    private @Nullable TokenSource source;
+
+    /**
+     * The source that a flag names; without any flag for credentials, the one that a variable names.
+     *
+     * @param hasCredentials whether a flag names credentials
+     * @throws IllegalArgumentException when flags or variables exclude each other
+     */
+    Optional<TokenSource> source(boolean hasCredentials, Map<String, String> variables) {
+        if (source == null) {
+            source = file != null || command != null
+                    ? ofFlags(hasCredentials)
+                    : hasCredentials ? null : ofVariables(variables);
+        }
+        return Optional.ofNullable(source);
+    }
+
+    private TokenSource ofFlags(boolean hasCredentials) {
+        if (hasCredentials || (file != null && command != null)) {
+            throw new IllegalArgumentException(
+                    "--token-file, --token-command, --auth and --auth-file exclude each other");
+        }
+        if (file != null) {
+            return ofFile(file);
+        }
+        if (command == null || command.isBlank()) {
+            throw new IllegalArgumentException("--token-command is empty; it takes a command that prints a token");
+        }
+        return new TokenCommand(command);
+    }
+
+    private static @Nullable TokenSource ofVariables(Map<String, String> variables) {
+        List<String> set = Stream.of(FILE, COMMAND, "GROVE_AUTH", "GROVE_AUTH_FILE")
+                .filter(name -> !value(variables, name).isEmpty())
+                .toList();
+        if (!set.contains(FILE) && !set.contains(COMMAND)) {
+            return null;
+        }
+        if (set.size() > 1) {
+            throw new IllegalArgumentException(String.join(" and ", set) + " exclude each other");
+        }
+        return set.contains(FILE)
+                ? ofFile(UserPath.of(value(variables, FILE)))
+                : new TokenCommand(value(variables, COMMAND));
+    }
+
+    /** A command may begin and end with quotes that belong to different words. */
+    private static String value(Map<String, String> variables, String name) {
+        String text = variables.getOrDefault(name, "").strip();
+        String inner = Connection.withoutQuotes(text);
+        return inner.equals(text) || inner.indexOf(text.charAt(0)) >= 0 ? text : inner.strip();
+    }
+
+    private static TokenSource ofFile(Path file) {
+        TokenSource reading = TokenSource.ofFile(file);
+        return Files.exists(file) && !Files.isRegularFile(file) ? new ReadOnce(reading) : reading;
+    }
+
+    /** For a pipe, which can be read only once. */
+    private static final class ReadOnce implements TokenSource {
+        private final TokenSource pipe;
+        private @Nullable String token;
+
+        ReadOnce(TokenSource pipe) {
+            this.pipe = pipe;
+        }
+
+        @Override
+        public synchronized String token() throws Exception {
+            if (token == null) {
+                token = pipe.token();
+            }
+            return token;
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package io.grove.deploy.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.grove.server.testing.LocalIssuer;
+import io.grove.server.testing.TestEnsemble;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The options for tokens, at a real member that requires authentication. */
+@Tag("ensemble")
+@Timeout(120)
+class TokenCommandsTest {
+    @TempDir
+    static Path folder;
+
+    private static LocalIssuer issuer;
+    private static TestEnsemble ensemble;
+    private static Commands grove;
+    private static Path valid;
+
+    @BeforeAll
+    static void start() throws Exception {
+        issuer = LocalIssuer.start();
+        ensemble = TestEnsemble.start(
+                folder, 1, "--jwt.issuers.file=" + issuer.writeIssuersFile(folder), "--authentication.required=true");
+        grove = Commands.at("127.0.0.1:" + ensemble.clientPort("m1"));
+        String token = issuer.token("ann", List.of(), Duration.ofHours(1));
+        valid = Files.writeString(folder.resolve("valid"), token + "\r\n", StandardCharsets.UTF_16);
+    }
+
+    @AfterAll
+    static void stop() {
+        ensemble.close();
+        issuer.close();
+    }
+
+    @Test
+    void commandsWithAndWithoutASessionSendTheToken() {
+        for (String option : List.of("--token-file=" + valid, "--token-command=cat '" + valid + "'")) {
+            Commands ann = grove.with(option);
+            ann.ok("create", "/a", "text");
+
+            assertThat(ann.ok("whoami")).contains("jwt:local/ann");
+            assertThat(ann.ok("get", "/a")).contains("text");
+            assertThat(ann.ok("scan", "/")).contains("/a");
+            assertThat(ann.ok("members", "list")).contains("m1");
+            ann.ok("sessions", "list");
+            ann.ok("status");
+            ann.ok("rm", "/a");
+        }
+    }
+
+    @Test
+    void aUselessTokenIsNamedAndNotPrinted() throws Exception {
+        String expired = issuer.token("ann", List.of(), Duration.ofHours(-1));
+        Path file = Files.writeString(folder.resolve("expired"), expired);
+
+        assertRefused("--token-file=" + file, "expired", expired);
+        assertRefused("--token-file=" + folder.resolve("none"), "there is no such file", expired);
+        assertRefused("--token-file=/dev/zero", "more than 64 KiB", expired);
+        assertRefused("--token-command=echo hidden; exit 3", "exit code 3", "hidden");
+        assertRefused("--token-command=echo hidden words", "one word", "hidden");
+        assertRefused("--token-command=echo hidden", "AUTH_FAILED", "hidden");
+        assertRefused("--token-command=yes hidden", "more than 64 KiB", "hidden");
+    }
+
+    private static void assertRefused(String option, String cause, String secret) {
+        for (String command : List.of("get", "create")) {
+            Commands.Outcome outcome = grove.run(command, "/b", option);
+
+            assertThat(outcome.exitCode()).as("%s", outcome).isEqualTo(1);
+            assertThat(outcome.err()).contains(cause).doesNotContain(secret).hasLineCount(1);
+        }
+    }
+
+    @Test
+    void aCommandThatHangsIsEnded() throws Exception {
+        Path pid = folder.resolve("pid");
+        Commands impatient = new Commands(List.of("--timeout=2s", "--servers=127.0.0.1:" + ensemble.clientPort("m1")));
+
+        Commands.Outcome outcome =
+                impatient.run("get", "/", "--token-command=echo $$ > '" + pid + "'; exec tail -f /dev/null");
+
+        assertThat(outcome.err()).contains("the source has not answered");
+        long id = Long.parseLong(Files.readString(pid).strip());
+        await().until(() -> ProcessHandle.of(id).isEmpty());
+    }
+}
