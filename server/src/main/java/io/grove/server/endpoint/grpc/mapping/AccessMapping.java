@@ -18,7 +18,6 @@ import io.grove.api.v1.User;
 import io.grove.command.Command;
 import io.grove.server.request.Query;
 import io.grove.server.request.ReadOptions;
-import io.grove.server.request.RefusalReason;
 import io.grove.server.request.Reply;
 import io.grove.server.request.Request;
 import io.grove.tree.Caller;
@@ -29,6 +28,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the messages of the access policy. Throws {@link RefusedException} for invalid ones. */
@@ -88,14 +88,18 @@ public final class AccessMapping {
         try {
             request.getEditsList().forEach(edit -> edits.add(edit(edit, nowMs)));
         } catch (IllegalArgumentException e) {
-            throw new RefusedException(new Reply.Refusal(
-                    RefusalReason.BAD_ARGUMENTS,
-                    String.valueOf(e.getMessage()),
-                    Map.of("edit", Integer.toString(edits.size())),
-                    -1));
+            throw ofEdit(edits.size(), Reply.Refusal.badArguments(String.valueOf(e.getMessage())));
+        } catch (RefusedException e) {
+            throw ofEdit(edits.size(), e.refusal());
         }
         return new Command.ChangeAccess(
                 edits, FieldMapping.version(request.hasExpectedVersion(), request.getExpectedVersion()));
+    }
+
+    private static RefusedException ofEdit(int index, Reply.Refusal refusal) {
+        Map<String, String> metadata = new TreeMap<>(refusal.metadata());
+        metadata.put("edit", Integer.toString(index));
+        return new RefusedException(new Reply.Refusal(refusal.reason(), refusal.message(), metadata, -1));
     }
 
     private static AccessEdit edit(io.grove.api.v1.AccessEdit edit, long nowMs) {
