@@ -1,0 +1,146 @@
+package io.grove.server.access;
+
+import com.google.protobuf.Descriptors.Descriptor;
+import io.grove.api.v1.BatchReadOperation;
+import io.grove.api.v1.CommitOperation;
+import io.grove.api.v1.WatchMode;
+import io.grove.testing.FreePorts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A request that might tell something about {@code /top/closed}.
+ *
+ * @param method the name of its call
+ * @param json the request
+ * @param outcome what a caller without a grant gets
+ */
+record Question(String method, String json, Outcome outcome) {
+    enum Outcome {
+        /** NO_AUTH. */
+        REFUSED,
+        /** An answer that leaves out what a caller with the grant finds. */
+        FILTERED,
+        /** An answer that is not about the closed znodes. */
+        UNRELATED,
+        /** The same, and it changes with time. */
+        VARYING
+    }
+
+    private static final String PAST = ",'read':{'atZxid':'ZXID'}";
+
+    /** The questions of a call or session request. ZXID and SESSION stand for a recent state and a foreign session. */
+    static List<Question> of(String method, List<String> closedPaths) {
+        List<Question> all = new ArrayList<>();
+        for (String request : atAClosedPath(method)) {
+            closedPaths.forEach(path ->
+                    all.add(new Question(method, request.replace("{PATH", "{'path':'" + path + "'"), Outcome.REFUSED)));
+        }
+        refusedFromAbove(method).forEach(json -> all.add(new Question(method, json, Outcome.REFUSED)));
+        all.addAll(answered(method));
+        return all;
+    }
+
+    /** The requests for one operation of a commit or a batch each. */
+    private static List<String> each(Descriptor operation) {
+        return operation.getFields().stream()
+                .map(field -> "{'operations':[{'" + field.getJsonName() + "':{PATH}}]}")
+                .toList();
+    }
+
+    private static List<String> atAClosedPath(String method) {
+        return switch (method) {
+            case "Get", "Exists", "GetAcl", "GetQuota", "CountDescendants", "Scan", "ListChildren" ->
+                List.of("{PATH}", "{PATH" + PAST + "}");
+            case "Set", "Delete", "DeleteTree" -> List.of("{PATH}", "{PATH,'expectedVersion':'9'}");
+            case "Create" ->
+                List.of(
+                        "{PATH}",
+                        "{PATH,'ifExists':'IF_EXISTS_KEEP'}",
+                        "{PATH,'ifExists':'IF_EXISTS_SET_DATA'}",
+                        "{PATH,'createParents':'CREATE_PARENTS_CONTAINER'}");
+            case "SetAcl" ->
+                List.of(
+                        "{PATH,'acl':{'entries':[{'identity':{'scheme':'world','id':'anyone'},'permissions':['PERMISSION_READ']}]}}");
+            case "SetQuota" -> List.of("{PATH}");
+            case "Commit" -> each(CommitOperation.getDescriptor());
+            case "BatchRead" -> each(BatchReadOperation.getDescriptor());
+            case "Watch" -> watches("");
+            case "AddWatch" -> watches(",'watchId':'7'");
+            case "ChangeAccess" -> List.of("{'edits':[{'setMode':{PATH,'mode':'PATH_MODE_OPEN'}}]}");
+            case "CheckAccess" ->
+                List.of("{PATH,'permission':'PERMISSION_READ','identities':[{'scheme':'user','id':'insider'}]}");
+            default -> List.of();
+        };
+    }
+
+    private static List<String> watches(String more) {
+        return WatchMode.getDescriptor().getValues().stream()
+                .filter(mode -> mode.getNumber() != 0)
+                .flatMap(mode -> Stream.of("", ",'fromZxid':'1'")
+                        .map(from -> "{PATH,'mode':'" + mode.getName() + "'" + from + more + "}"))
+                .toList();
+    }
+
+    private static List<String> refusedFromAbove(String method) {
+        return switch (method) {
+            case "CountDescendants", "GetQuota", "SetQuota" -> List.of("{'path':'/top'}", "{'path':'/'}");
+            case "DeleteTree" -> List.of("{'path':'/top'}", "{'path':'/top','limit':1}");
+            case "Create" -> List.of("{'path':'/top/closed/x/','mode':'CREATE_MODE_PERSISTENT_SEQUENTIAL'}");
+            case "ListChildren" ->
+                List.of("{'path':'/top','withData':true}", "{'path':'/top','withStat':true" + PAST + "}");
+            case "Commit" -> List.of("{'operations':[{'deleteTree':{'path':'/top'}}]}");
+            case "BatchRead" ->
+                List.of(
+                        "{'operations':[{'countDescendants':{'path':'/top'}}]}",
+                        "{'operations':[{'listChildren':{'path':'/top','withData':true}}]}");
+            case "ListEphemerals", "KillSession" -> List.of("{'sessionId':'SESSION'}");
+            case "GetAccess", "ListSessions", "ListAuditRecords", "GetLoad", "Backup", "FinishUpgrade" -> List.of("{}");
+            case "PromoteMember", "RemoveMember", "TransferLeadership" -> List.of("{'id':'m2'}");
+            case "AddMember" -> List.of("{'member':" + member() + "}");
+            case "ReplaceMember" -> List.of("{'id':'m1','member':" + member() + "}");
+            default -> List.of();
+        };
+    }
+
+    /** A member whose ports are reserved, and that does not run. */
+    static String member() {
+        return "{'id':'m2','clientAddress':'127.0.0.1:" + Ports.CLIENT + "','peerAddress':'127.0.0.1:" + Ports.PEER
+                + "','raftAddress':'127.0.0.1:" + Ports.RAFT + "'}";
+    }
+
+    private static final class Ports {
+        static final int CLIENT = FreePorts.next();
+        static final int PEER = FreePorts.next();
+        static final int RAFT = FreePorts.next();
+
+        private Ports() {}
+    }
+
+    private static List<Question> answered(String method) {
+        return switch (method) {
+            case "Scan" -> all(method, Outcome.FILTERED, "{'path':'/','withData':true}", "{'path':'/top'" + PAST + "}");
+            case "ListQuotas" -> all(method, Outcome.FILTERED, "{'path':'/'}", "{'path':'/top/closed'}");
+            case "Get", "ListChildren", "Delete" -> all(method, Outcome.UNRELATED, "{'path':'/top'}");
+            case "CheckAccess" ->
+                all(
+                        method,
+                        Outcome.FILTERED,
+                        "{'path':'/top/closed/x','permission':'PERMISSION_READ'}",
+                        "{'path':'/top/closed/x/y','permission':'PERMISSION_READ'}");
+            case "RemoveWatch" -> all(method, Outcome.UNRELATED, "{'ofPath':{'path':'/top/closed/x'}}");
+            case "Sync", "WhoAmI", "CloseSession", "KeepAlive", "Connect", "ListMembers" ->
+                all(method, Outcome.UNRELATED, "{}");
+            case "GetStatus", "OpenSession" -> all(method, Outcome.VARYING, "{}");
+            case "Authenticate" -> all(method, Outcome.VARYING, "{'scheme':'digest','credential':'YTpi'}");
+            default -> List.of();
+        };
+    }
+
+    private static List<Question> all(String method, Outcome outcome, String... requests) {
+        return Stream.of(requests)
+                .map(json -> new Question(method, json, outcome))
+                .toList();
+    }
+}
