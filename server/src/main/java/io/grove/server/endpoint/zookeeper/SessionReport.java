@@ -1,19 +1,28 @@
 package io.grove.server.endpoint.zookeeper;
 
+import io.grove.access.Access;
 import io.grove.machine.MachineState;
 import io.grove.server.pipeline.MemberCore;
 import io.grove.session.Session;
+import io.grove.tree.Caller;
+import io.grove.tree.Permission;
 import io.grove.tree.SessionId;
 import io.grove.tree.ZnodePath;
 import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Connections, ephemerals and watches, in the form of ZooKeeper. Thread-safe. */
+/**
+ * Connections, ephemerals and watches, in the form of ZooKeeper. The caller is unknown, so closed paths are left out.
+ * Thread-safe.
+ */
 final class SessionReport {
     private final MemberCore core;
     private final Connections connections;
@@ -59,16 +68,33 @@ final class SessionReport {
     }
 
     private static void addEphemerals(MachineState state, StringBuilder text) {
+        Predicate<ZnodePath> isOpen = openPaths(state);
         List<SessionId> owners = state.sessions().ephemeralOwners();
         text.append("ephemeral nodes dump:\nSessions with Ephemerals (")
                 .append(owners.size())
                 .append("):\n");
         for (SessionId owner : owners) {
             text.append(owner).append(":\n");
-            state.sessions()
-                    .ephemerals(owner)
-                    .forEach(path -> text.append('\t').append(path).append('\n'));
+            for (ZnodePath path : state.sessions().ephemerals(owner)) {
+                if (isOpen.test(path)) {
+                    text.append('\t').append(path).append('\n');
+                }
+            }
         }
+    }
+
+    private static Predicate<ZnodePath> openPaths(MachineState state) {
+        Access anyone = state.accessOf(Caller.ANONYMOUS);
+        return path -> anyone.isGranted(Permission.READ, path);
+    }
+
+    private Map<SessionId, Set<ZnodePath>> openWatches() {
+        Predicate<ZnodePath> isOpen = openPaths(core.state());
+        Map<SessionId, Set<ZnodePath>> open = new LinkedHashMap<>();
+        core.watchedHere()
+                .forEach((session, paths) -> open.put(
+                        session, paths.stream().filter(isOpen).collect(Collectors.toCollection(LinkedHashSet::new))));
+        return open;
     }
 
     String watchSummary() {
@@ -79,12 +105,12 @@ final class SessionReport {
     }
 
     String watchesBySession() {
-        return groups(core.watchedHere());
+        return groups(openWatches());
     }
 
     String watchesByPath() {
         Map<ZnodePath, Set<SessionId>> byPath = new TreeMap<>();
-        core.watchedHere()
+        openWatches()
                 .forEach((session, paths) -> paths.forEach(path ->
                         byPath.computeIfAbsent(path, p -> new TreeSet<>()).add(session)));
         return groups(byPath);
