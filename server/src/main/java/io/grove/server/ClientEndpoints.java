@@ -9,6 +9,7 @@ import io.grove.server.endpoint.Transit;
 import io.grove.server.endpoint.grpc.GrpcEndpoint;
 import io.grove.server.endpoint.zookeeper.ZooKeeperEndpoint;
 import io.grove.server.peer.PeerCalls;
+import io.grove.server.sasl.SaslSetupException;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,8 +38,18 @@ final class ClientEndpoints implements AutoCloseable {
     }
 
     /** Answers ZooKeeper's commands at the admin port; null if its clients are not served. */
-    @Nullable UnaryOperator<String> commands() {
+    @Nullable
+    UnaryOperator<String> commands() {
         return config.servesZooKeeper() ? zookeeper::command : null;
+    }
+
+    /** Reads the files that the ports need, so that a mistake in them is reported before the log is read. */
+    void open() throws ServerStartException {
+        try {
+            zookeeper.openSasl();
+        } catch (SaslSetupException e) {
+            throw new ServerStartException(String.valueOf(e.getMessage()), e);
+        }
     }
 
     /** Opens the ports. Readiness does not wait for the console. */

@@ -172,6 +172,7 @@ public final class GroveServer implements AutoCloseable {
         Port.requireFree(config, earlyPorts::holds);
         certificates.start();
         openIssuers();
+        endpoints.open();
         // Before the log is read, which may take minutes: a member that is starting counts as alive.
         observation.start(services, replication.readiness()::probe, endpoints.commands(), tls);
         replication.start(observation.audit());

@@ -89,7 +89,7 @@ class ArchitectureTest {
             server("state"),
             server("session", "metrics"),
             server("request"),
-            server("watch", "token"),
+            server("watch", "token", "sasl"),
             server("collection", "config", "time", "security", "shares", "text", "past", "kubernetes"));
 
     private static final String INSIDE_RATIS = "io.grove.ratis.inside";

@@ -221,6 +221,7 @@ public final class Settings {
 
     static {
         ROWS.add(TokenSettings.ROWS);
+        ROWS.add(SaslSettings.ROWS);
     }
 
     public static final Setting<Integer> CONNECTIONS_PER_ADDRESS_MAX = ROWS.add(count(

@@ -46,6 +46,16 @@ public final class StreamTimes {
         this.caller = caller;
     }
 
+    /** The client, with the identities whose proofs were answered. */
+    public Caller caller() {
+        return caller;
+    }
+
+    /** The session; none until the stream is open. */
+    public SessionId session() {
+        return session;
+    }
+
     /** The first frame has arrived. */
     public synchronized void handshakeStarted(Operation operation) {
         handshake = new Started(operation, ticker.nanos(), "", null);

@@ -76,7 +76,15 @@ public final class Credentials {
         if (!isPassword(scheme, credential)) {
             return examineUnpaced(origin.caller(), scheme, credential);
         }
-        Verdict verdict = passwords.authenticate(origin, scheme, credential);
+        return inTurn(passwords.authenticate(origin, scheme, credential));
+    }
+
+    /** Lets an attempt that an endpoint has examined itself wait for its turn, like a password. */
+    public CompletableFuture<Proof> paced(PasswordGuard.Origin origin, String what, Caller claimed, boolean isRight) {
+        return inTurn(passwords.admit(origin, what, claimed, isRight));
+    }
+
+    private CompletableFuture<Proof> inTurn(Verdict verdict) {
         Proof proof = verdict.passes() ? Proof.of(verdict.proven()) : Proof.refused(PasswordRefusals.of(verdict));
         if (verdict.waitMs() == 0) {
             return CompletableFuture.completedFuture(proof);

@@ -111,6 +111,20 @@ public final class PasswordGuard {
         return decide(address, null, secret, isRight);
     }
 
+    /**
+     * The same for a client of a session, whose failures are also recorded with the name that it has tried.
+     *
+     * @param what for the log
+     * @param claimed the identities that the attempt gives if it is right
+     */
+    public Verdict admit(Origin origin, String what, Caller claimed, boolean isRight) {
+        Verdict verdict = decide(origin.address(), null, what, isRight);
+        if (verdict.outcome() == Outcome.WRONG) {
+            listener.accept(origin.caller().with(claimed), origin.session());
+        }
+        return verdict.passes() ? new Verdict(Outcome.ACCEPTED, verdict.waitMs(), claimed) : verdict;
+    }
+
     private Verdict decide(String address, @Nullable Connection connection, String secret, boolean isRight) {
         OptionalLong waitMs = turn(address, connection, isRight);
         if (waitMs.isEmpty()) {

@@ -15,6 +15,7 @@ final class SettingTables {
             entry(TlsSettings.PEER_TLS_MODE, "TLS between members"),
             entry(Settings.SESSION_TIMEOUT_MIN, "Sessions and passwords"),
             entry(TokenSettings.ISSUERS_FILE, "Tokens"),
+            entry(SaslSettings.JAAS_FILE, "SASL"),
             entry(Settings.CONNECTIONS_PER_ADDRESS_MAX, "Limits for clients"),
             entry(Settings.HISTORY_CHANGES_MAX, "Watches and past states"),
             entry(Settings.TICK, "Timing"),

@@ -2,6 +2,7 @@ package io.grove.server.endpoint.zookeeper;
 
 import io.grove.api.internal.text.Escapes;
 import io.grove.server.endpoint.StreamTimes;
+import io.grove.server.pipeline.Credentials;
 import io.grove.server.pipeline.SessionStream;
 import io.grove.server.request.Answer;
 import io.grove.server.request.RefusalReason;
@@ -178,7 +179,12 @@ final class AnswerWriter {
 
     private void ended(Refusal refusal) {
         RequestInProgress proof = requests.authenticating();
-        if (refusal.reason() == RefusalReason.AUTH_FAILED && proof != null) {
+        if (refusal.equals(Credentials.REQUIRED)) {
+            RequestInProgress awaited = requests.awaited();
+            if (awaited != null) {
+                writer.write(awaited.xid(), 0, ErrorCodes.AUTHENTICATION_REQUIRED);
+            }
+        } else if (refusal.reason() == RefusalReason.AUTH_FAILED && proof != null) {
             writer.write(proof.xid(), 0, ErrorCodes.AUTH_FAILED);
         } else if (opened == null && isGone(refusal.reason())) {
             expire();
@@ -231,7 +237,8 @@ final class AnswerWriter {
     }
 
     /** Its session, null until it has one. From any thread. */
-    @Nullable SessionId session() {
+    @Nullable
+    SessionId session() {
         OutboundFrame.Opened open = opened;
         return open == null ? null : open.sessionId();
     }

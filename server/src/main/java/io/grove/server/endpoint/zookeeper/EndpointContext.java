@@ -14,6 +14,7 @@ import io.grove.server.time.Workers;
  * @param wordWorker on this thread, as some of them take their time
  * @param transit the room for large frames
  * @param large decodes large requests
+ * @param sasl evaluates the tokens of SASL
  */
 record EndpointContext(
         EndpointServices services,
@@ -21,4 +22,5 @@ record EndpointContext(
         FourLetterWords words,
         Workers wordWorker,
         Transit transit,
-        LargeRequests large) {}
+        LargeRequests large,
+        SaslWork sasl) {}

@@ -11,6 +11,7 @@ final class ErrorCodes {
     static final int NO_NODE = -101;
     static final int AUTH_FAILED = -115;
     static final int NOT_READ_ONLY = -119;
+    static final int AUTHENTICATION_REQUIRED = -124;
 
     private ErrorCodes() {}
 

@@ -22,6 +22,7 @@ import io.grpc.netty.shaded.io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -40,12 +41,15 @@ final class ReadOnlyService {
 
     private static final int PING_XID = -2;
     private static final int IDENTITIES_MAX = 1_000;
+    private static final Set<OpCode> OPEN_TO_ALL =
+            Set.of(OpCode.PING, OpCode.AUTH, OpCode.SASL, OpCode.WHO_AM_I, OpCode.CLOSE_SESSION);
 
     /** Sessions that never were are below zero. */
     private static final AtomicLong LAST_ID = new AtomicLong();
 
     private final EndpointServices services;
     private final RecordWriter writer;
+    private final SaslExchange sasl;
     private final EventLoop loop;
     private final Runnable end;
     private final RequestMapping mapping;
@@ -56,7 +60,14 @@ final class ReadOnlyService {
     private long receivedNanos;
 
     /** What ends the connection is run at the end. */
-    ReadOnlyService(EndpointServices services, RecordWriter writer, EventLoop loop, Caller caller, Runnable end) {
+    ReadOnlyService(
+            EndpointServices services,
+            RecordWriter writer,
+            SaslExchange sasl,
+            EventLoop loop,
+            Caller caller,
+            Runnable end) {
+        this.sasl = sasl;
         this.services = services;
         this.writer = writer;
         this.loop = loop;
@@ -121,6 +132,15 @@ final class ReadOnlyService {
             end.run();
             return;
         }
+        Refusal stranger = OPEN_TO_ALL.contains(opCode)
+                ? null
+                : services.core().credentials().refusalOfStranger(caller);
+        if (stranger != null) {
+            write(xid, ErrorCodes.AUTHENTICATION_REQUIRED);
+            log(opCode.operation(), "", stranger);
+            end.run();
+            return;
+        }
         switch (opCode) {
             case PING -> write(PING_XID, ErrorCodes.OK);
             case AUTH -> authenticate(xid, Records.read(in, new AuthPacket()));
@@ -134,10 +154,7 @@ final class ReadOnlyService {
                         new RequestInProgress(
                                 xid, opCode, List.of(), List.of(), List.of(), frame.length, receivedNanos),
                         new Reply.Synced());
-            case SASL -> {
-                ReplyMapping.refuseSasl(writer, xid);
-                end.run();
-            }
+            case SASL -> sasl.take(xid, in, origin(), proven -> caller = caller.with(proven));
             case RECONFIG, MULTI -> refuse(xid, opCode, "");
             default -> {
                 if (opCode.isWrite() || opCode == OpCode.SYNC) {
@@ -147,6 +164,10 @@ final class ReadOnlyService {
                 }
             }
         }
+    }
+
+    private PasswordGuard.Origin origin() {
+        return new PasswordGuard.Origin(caller, session, null);
     }
 
     private void authenticate(int xid, AuthPacket packet) {
@@ -160,11 +181,8 @@ final class ReadOnlyService {
         String scheme = Texts.orEmpty(packet.getScheme());
         Proof result = scheme.equals(Identity.JWT)
                 ? Proof.NONE
-                : services.core()
-                        .credentials()
-                        .examine(new PasswordGuard.Origin(caller, session, null), scheme, proof)
-                        .getNow(null);
-        if (result == null || (result.refusal() != null && result.refusal().reason() == RefusalReason.OVERLOADED)) {
+                : services.core().credentials().examine(origin(), scheme, proof).getNow(null);
+        if (result == null || (result.refusal() != null && result.refusal().reason() != RefusalReason.AUTH_FAILED)) {
             // Requests do not wait in this mode. The client learns nothing, and connects again.
             end.run();
             return;

@@ -24,7 +24,6 @@ import org.apache.zookeeper.proto.MultiHeader;
 import org.apache.zookeeper.proto.ReplyHeader;
 import org.apache.zookeeper.proto.SetACLResponse;
 import org.apache.zookeeper.proto.SetDataResponse;
-import org.apache.zookeeper.proto.SetSASLResponse;
 import org.apache.zookeeper.proto.SyncResponse;
 import org.apache.zookeeper.proto.WhoAmIResponse;
 
@@ -44,11 +43,6 @@ final class ReplyMapping {
     static ByteBuf encode(RequestInProgress request, long zxid, Reply reply) {
         Reply seen = DataView.seen(request, reply);
         return RecordWriter.encode(new ReplyHeader(request.xid(), zxid, error(request, seen)), body(request, seen));
-    }
-
-    /** Says that there is no SASL here. Clients read on behind the header, whatever that says. */
-    static void refuseSasl(RecordWriter writer, int xid) {
-        writer.write(new ReplyHeader(xid, 0, ErrorCodes.AUTH_FAILED), List.of(new SetSASLResponse(null)));
     }
 
     /** The error code of the header. A multi that failed has none there: each of its operations says what it met. */

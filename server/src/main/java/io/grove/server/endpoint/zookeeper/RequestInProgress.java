@@ -35,8 +35,8 @@ record RequestInProgress(
         return paths.isEmpty() ? "" : paths.get(0);
     }
 
-    /** Whether the client knows nothing of it. */
+    /** Whether the client expects no answer to it. */
     boolean isOwn() {
-        return opCode == OpCode.FOLLOW_UP;
+        return opCode == OpCode.FOLLOW_UP || opCode == OpCode.SASL;
     }
 }

@@ -13,8 +13,10 @@ import io.grove.server.request.RefusalReason;
 import io.grove.server.request.Reply;
 import io.grove.server.request.Reply.Refusal;
 import io.grove.server.request.Request;
+import io.grove.server.security.PasswordGuard;
 import io.grove.server.session.OutboundFrame;
 import io.grove.server.time.Ticker;
+import io.grove.tree.Caller;
 import io.grove.tree.Identity;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import java.io.IOException;
@@ -26,6 +28,7 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.apache.jute.InputArchive;
 import org.apache.zookeeper.proto.AuthPacket;
 import org.apache.zookeeper.proto.ReconfigRequest;
@@ -58,6 +61,7 @@ final class RequestIntake {
     private final Ticker ticker;
     private final boolean isQuotaEnforced;
     private final RecordWriter writer;
+    private final SaslExchange sasl;
     private final Executor afterDecoding;
     /** The threads that encode long answers look into it, too. */
     private final Map<Long, RequestInProgress> unanswered = new ConcurrentHashMap<>();
@@ -83,7 +87,9 @@ final class RequestIntake {
             EndpointContext endpoint,
             StreamTimes times,
             RecordWriter writer,
+            SaslExchange sasl,
             Executor afterDecoding) {
+        this.sasl = sasl;
         this.afterDecoding = afterDecoding;
         EndpointServices services = endpoint.services();
         this.endpoint = endpoint;
@@ -100,6 +106,7 @@ final class RequestIntake {
         return unanswered.size() < UNANSWERED_MAX
                 && unansweredBytes < UNANSWERED_BYTES_MAX
                 && isSubmitted()
+                && !sasl.isBusy()
                 && closing == null;
     }
 
@@ -127,8 +134,8 @@ final class RequestIntake {
             case PING -> stream.heartbeat();
             case AUTH -> authenticate(xid, Records.read(in, new AuthPacket()), frame.length);
             case SASL -> {
-                ReplyMapping.refuseSasl(writer, xid);
-                end("it wants SASL, which this member does not have");
+                stream.alive();
+                sasl.take(xid, in, new PasswordGuard.Origin(times.caller(), times.session(), null), this::identified);
             }
             case RECONFIG -> {
                 ReconfigRequest change = Records.read(in, new ReconfigRequest());
@@ -224,6 +231,11 @@ final class RequestIntake {
         submit(inProgress(xid, OpCode.AUTH, List.of(), List.of(), List.of(), bytes), request);
     }
 
+    /** The client has its answer already. Its next requests are ordered behind this one. */
+    private void identified(Caller proven) {
+        submit(inProgress(0, OpCode.SASL, List.of(), List.of(), List.of(), 0), new Request.Identified(proven));
+    }
+
     private void submit(RequestInProgress inProgress, Request request) {
         submit(inProgress, stream.check(request));
     }
@@ -314,14 +326,26 @@ final class RequestIntake {
     }
 
     /** The request that has ended the session, if any has. */
-    @Nullable RequestInProgress closing() {
+    @Nullable
+    RequestInProgress closing() {
         return closing;
     }
 
     /** The oldest proof of an identity without an answer; it is what a refusal of the whole stream is about. */
-    @Nullable RequestInProgress authenticating() {
+    @Nullable
+    RequestInProgress authenticating() {
+        return oldest(request -> request.opCode() == OpCode.AUTH);
+    }
+
+    /** The request whose answer the client expects next, if there is one. */
+    @Nullable
+    RequestInProgress awaited() {
+        return oldest(request -> request.opCode() != OpCode.AUTH && !request.isOwn());
+    }
+
+    private @Nullable RequestInProgress oldest(Predicate<RequestInProgress> filter) {
         return unanswered.entrySet().stream()
-                .filter(entry -> entry.getValue().opCode() == OpCode.AUTH)
+                .filter(entry -> filter.test(entry.getValue()))
                 .min(Map.Entry.comparingByKey())
                 .map(Map.Entry::getValue)
                 .orElse(null);

@@ -80,9 +80,10 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
         stream = services.core().pipeline().connectUnnumbered(caller, Runnable::run, drain::request, this::encode);
         RecordWriter writer =
                 new RecordWriter(channel, traffic, endpoint.transit().answersOf(channel));
-        requests = new RequestIntake(stream, endpoint, times, writer, this::afterDecoding);
+        SaslExchange sasl = new SaslExchange(endpoint, writer, this::afterDecoding);
+        requests = new RequestIntake(stream, endpoint, times, writer, sasl, this::afterDecoding);
         answers = new AnswerWriter(stream, requests, times, traffic, writer);
-        readOnly = new ReadOnlyService(services, writer, channel.eventLoop(), caller, answers::end);
+        readOnly = new ReadOnlyService(services, writer, sasl, channel.eventLoop(), caller, answers::end);
     }
 
     /** From any thread. */

@@ -6,6 +6,7 @@ import io.grove.server.endpoint.EndpointTls;
 import io.grove.server.endpoint.EventLoops;
 import io.grove.server.endpoint.LargeRequests;
 import io.grove.server.endpoint.Transit;
+import io.grove.server.sasl.SaslSetupException;
 import io.grove.server.time.Workers;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelFuture;
@@ -53,7 +54,13 @@ public final class ZooKeeperEndpoint implements AutoCloseable {
                 new FourLetterWords(services, connections),
                 wordWorker,
                 transit,
-                new LargeRequests(parsers));
+                new LargeRequests(parsers),
+                new SaslWork());
+    }
+
+    /** Reads the files of SASL, if there are any. */
+    public void openSasl() throws SaslSetupException {
+        endpoint.sasl().open(services.config());
     }
 
     /**
@@ -152,6 +159,7 @@ public final class ZooKeeperEndpoint implements AutoCloseable {
         drain();
         wordWorker.close();
         parsers.close();
+        endpoint.sasl().close();
         loops.close();
     }
 }

@@ -1,0 +1,140 @@
+package io.grove.server.endpoint.zookeeper;
+
+import io.grove.server.pipeline.Credentials;
+import io.grove.server.pipeline.PasswordRefusals;
+import io.grove.server.pipeline.Proof;
+import io.grove.server.request.Operation;
+import io.grove.server.request.RefusalReason;
+import io.grove.server.request.Reply.Refusal;
+import io.grove.server.sasl.Negotiation;
+import io.grove.server.security.PasswordGuard;
+import io.grove.tree.Caller;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.apache.jute.InputArchive;
+import org.apache.zookeeper.proto.GetSASLRequest;
+import org.apache.zookeeper.proto.ReplyHeader;
+import org.apache.zookeeper.proto.SetSASLResponse;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The SASL of one connection. Its answers are outside the order of the others, as in ZooKeeper. For the thread of the
+ * connection.
+ */
+final class SaslExchange {
+    private static final Logger LOG = LoggerFactory.getLogger(SaslExchange.class);
+
+    private final EndpointContext endpoint;
+    private final Credentials credentials;
+    private final RecordWriter writer;
+    private final Executor loop;
+    private @Nullable Negotiation negotiation;
+    private boolean isBusy;
+
+    /** {@code loop} runs a step on the thread of the connection, and then continues to read. */
+    SaslExchange(EndpointContext endpoint, RecordWriter writer, Executor loop) {
+        this.endpoint = endpoint;
+        this.credentials = endpoint.services().core().credentials();
+        this.writer = writer;
+        this.loop = loop;
+    }
+
+    /** Whether a token is being examined. No other request may be taken meanwhile. */
+    boolean isBusy() {
+        return isBusy;
+    }
+
+    /** Takes a request with a token. {@code proven} receives the identities when the last one is accepted. */
+    void take(int xid, InputArchive in, PasswordGuard.Origin origin, Consumer<Caller> proven) throws IOException {
+        byte[] token = Objects.requireNonNullElseGet(
+                Records.read(in, new GetSASLRequest()).getToken(), () -> new byte[0]);
+        boolean isFirst = negotiation == null;
+        Negotiation current = isFirst ? endpoint.sasl().negotiate() : negotiation;
+        negotiation = current;
+        if (current == null) {
+            refuse(xid, origin, failure("it wants SASL, but this member has no sasl.jaas.file"));
+        } else if (token.length > Negotiation.TOKEN_BYTES_MAX) {
+            refuse(xid, origin, failure("its token of SASL has more than " + Negotiation.TOKEN_BYTES_MAX + " bytes"));
+        } else if (isFirst) {
+            // Not at the end: after the last token of Kerberos, the Java client does not notice a refusal.
+            Consumer<Proof> evaluate = allowed -> evaluate(xid, current, token, origin, proven);
+            whenAccepted(credentials.identified(origin.caller()), xid, origin, evaluate);
+        } else {
+            evaluate(xid, current, token, origin, proven);
+        }
+    }
+
+    private void evaluate(
+            int xid, Negotiation current, byte[] token, PasswordGuard.Origin origin, Consumer<Caller> proven) {
+        await(endpoint.sasl().evaluate(current, token), step -> {
+            if (step instanceof Negotiation.Challenge challenge) {
+                answer(xid, ErrorCodes.OK, challenge.token());
+            } else if (step instanceof Negotiation.Proven done) {
+                whenAccepted(credentials.paced(origin, "SASL", done.identities(), true), xid, origin, proof -> {
+                    answer(xid, ErrorCodes.OK, done.token());
+                    proven.accept(proof.proven());
+                });
+            } else if (step instanceof Negotiation.Failed failed) {
+                whenAccepted(credentials.paced(origin, failed.reason(), failed.tried(), false), xid, origin, no -> {});
+            }
+        });
+    }
+
+    private void whenAccepted(
+            CompletableFuture<Proof> later, int xid, PasswordGuard.Origin origin, Consumer<Proof> next) {
+        await(later, proof -> {
+            Refusal refusal = proof.refusal();
+            if (refusal == null) {
+                next.accept(proof);
+            } else {
+                refuse(xid, origin, refusal);
+            }
+        });
+    }
+
+    private <T> void await(CompletableFuture<T> later, Consumer<T> next) {
+        isBusy = true;
+        CompletableFuture<T> unused = later.whenComplete((result, failure) -> loop.execute(() -> {
+            isBusy = false;
+            if (failure != null) {
+                end(String.valueOf(failure instanceof CompletionException ? failure.getCause() : failure));
+            } else if (!writer.isClosed()) {
+                next.accept(result);
+            }
+        }));
+    }
+
+    private static Refusal failure(String reason) {
+        return Refusal.of(RefusalReason.AUTH_FAILED, reason);
+    }
+
+    /** AUTHFAILED ends a client for good. For any other reason it only loses its connection, and tries again. */
+    private void refuse(int xid, PasswordGuard.Origin origin, Refusal refusal) {
+        if (refusal.reason() == RefusalReason.AUTH_FAILED) {
+            answer(xid, ErrorCodes.AUTH_FAILED, null);
+        }
+        if (refusal.equals(PasswordRefusals.WRONG)) {
+            writer.close(); // The guard has recorded it.
+            return;
+        }
+        endpoint.services().audit().refused(origin.caller(), origin.session(), Operation.AUTHENTICATE, refusal);
+        end(refusal.message());
+    }
+
+    /** Clients read the token whatever the header says. */
+    private void answer(int xid, int error, byte @Nullable [] token) {
+        writer.write(new ReplyHeader(xid, 0, error), List.of(new SetSASLResponse(token)));
+    }
+
+    private void end(String reason) {
+        LOG.info("event=zookeeper_client_cut_off client={} reason=\"{}\"", writer.client(), reason);
+        writer.close();
+    }
+}

@@ -1,0 +1,48 @@
+package io.grove.server.endpoint.zookeeper;
+
+import io.grove.server.config.GroveConfig;
+import io.grove.server.sasl.Mechanisms;
+import io.grove.server.sasl.Negotiation;
+import io.grove.server.sasl.SaslSetupException;
+import io.grove.server.time.Workers;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+
+/** Evaluates the SASL tokens of all connections, off the event loops: Kerberos may read its keytab. Thread-safe. */
+final class SaslWork implements AutoCloseable {
+    private static final int WAITING_BYTES_MAX = 32 << 20;
+    private static final int TASK_BYTES = 1 << 10;
+
+    private final Workers threads =
+            new Workers("grove-sasl", Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
+    private final Semaphore room = new Semaphore(WAITING_BYTES_MAX);
+    private volatile @Nullable Mechanisms mechanisms;
+
+    void open(GroveConfig config) throws SaslSetupException {
+        mechanisms = Mechanisms.read(config);
+    }
+
+    /** Begins a negotiation; null if this member has no SASL. */
+    @Nullable
+    Negotiation negotiate() {
+        Mechanisms known = mechanisms;
+        return known == null ? null : known.negotiate();
+    }
+
+    /** The outcome of a token. It fails if too many tokens wait. */
+    CompletableFuture<Negotiation.Step> evaluate(Negotiation negotiation, byte[] token) {
+        int bytes = TASK_BYTES + token.length;
+        if (!room.tryAcquire(bytes)) {
+            return CompletableFuture.failedFuture(new RejectedExecutionException("too many tokens of SASL wait"));
+        }
+        return CompletableFuture.supplyAsync(() -> negotiation.take(token), threads)
+                .whenComplete((step, failure) -> room.release(bytes));
+    }
+
+    @Override
+    public void close() {
+        threads.close();
+    }
+}

@@ -1,0 +1,120 @@
+package io.grove.server.sasl;
+
+import io.grove.api.internal.text.SavedText;
+import io.grove.server.config.GroveConfig;
+import io.grove.server.config.SaslSettings;
+import io.grove.tree.Caller;
+import io.grove.tree.Identity;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** What a member has for SASL: users with passwords, a keytab, and the rules for names. Thread-safe. */
+public final class Mechanisms {
+    private static final int FILE_BYTES_MAX = 4 << 20;
+    private static final String USER = "user_";
+
+    private final Map<String, String> passwords = new HashMap<>();
+    private final @Nullable KerberosService kerberos;
+    private final PrincipalNames names;
+    private final List<String> superusers;
+
+    /** Reads the JAAS file and checks the keytab. Returns null if the member has no SASL. */
+    public static @Nullable Mechanisms read(GroveConfig config) throws SaslSetupException {
+        Path file = config.get(SaslSettings.JAAS_FILE).orElse(null);
+        return file == null ? null : new Mechanisms(file, config);
+    }
+
+    private Mechanisms(Path file, GroveConfig config) throws SaslSetupException {
+        try {
+            kerberos =
+                    take(JaasFile.section(text(file), config.get(SaslSettings.JAAS_SECTION), SaslSettings::property));
+        } catch (SaslSetupException e) {
+            throw new SaslSetupException("sasl.jaas.file " + file + " can't be used: " + e.getMessage());
+        }
+        names = new PrincipalNames(
+                config.get(SaslSettings.RULES),
+                kerberos == null ? "" : kerberos.defaultRealm(),
+                config.get(SaslSettings.REMOVE_HOST),
+                config.get(SaslSettings.REMOVE_REALM));
+        superusers = config.get(SaslSettings.SUPERUSERS);
+    }
+
+    private static String text(Path file) throws SaslSetupException {
+        if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
+            throw new SaslSetupException("it is no file that the member can read");
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(FILE_BYTES_MAX + 1);
+            if (bytes.length > FILE_BYTES_MAX) {
+                throw new SaslSetupException("it has more than " + FILE_BYTES_MAX + " bytes");
+            }
+            return SavedText.orLatin1(bytes);
+        } catch (IOException e) {
+            throw new SaslSetupException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Takes the users of all entries, as ZooKeeper does. Returns the service of Kerberos, if there is one. */
+    private @Nullable KerberosService take(List<JaasFile.Entry> entries) throws SaslSetupException {
+        KerberosService service = null;
+        for (JaasFile.Entry entry : entries) {
+            if (entry.module().endsWith(".Krb5LoginModule")) {
+                if (service != null) {
+                    throw new SaslSetupException("its section has two Krb5LoginModules; use one with principal=\"*\"");
+                }
+                service = new KerberosService(entry.options());
+            }
+            for (Map.Entry<String, String> option : entry.options().entrySet()) {
+                if (option.getKey().startsWith(USER)) {
+                    addUser(option.getKey().substring(USER.length()), option.getValue());
+                }
+            }
+        }
+        if (service == null && passwords.isEmpty()) {
+            throw new SaslSetupException("its section has neither an option user_NAME nor a Krb5LoginModule");
+        }
+        return service;
+    }
+
+    private void addUser(String name, String password) throws SaslSetupException {
+        if (name.isEmpty() || password.isEmpty()) {
+            throw new SaslSetupException("the option " + USER + name + " needs a name and a password");
+        }
+        passwords.put(name, password);
+    }
+
+    /** Begins the negotiation of one connection. */
+    public Negotiation negotiate() {
+        return new Negotiation(this);
+    }
+
+    boolean hasUsers() {
+        return !passwords.isEmpty();
+    }
+
+    @Nullable
+    String password(String user) {
+        return passwords.get(user);
+    }
+
+    @Nullable
+    KerberosService kerberos() {
+        return kerberos;
+    }
+
+    String nameOf(String principal) {
+        return names.of(principal);
+    }
+
+    /** The identities of a client that has proven this name. */
+    Caller identities(String name) {
+        Caller caller = Caller.ANONYMOUS.with(new Identity(Identity.SASL, name));
+        return superusers.contains(name) ? caller.with(new Identity(Identity.SUPER, name)) : caller;
+    }
+}

@@ -1,0 +1,10 @@
+package io.grove.server.sasl;
+
+/** The settings or files of SASL cannot be used. The message is one human-readable line, without any password. */
+public final class SaslSetupException extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    SaslSetupException(String message) {
+        super(message);
+    }
+}

@@ -1,0 +1,48 @@
+package io.grove.server.endpoint.zookeeper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.grove.server.endpoint.zookeeper.SecuredClients.Client;
+import io.grove.server.testing.TestEnsemble;
+import java.nio.file.Path;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Watcher.Event.KeeperState;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A member without a leader demands and examines proofs, too. */
+@Tag("ensemble")
+final class ReadOnlyIdentityTest {
+    @Test
+    void onlyClientsThatHaveAuthenticatedRead(@TempDir Path folder) throws Exception {
+        try (SecuredClients clients = new SecuredClients(folder, 3)) {
+            ZooKeeper writer = clients.bySasl("kafka").zk();
+            writer.create("/own", new byte[] {1}, Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+            writer.close();
+            clients.ensemble().stopMember("m2");
+            clients.ensemble().stopMember("m3");
+            await().atMost(TestEnsemble.LONG)
+                    .until(() -> !clients.ensemble().server("m1").isReady());
+
+            ZooKeeper kafka = clients.bySasl("kafka").after(KeeperState.ConnectedReadOnly);
+            ZooKeeper solr = clients.bySasl("solr").after(KeeperState.ConnectedReadOnly);
+            ZooKeeper stranger = clients.stranger().after(KeeperState.ConnectedReadOnly);
+            Client unknown = clients.byDigest("billing:grove-secret-unknown");
+
+            assertThat(kafka.getData("/own", false, null)).containsExactly(1);
+            assertThatThrownBy(() -> solr.getData("/own", false, null))
+                    .isInstanceOf(KeeperException.NoAuthException.class);
+            assertThatThrownBy(() -> stranger.exists("/", false))
+                    .isInstanceOf(KeeperException.SessionClosedRequireAuthException.class);
+            clients.bySasl("kafka", "guess").after(KeeperState.AuthFailed);
+            unknown.after(KeeperState.Disconnected);
+            assertThat(unknown.states()).as("the member may only be behind").doesNotContain(KeeperState.AuthFailed);
+        }
+    }
+}

@@ -1,0 +1,135 @@
+package io.grove.server.sasl;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.grove.server.ServerStartException;
+import io.grove.server.config.SaslSettings;
+import io.grove.server.config.TestConfig;
+import io.grove.server.testing.RepositoryFiles;
+import io.grove.server.testing.TestEnsemble;
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.Security;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The JAAS file and the keytab. The stage {@code kerberos} has real tickets. */
+final class MechanismsTest {
+    @TempDir
+    Path folder;
+
+    /** Reads a file in which KEYTAB is a keytab with a key of zookeeper/h@A.TEST, and KRB5 the module of Kerberos. */
+    static Mechanisms read(Path folder, String jaas) throws IOException, SaslSetupException {
+        Path keytab = Files.write(folder.resolve("keytab"), keytab());
+        Path file = Files.writeString(
+                folder.resolve("jaas.conf"),
+                jaas.replace("KRB5", "com.sun.security.auth.module.Krb5LoginModule required")
+                        .replace("KEYTAB", keytab.toString())
+                        .replace("FOLDER", folder.toString()));
+        return Mechanisms.read(
+                new TestConfig().with(SaslSettings.JAAS_FILE, Optional.of(file)).build());
+    }
+
+    private static byte[] keytab() throws IOException {
+        ByteArrayOutputStream entry = new ByteArrayOutputStream();
+        DataOutputStream out = new DataOutputStream(entry);
+        out.writeShort(2); // Components.
+        for (String part : List.of("A.TEST", "zookeeper", "h")) {
+            out.writeUTF(part);
+        }
+        out.writeInt(1); // Type of the name.
+        out.writeInt(0); // Time.
+        out.writeByte(1); // Version of the key.
+        out.writeShort(17); // AES-128.
+        out.writeUTF("k".repeat(16));
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
+        file.write(new byte[] {5, 2, 0, 0, 0, (byte) entry.size()});
+        entry.writeTo(file);
+        return file.toByteArray();
+    }
+
+    @Test
+    void aFileAsSitesHaveItIsRead() throws Exception {
+        Mechanisms mechanisms = read(folder, "\uFEFF" + """
+                // For ZooKeeper.
+                QuorumServer { a.B required user_peer="${not.set}"; };
+                Server {
+                  org.apache.kafka.common.security.plain.PlainLoginModule REQUIRED /* as Kafka's guides have it */
+                    username="admin" user_kafka-1="pä\\"ss;//" "user_ann@home"='${/}${' user_plain=word;
+                  KRB5 useKeyTab=true keyTab="KEYTAB" storeKey=true principal="zookeeper/h@A.TEST";
+                };
+                """.replace("\n", "\r\n"));
+
+        assertThat(mechanisms.password("kafka-1")).isEqualTo("pä\"ss;//");
+        assertThat(mechanisms.password("ann@home")).isEqualTo("/${");
+        assertThat(mechanisms.password("plain")).isEqualTo("word");
+        assertThat(mechanisms.password("peer")).isNull();
+        assertThat(mechanisms.kerberos()).isNotNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Client { a.B required user_a="hidden"; };                          | no section Server
+            Server { a.B required user_a="hidden" };                           | line 1: expected an option or ';'
+            Server { a.B required user_a "hidden"; };                          | expected '='
+            Server { a.B required user_a=123hidden; };                         | expected a value in quotes
+            Server { a.B user_a="hidden"; };                                   | expected 'required'
+            Server { a.B required user_a="hidden";                             | expected a login module or '}'
+            Server { a.B required user_a="${hidden}"; };                       | system property
+            Server { a.B required user_a=""; };                                | user_a needs a name and a password
+            Server { a.B required password="hidden"; };                        | neither an option user_NAME nor
+            Server { }; Server { };                                            | twice
+            Server { KRB5 useTicketCache=true; };                              | needs the options keyTab and principal
+            Server { KRB5 keyTab="FOLDER" principal="*"; };                    | no file that the member can read
+            Server { KRB5 keyTab="FOLDER/jaas.conf" principal="*"; };          | is no keytab
+            Server { KRB5 keyTab="KEYTAB" principal="zookeeper/x@A.TEST"; };   | has no key of zookeeper/x@A.TEST
+            Server { KRB5 keyTab="KEYTAB" principal="@"; };                    | the principal @ can't be used
+            """)
+    void aMistakeIsNamedWithoutAnyPassword(String jaas, String problem) {
+        assertThatThrownBy(() -> read(folder, jaas))
+                .isInstanceOf(SaslSetupException.class)
+                .hasMessageStartingWith("sasl.jaas.file ")
+                .hasMessageContaining(problem)
+                .hasMessageNotContaining("hidden");
+    }
+
+    @Test
+    void aMemberDoesNotStartWithoutItsFile() {
+        assertThatThrownBy(() -> TestEnsemble.start(folder, 1, "--sasl.jaas.file=" + folder.resolve("none")))
+                .isInstanceOf(ServerStartException.class)
+                .hasMessageEndingWith("none can't be used: it is no file that the member can read");
+    }
+
+    @Test
+    void aMechanismThatTheFileLacksIsNamed() throws Exception {
+        Mechanisms mechanisms = read(folder, "Server { KRB5 keyTab=\"KEYTAB\" principal=\"*\"; };");
+
+        assertThat(mechanisms.negotiate().take(new byte[0]).toString())
+                .contains("DIGEST-MD5: sasl.jaas.file has nothing for this mechanism");
+        assertThat(mechanisms.negotiate().take("no ticket".getBytes(UTF_8)).toString())
+                .contains("Kerberos: Defective token");
+    }
+
+    /** No compiler notices the lack of a provider. The release's bundled Java has the same list. */
+    @ParameterizedTest
+    @ValueSource(strings = {"DIGEST-MD5", "GSSAPI"})
+    void theJavaOfTheImageHasTheMechanism(String mechanism) throws IOException {
+        String module = Security.getProviders("SaslServerFactory." + mechanism)[0]
+                .getClass()
+                .getModule()
+                .getName();
+
+        assertThat(Files.readString(RepositoryFiles.root().resolve("deploy/docker/Dockerfile")))
+                .containsPattern("--add-modules \\S*," + module + ",");
+    }
+}

@@ -1,0 +1,53 @@
+package io.grove.server.sasl;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The names that ZooKeeper gives principals. The default realm is A. */
+final class PrincipalNamesTest {
+    @ParameterizedTest
+    @CsvSource({
+        "hbase/h1@A, DEFAULT, false, false, hbase/h1@A",
+        "hbase/h1@A, DEFAULT, true, false, hbase@A",
+        "hbase/h1@A, DEFAULT, false, true, hbase/h1",
+        "hbase/h1@A, DEFAULT, true, true, hbase",
+        "hbase/h1@B, DEFAULT, true, true, hbase/h1@B",
+        "a/b/c@A, DEFAULT, true, true, a/b/c@A",
+        "ann\\@B@A, DEFAULT, true, true, ann\\@B@A",
+        "ann@B, RULE:[1:$1@$0](.*@B)s/@.*// DEFAULT, true, true, ann",
+        "ann@C, RULE:[1:$1@$0](.*@B)s/@.*// DEFAULT, true, true, ann@C",
+        "ann/h@B, RULE:[1:$1@$0](.*@B)s/@.*// DEFAULT, true, true, ann/h@B",
+        "nn/h@A, RULE:[2:$1](nn)s/.*/hdfs/ DEFAULT, false, false, hdfs/h@A",
+        "a.b.c@B, RULE:[1:$1]s/\\./_/g, true, true, a_b_c",
+        "a.b.c@B, RULE:[1:$1]s/(a)\\./$1$1/, true, true, aab.c",
+        "host$@B, RULE:[1:$1], true, true, host$",
+        "ann@A, RULE:[1:$1@$0] DEFAULT, true, true, ann@A"
+    })
+    void areThoseOfTheRules(String principal, String rules, boolean removesHost, boolean removesRealm, String name)
+            throws SaslSetupException {
+        assertThat(new PrincipalNames(rules, "A", removesHost, removesRealm).of(principal))
+                .isEqualTo(name);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "default",
+                "RULE:[3:$1]",
+                "RULE:[1:$2]",
+                "RULE:[1:$]",
+                "RULE:[1:$1]([)",
+                "RULE:[1:$1]s/a/$1/",
+                "RULE:[1:$1]s/a/\\/"
+            })
+    void aBadRuleIsRefusedAtTheStart(String rule) {
+        assertThatThrownBy(() -> new PrincipalNames("DEFAULT " + rule, "A", false, false))
+                .isInstanceOf(SaslSetupException.class)
+                .hasMessageStartingWith("rule 2 of sasl.kerberos.rules")
+                .hasMessageNotContaining("\n");
+    }
+}

@@ -1,0 +1,52 @@
+package io.grove.server.sasl;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.code_intelligence.jazzer.junit.FuzzTest;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Any bytes as a JAAS file, as rules for names, and as a client's token. */
+class SaslFuzzTest {
+    private static final String JAAS =
+            "Server { a.B required user_a=\"b${/}\"; /**/ KRB5 keyTab=\"KEYTAB\" principal=\"*\"; };";
+
+    private static Mechanisms mechanisms;
+
+    @BeforeAll
+    static void read(@TempDir Path folder) throws Exception {
+        mechanisms = MechanismsTest.read(folder, JAAS);
+    }
+
+    static Stream<byte[]> seeds() {
+        return Stream.of(
+                        JAAS,
+                        "RULE:[2:$1@$0](.*@A)s/@.*//g DEFAULT",
+                        "username=\"a\",realm=\"zk-sasl-md5\",nonce=\"n\",nc=00000001,cnonce=\"c\",response=0,qop=auth")
+                .map(text -> text.getBytes(UTF_8));
+    }
+
+    @MethodSource("seeds")
+    @FuzzTest
+    void areRefusedOrUsedAndProveNothing(byte[] bytes) {
+        String text = new String(bytes, UTF_8);
+        try {
+            assertThat(JaasFile.section(text, "Server", name -> "")).isNotNull();
+        } catch (SaslSetupException refused) {
+            assertThat(refused.getMessage()).doesNotContain("\n");
+        }
+        try {
+            assertThat(new PrincipalNames(text, "A", true, true).of("a/h@A")).isNotEmpty();
+        } catch (SaslSetupException refused) {
+            assertThat(refused.getMessage()).doesNotContain("\n");
+        }
+        Negotiation digest = mechanisms.negotiate();
+        assertThat(digest.take(new byte[0])).isInstanceOf(Negotiation.Challenge.class);
+        assertThat(digest.take(bytes)).isInstanceOf(Negotiation.Failed.class);
+        assertThat(mechanisms.negotiate().take(bytes)).isNotInstanceOf(Negotiation.Proven.class);
+    }
+}
