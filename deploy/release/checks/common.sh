@@ -49,6 +49,14 @@ stop() {
   patiently=(--servers localhost:4101 --timeout 120s --wait 120s)
 }
 
+# kerberos_files FOLDER SEEN_AS: writes jaas.conf, with which a member starts only if its Java can accept tickets.
+kerberos_files() {
+  printf '\5\2' >"$1/keytab"
+  echo "Server { com.sun.security.auth.module.Krb5LoginModule required keyTab=\"$2/keytab\" principal=\"*\"; };" \
+    >"$1/jaas.conf"
+  chmod a+r "$1/keytab" "$1/jaas.conf"
+}
+
 # Mounts what programs need in a root folder.
 furnish() {
   local device
