@@ -14,8 +14,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one section of a JAAS file, with the grammar of the JDK. The JDK's own reader fails at a byte order mark, and its
- * errors quote the file, which has passwords.
+ * Reads one section of a JAAS file, with the grammar of the JDK. The JDK's own reader fails at a byte order mark, and
+ * its errors quote the file, which has passwords.
  */
 final class JaasFile {
     private static final Set<String> FLAGS = Set.of("required", "requisite", "sufficient", "optional");

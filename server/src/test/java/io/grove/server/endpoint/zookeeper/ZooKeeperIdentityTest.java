@@ -11,6 +11,7 @@ import io.grove.differential.WireConnection;
 import io.grove.server.endpoint.zookeeper.SecuredClients.Client;
 import io.grove.server.sasl.Negotiation;
 import io.grove.server.testing.TestEnsemble;
+import io.grove.server.time.SystemTicker;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -112,13 +113,14 @@ final class ZooKeeperIdentityTest {
     void guessesAreSlowedDown(@TempDir Path folder) throws Exception {
         String jaas = "--sasl.jaas.file=" + member.ensemble().folder("m1").resolveSibling("jaas.conf");
         try (TestEnsemble other = TestEnsemble.start(folder, 1, jaas)) {
-            long began = System.nanoTime();
+            SystemTicker ticker = new SystemTicker();
+            long began = ticker.nanos();
             for (int i = 0; i < 30; i++) {
                 try (WireConnection guess = WireConnection.open(other.zookeeperPort("m1"), 30_000)) {
                     assertThat(digest(guess, "kafka", "guess " + i, null)).isEqualTo(Code.AUTHFAILED);
                 }
             }
-            assertThat(System.nanoTime() - began).isGreaterThan(950_000_000L);
+            assertThat(ticker.nanos() - began).isGreaterThan(950_000_000L);
         }
     }
 
