@@ -204,7 +204,7 @@ final class SessionTraffic {
         return false;
     }
 
-    /** A heartbeat was answered. Before the token is accepted, the stream has no watches, and so that proves nothing. */
+    /** A heartbeat was answered. That proves nothing before the token is accepted: no watch is added yet. */
     void completeUpTo(long zxid) {
         if (isAdmitted()) {
             watches.completeUpTo(zxid);
