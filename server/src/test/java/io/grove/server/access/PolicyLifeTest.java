@@ -110,8 +110,8 @@ class PolicyLifeTest {
     void thePolicyWaitsUntilTheUpgradeIsFinished() throws Exception {
         try (TestEnsemble member = FirstLevel.start(folder)) {
             Visitor anyone = new Visitor(member, "");
-            String create =
-                    "{'path':'/a','acl':{'entries':[{'identity':{'scheme':'user','id':'ann'},'permissions':['PERMISSION_READ']}]}}";
+            String create = "{'path':'/a','acl':{'entries':[{'identity':{'scheme':'user','id':'ann'},"
+                    + "'permissions':['PERMISSION_READ']}]}}";
 
             assertThat(anyone.call("ChangeAccess", "{'edits':[{'addUser':'ann'}]}"))
                     .startsWith("UPGRADE_NOT_FINISHED")

@@ -61,8 +61,8 @@ record Question(String method, String json, Outcome outcome) {
                         "{PATH,'ifExists':'IF_EXISTS_SET_DATA'}",
                         "{PATH,'createParents':'CREATE_PARENTS_CONTAINER'}");
             case "SetAcl" ->
-                List.of(
-                        "{PATH,'acl':{'entries':[{'identity':{'scheme':'world','id':'anyone'},'permissions':['PERMISSION_READ']}]}}");
+                List.of("{PATH,'acl':{'entries':[{'identity':{'scheme':'world','id':'anyone'},"
+                        + "'permissions':['PERMISSION_READ']}]}}");
             case "SetQuota" -> List.of("{PATH}");
             case "Commit" -> each(CommitOperation.getDescriptor());
             case "BatchRead" -> each(BatchReadOperation.getDescriptor());

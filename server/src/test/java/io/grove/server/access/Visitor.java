@@ -80,7 +80,8 @@ final class Visitor {
         Visitor root = new Visitor(member, "root:secret");
         root.ok(
                 "SetAcl",
-                "{'path':'/zookeeper','acl':{'entries':[{'identity':{'scheme':'auth'},'permissions':['PERMISSION_ADMIN']}]}}");
+                "{'path':'/zookeeper','acl':{'entries':[{'identity':{'scheme':'auth'},"
+                        + "'permissions':['PERMISSION_ADMIN']}]}}");
         return root;
     }
 
