@@ -36,7 +36,8 @@ type Config struct {
 	RequestTimeout time.Duration
 	// Name of the client for people, at most 200 characters. Empty means "go".
 	Name string
-	// User and Password prove an identity of scheme digest, unless User is empty.
+	// User and Password prove an identity of scheme digest, unless User is empty. With a user's secret as Password,
+	// they prove that user.
 	User, Password string
 	// TLS returns the configuration for each new connection, so that renewed certificates take effect; see [TLSFiles].
 	// nil means connections without TLS.
@@ -45,6 +46,10 @@ type Config struct {
 	Logger *slog.Logger
 	// IgnoreMemberList lets the client connect only to Servers, for members that must be reached through a proxy.
 	IgnoreMemberList bool
+	// Token returns a JWT that proves an identity; see [TokenFile]. The client calls it in a goroutine of its own, with
+	// a context that ends after 10 s: well before the token expires, at least every minute, and soon after a failure.
+	// Only [Open] fails with it; later, requests wait for a valid token while the session continues. nil means no token.
+	Token func(context.Context) (string, error)
 }
 
 // TLSFiles returns a function for [Config] that reads files in PEM format: the certificates of the authorities that

@@ -41,7 +41,7 @@ func (e *Error) Is(target error) bool {
 	return ok && string(reason) == e.Reason
 }
 
-// Unwrap returns the error of the context when that has ended the operation.
+// Unwrap returns the error of the context when that has ended the operation, or that of [Config.Token].
 func (e *Error) Unwrap() error {
 	return e.cause
 }
@@ -64,10 +64,16 @@ const (
 	ErrNotEmpty = sentinel("NOT_EMPTY")
 	// ErrBadVersion means that another client has changed the znode.
 	ErrBadVersion = sentinel("BAD_VERSION")
-	// ErrNoAuth means that the access control list does not allow it.
+	// ErrNoAuth means that the access control list or, at a closed path, the roles do not allow it.
 	ErrNoAuth = sentinel("NO_AUTH")
-	// ErrAuthFailed means that the credential was not accepted.
+	// ErrAuthFailed means that the credential was not accepted, or the token cannot be read. It ends the client.
 	ErrAuthFailed = sentinel("AUTH_FAILED")
+	// ErrTokenExpired means that the token has expired.
+	ErrTokenExpired = sentinel("TOKEN_EXPIRED")
+	// ErrIssuerUnavailable means that the member cannot get the key of the token from its issuer now; try again later.
+	ErrIssuerUnavailable = sentinel("ISSUER_UNAVAILABLE")
+	// ErrUpgradeNotFinished means that the request needs a higher feature level: run grove upgrade finish.
+	ErrUpgradeNotFinished = sentinel("UPGRADE_NOT_FINISHED")
 	// ErrTooLarge means that a request or its data exceeds a limit.
 	ErrTooLarge = sentinel("TOO_LARGE")
 	// ErrQuotaExceeded means that a quota would be exceeded.

@@ -45,10 +45,15 @@ type fakeMember struct {
 
 func (f *fakeMember) start(t *testing.T) *fakeMember {
 	t.Helper()
+	return f.startAs(t, f)
+}
+
+func (f *fakeMember) startAs(t *testing.T, sessions grovev1.SessionServiceServer) *fakeMember {
+	t.Helper()
 	listener := must(net.Listen("tcp", "127.0.0.1:0"))(t)
 	f.address, f.deletions = listener.Addr().String(), make(chan *grovev1.DeleteRequest, 100)
 	server := grpc.NewServer()
-	grovev1.RegisterSessionServiceServer(server, f)
+	grovev1.RegisterSessionServiceServer(server, sessions)
 	grovev1.RegisterClusterServiceServer(server, f)
 	go func() { _ = server.Serve(listener) }()
 	t.Cleanup(server.Stop)

@@ -36,7 +36,7 @@ func TestTheExamplesOfTheREADMERun(t *testing.T) {
 	examples := ""
 	for _, block := range blocks[1:] {
 		body := block[1]
-		if strings.Contains(body, "TLSFiles") { // It is only compiled; TestTLS has the members for it.
+		if strings.Contains(body, "TLSFiles") { // It is only compiled; TestTLS and TestAccess have the members for it.
 			body = "if false {\n" + body + "}\n"
 		}
 		examples += "func(ctx context.Context, client *grove.Client) error {\n" + body + "return nil\n},"

@@ -28,13 +28,15 @@ type session struct {
 	credential  *grovev1.SessionCredential
 	window      window
 	watches     watches
+	tokens      tokens
 	pulse       pulse // That of the present stream, or of the last one.
 	cluster     string
 	lastZxid    int64
-	isConnected bool
+	isConnected bool // The present stream takes requests.
 	isClosing   bool
 	tlsFailures int
 	problem     *Error // Why no member serves the session.
+	refusal     *Error // Why the client closes a session that it has never used.
 	end         *Error
 }
 
@@ -51,6 +53,7 @@ func newSession(config *Config, addresses []string) *session {
 		members: newMembers(addresses, !config.IgnoreMemberList),
 		window:  newWindow(),
 		watches: watches{all: map[int64]*Watch{}, turns: map[int64]*turn{}},
+		tokens:  newTokens(),
 		pulse:   pulse{timeout: config.SessionTimeout},
 		problem: failure(ErrTimeout,
 			"no member has answered yet: are the addresses right, and does the client use TLS if the members do?"),
@@ -184,7 +187,21 @@ func (s *session) close(limit time.Duration) error {
 // run serves the session at one member after the other until it ends.
 func (s *session) run(ctx context.Context) {
 	defer close(s.done)
+	var renewing sync.WaitGroup
+	defer renewing.Wait()
 	defer s.cancel()
+	if s.config.Token != nil {
+		unanswered := s.swapProblem(failure(ErrTimeout, "the source of the token has not answered yet"))
+		token, problem := s.fetchToken(ctx)
+		if problem != nil {
+			s.mu.Lock()
+			defer s.mu.Unlock()
+			s.finish(problem)
+			return
+		}
+		s.swapProblem(unanswered)
+		renewing.Go(func() { s.renewTokens(ctx, token) })
+	}
 	for {
 		problem := s.serve(ctx, s.members.current)
 		s.mu.Lock()
@@ -209,9 +226,18 @@ func (s *session) run(ctx context.Context) {
 	}
 }
 
+func (s *session) swapProblem(next *Error) (before *Error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	before, s.problem = s.problem, next
+	return before
+}
+
 // endAfter returns why the session has ended with this stream; nil when the client tries the next member.
 func (s *session) endAfter(ctx context.Context, problem *Error) *Error {
 	switch {
+	case s.refusal != nil:
+		return s.refusal
 	case problem == nil:
 		return failure(ErrClosed, "the client is closed")
 	case ctx.Err() != nil, s.isClosing && s.members.rounds() > 0:
@@ -219,6 +245,8 @@ func (s *session) endAfter(ctx context.Context, problem *Error) *Error {
 			return failure(ErrClosed, "the client is closed")
 		}
 		return failure(ErrTimeout, "the session was not closed and expires by itself: %s", s.problem.Message)
+	case problem.Is(ErrAuthFailed):
+		return problem
 	case s.credential != nil:
 		if problem.endsSession() {
 			return failure(ErrSessionExpired, "%s", problem.Message)
@@ -230,7 +258,7 @@ func (s *session) endAfter(ctx context.Context, problem *Error) *Error {
 	} else if s.tlsFailures++; s.tlsFailures >= s.members.round() {
 		return problem
 	}
-	if problem.Reason == string(ErrBadArguments) || problem.Reason == string(ErrAuthFailed) {
+	if problem.Reason == string(ErrBadArguments) {
 		return problem
 	}
 	return nil
@@ -264,7 +292,9 @@ func (s *session) take(frame *grovev1.ConnectResponse) *Error {
 		}
 	case *grovev1.ConnectResponse_HeartbeatAck:
 		s.saw(content.HeartbeatAck.Zxid)
-		s.watches.completeUpTo(content.HeartbeatAck.Zxid)
+		if s.isConnected { // Until then the stream has no watches.
+			s.watches.completeUpTo(content.HeartbeatAck.Zxid)
+		}
 		if sent, counts := s.pulse.answered(); counts {
 			s.lease.extend(sent, s.pulse.timeout)
 		}
@@ -276,6 +306,10 @@ func (s *session) take(frame *grovev1.ConnectResponse) *Error {
 }
 
 func (s *session) answered(response *grovev1.Response) *Error {
+	if s.tokens.xid != 0 && response.GetXid() == s.tokens.xid {
+		s.tokenAnswered(response)
+		return nil
+	}
 	p := s.window.inFlight[response.GetXid()]
 	if p == nil {
 		return nil
@@ -307,8 +341,7 @@ func (s *session) saw(zxid int64) {
 func (s *session) attached(answer *grovev1.Opened, asked time.Time, isLocal bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	isNew := s.credential == nil
-	if isNew {
+	if s.credential == nil {
 		s.credential, s.cluster = answer.Session, answer.Header.GetCluster()
 	}
 	s.pulse = newPulse(answer, asked, time.Now())
@@ -317,10 +350,20 @@ func (s *session) attached(answer *grovev1.Opened, asked time.Time, isLocal bool
 	s.window.requestBytesMax = int(answer.RequestBytesMax)
 	s.members.attached(isLocal)
 	s.members.learn(answer.Members)
-	s.window.outgoing = append(s.watches.carryOver(), s.window.outgoing...)
 	s.saw(answer.Header.GetZxid())
-	s.isConnected = true
-	if isNew {
-		close(s.opened)
+	if s.config.Token == nil {
+		s.ready()
+	} else {
+		s.tokens.restart()
+		s.problem = failure(ErrTimeout, "the member has not answered the token yet")
+	}
+}
+
+// ready notes that the stream has proven the client's identity, and takes requests.
+func (s *session) ready() {
+	if !s.isConnected && s.refusal == nil {
+		s.window.outgoing = append(s.watches.carryOver(), s.window.outgoing...)
+		s.isConnected = true
+		signal(s.opened)
 	}
 }

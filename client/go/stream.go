@@ -47,7 +47,8 @@ func (s *session) serve(ctx context.Context, member *address) *Error {
 	frame, err := stream.Recv()
 	if err != nil {
 		problem := ofCall(ctx, err, member.name)
-		if member.isLearned && problem.endsSession() && !s.believes(ctx, problem, connection) {
+		isDenied := problem.endsSession() || problem.Is(ErrAuthFailed)
+		if member.isLearned && isDenied && !s.believes(ctx, problem, connection) {
 			return failure(ErrTimeout, "member %s does not know the session, and may belong to another ensemble", member.name)
 		}
 		return problem
@@ -93,6 +94,11 @@ func (s *session) firstFrame() *grovev1.ConnectRequest {
 // secret wrong, has the same name, and is not behind what the client has seen. Another ensemble may pass for it all the
 // same, so its word never cuts a lease short.
 func (s *session) believes(ctx context.Context, refusal *Error, connection *grpc.ClientConn) bool {
+	if refusal.Is(ErrAuthFailed) { // The member would refuse to tell its status, too.
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		return s.members.denied() && s.lease.Load().remaining() == 0
+	}
 	if !refusal.Is(ErrSessionExpired) {
 		return false
 	}
@@ -191,10 +197,15 @@ func (s *session) nextFrame() *grovev1.ConnectRequest {
 		beat := &grovev1.Heartbeat{AcknowledgedWriteNumber: s.window.acknowledged}
 		return &grovev1.ConnectRequest{Frame: &grovev1.ConnectRequest_Heartbeat{Heartbeat: beat}}
 	}
-	if requests := s.window.nextFrame(); requests != nil {
+	requests := s.tokens.nextFrame(&s.window)
+	if requests == nil && s.isConnected {
+		requests = s.window.nextFrame()
+	}
+	if requests != nil {
 		return &grovev1.ConnectRequest{Frame: &grovev1.ConnectRequest_Requests{Requests: requests}}
 	}
-	if s.isClosing && len(s.window.outgoing) == 0 && len(s.window.inFlight) == 0 {
+	isRefused := !s.isConnected && s.tokens.xid == 0 // What waits for a valid token fails.
+	if s.isClosing && (isRefused || len(s.window.outgoing)+len(s.window.inFlight) == 0) {
 		s.lease.end() // Another client may get a lock before the answer arrives.
 		return &grovev1.ConnectRequest{Frame: &grovev1.ConnectRequest_Close{Close: &grovev1.Close{}}}
 	}
