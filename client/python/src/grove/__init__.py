@@ -10,6 +10,7 @@ from grove.errors import (
     BadVersionError,
     ClosedError,
     GroveError,
+    IssuerUnavailableError,
     NoAuthError,
     NodeExistsError,
     NoNodeError,
@@ -20,7 +21,9 @@ from grove.errors import (
     RequestTimeoutError,
     SessionExpiredError,
     TlsError,
+    TokenExpiredError,
     TooLargeError,
+    UpgradeNotFinishedError,
 )
 from grove.model import AclEntry, Consistency, Created, CreateMode, CreateParents, Naming, Stat, Znode
 from grove.recipes import Election, Group, Lock
@@ -42,6 +45,7 @@ __all__ = [
     "Group",
     "GroveError",
     "Held",
+    "IssuerUnavailableError",
     "Lock",
     "Naming",
     "NoAuthError",
@@ -56,7 +60,9 @@ __all__ = [
     "Stat",
     "Tls",
     "TlsError",
+    "TokenExpiredError",
     "TooLargeError",
+    "UpgradeNotFinishedError",
     "Watch",
     "Znode",
     "operations",

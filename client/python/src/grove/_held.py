@@ -135,7 +135,7 @@ class OwnZnode:
 
     async def _remove(self) -> None:
         mzxid: int | None = self.czxid
-        while mzxid:
+        while mzxid and not self._client._opened().end:
             try:
                 try:
                     await self._client.delete(self.path, mzxid=mzxid)

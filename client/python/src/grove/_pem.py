@@ -17,7 +17,7 @@ _STORES = "a key store with 'openssl pkcs12 -nodes', after 'keytool -importkeyst
 def certificates(file: str | Path) -> bytes:
     """Read certificates from PEM or DER, and return them in PEM."""
     content = Path(file).read_bytes()
-    text = _ascii(content)
+    text = ascii_of(content)
     if b"CERTIFICATE-----" in text:
         return text
     if _DER_CERTIFICATE.match(content):
@@ -28,13 +28,13 @@ def certificates(file: str | Path) -> bytes:
 
 def key(file: str | Path) -> bytes:
     """Read a private key in PEM."""
-    text = _ascii(Path(file).read_bytes())
+    text = ascii_of(Path(file).read_bytes())
     if _PLAIN_KEY.search(text):
         return text
     advice = f"convert DER or an encrypted key with 'openssl pkey', and {_STORES}"
     raise TlsError(f"{file} has no unencrypted private key in PEM: {advice}", "TLS_FAILED")
 
 
-def _ascii(content: bytes) -> bytes:
+def ascii_of(content: bytes) -> bytes:
     """Drop byte order marks and the zeros of UTF-16: PEM itself is ASCII."""
     return re.sub(rb"[\x00\x80-\xff]", b"", content)

@@ -12,6 +12,7 @@ from grove import errors
 from grove._lease import Heartbeats, Lease
 from grove._members import Members
 from grove._stream import Stream
+from grove._tokens import Supplier, Tokens
 from grove._watches import Watches
 from grove._window import Pending, Window
 from grove.v1 import common_pb2, session_pb2
@@ -22,7 +23,7 @@ _NO_ANSWER = "no member has answered yet: are the addresses right, and does the 
 # These concern the session or the stream, not the request, which is sent again.
 _ENDS_STREAM = frozenset({"SESSION_EXPIRED", "SESSION_MOVED", "WRITE_OUT_OF_ORDER"})
 _IS_TRIED_AGAIN = frozenset({"OVERLOADED", "NO_LEADER", "OUTCOME_UNKNOWN"})
-_DENIES_SESSION = frozenset({"SESSION_EXPIRED", "WRONG_SECRET"})
+_DENIES_SESSION = frozenset({"SESSION_EXPIRED", "WRONG_SECRET", "AUTH_FAILED"})
 
 
 class Session:
@@ -32,7 +33,9 @@ class Session:
     again, and repeats what has no answer yet under its old numbers.
     """
 
-    def __init__(self, members: Members, dial: Callable[[str], Stream], name: str, timeout: float) -> None:
+    def __init__(
+        self, members: Members, dial: Callable[[str], Stream], name: str, timeout: float, token: Supplier | None
+    ) -> None:
         self._members = members
         self._dial = dial
         self._open = session_pb2.Open(client_name=name, timeout=duration(timeout))
@@ -48,6 +51,8 @@ class Session:
         self._tls_failures = 0
         self._closing_since: int | None = None
         self._wake = asyncio.Event()
+        self._tokens = Tokens(token, self._wake.set) if token else None
+        self._refusal: errors.GroveError | None = None  # Why the client closes a session that it has never used.
         self.opened: asyncio.Future[None] = asyncio.get_running_loop().create_future()
         self.task = asyncio.create_task(self._run(), name="grove-session")
 
@@ -98,7 +103,13 @@ class Session:
     async def _run(self) -> None:
         end: errors.GroveError = errors.ClosedError("the client is closed", "CLOSED")
         is_left_open = True
+        renewal: asyncio.Task[None] | None = None
         try:
+            if self._tokens:
+                unanswered, self.problem = self.problem, _waiting("the source of the token has not answered yet")
+                await self._tokens.fetch()
+                self.problem = unanswered
+                renewal = asyncio.create_task(self._tokens.renew(), name="grove-tokens")
             while not self._gives_up_closing():
                 try:
                     await self._serve(self._dial(self._members.current))
@@ -107,7 +118,7 @@ class Session:
                 except errors.GroveError as problem:
                     self.problem = problem
                 _LOG.info("event=stream_ended reason=%r", str(self.problem))
-                if self._is_final(self.problem):
+                if self._refusal or self._is_final(self.problem):
                     end, is_left_open = self.problem, False
                     return
                 if self.problem.reason == "OVERLOADED":
@@ -115,13 +126,18 @@ class Session:
                 self.window.broken()
                 asked = int(self.problem.metadata.get("retry_after_ms", "0")) / 1000
                 await asyncio.sleep(max(self._members.failed(self.lease.timeout, self.lease.remaining()), asked))
+        except errors.GroveError as problem:  # There is no first token.
+            end = problem
         except Exception as defect:
             _LOG.exception("event=client_defect")
             end = errors.GroveError(f"a defect of the client: {defect!r}")
         finally:
             if is_left_open and self._credential:
                 _LOG.warning("event=session_left_to_expire session=%d reason=%r", self.id, str(self.problem))
-            self._finish(end)
+            self._finish(self._refusal or end)
+            if renewal:
+                renewal.cancel()
+                await asyncio.wait({renewal})
 
     def _gives_up_closing(self) -> bool:
         """Whether `close` has tried every address, and the session would expire about now anyway."""
@@ -200,11 +216,32 @@ class Session:
             self._members.learn(answer.members)
         if self._closing_since is not None:
             self._closing_since = 0
-        self.window.add_first(self.watches.carry_over())
         self._saw(answer.header.zxid)
+        if self._tokens:
+            self._tokens.restart()
+            self.problem = _waiting("the member has not answered the token yet")
+        else:
+            self._ready()
+
+    def _ready(self) -> None:
+        """The stream has proven the client's identity, and takes requests."""
+        if self.is_connected or self._refusal:
+            return
+        self.window.add_first(self.watches.carry_over())
         self.is_connected = True
         if not self.opened.done():
             self.opened.set_result(None)
+
+    def _token_answered(self, tokens: Tokens, response: session_pb2.Response) -> None:
+        """After a refusal the stream stays open, and keeps the session alive."""
+        tokens.answered(not response.HasField("error"))
+        if not response.HasField("error"):
+            self._ready()
+            return
+        self.problem = errors.of_answer(response.error)
+        _LOG.warning("event=token_refused reason=%r", str(self.problem))
+        if self.problem.reason == "TOKEN_EXPIRED" and not self.opened.done():
+            self._refusal, self._closing_since = self.problem, 0
 
     async def _read(self, stream: Stream, heartbeats: Heartbeats, is_confirming: bool) -> None:
         """Process the frames of the member until it closes the session or ends the stream.
@@ -237,7 +274,8 @@ class Session:
 
     def _acknowledged(self, answer: session_pb2.HeartbeatAck) -> None:
         self._saw(answer.zxid)
-        self.watches.complete_up_to(answer.zxid)
+        if self.is_connected:  # Until then the stream has no watches.
+            self.watches.complete_up_to(answer.zxid)
         if answer.members:
             self._members.learn(answer.members)
 
@@ -247,6 +285,9 @@ class Session:
             self.watches.take(item.event)
             return
         response = item.response
+        if self._tokens and self._tokens.xid and response.xid == self._tokens.xid:
+            self._token_answered(self._tokens, response)
+            return
         pending = self.window.find(response.xid)
         if pending is None:
             return
@@ -272,9 +313,9 @@ class Session:
                     heartbeats.sending()
                     beat = session_pb2.Heartbeat(acknowledged_write_number=self.window.acknowledged)
                     frame = session_pb2.ConnectRequest(heartbeat=beat)
-                elif requests := self.window.next_frame():
+                elif requests := self._next_requests():
                     frame = session_pb2.ConnectRequest(requests=requests)
-                elif self._closing_since is not None and self.window.is_empty:
+                elif self._closing_since is not None and self._has_nothing_to_send():
                     self.lease.ended()  # Another client may get a lock before the answer arrives.
                     frame = session_pb2.ConnectRequest(close=session_pb2.Close())
                 else:
@@ -288,6 +329,19 @@ class Session:
                     return
         except Exception:
             _LOG.exception("event=client_defect")  # No heartbeat follows, so the stream is given up as silent.
+
+    def _next_requests(self) -> session_pb2.Requests | None:
+        if self._tokens and (requests := self._tokens.next_frame(self.window)):
+            return requests
+        return self.window.next_frame() if self.is_connected else None
+
+    def _has_nothing_to_send(self) -> bool:
+        """Whether Close may follow. It does not wait for a valid token, only for the answer to one."""
+        return self.window.is_empty if self.is_connected else not (self._tokens and self._tokens.xid)
+
+
+def _waiting(text: str) -> errors.GroveError:
+    return errors.RequestTimeoutError(text, "REQUEST_TIMEOUT")
 
 
 def _seconds(span: Duration) -> float:

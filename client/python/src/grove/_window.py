@@ -126,11 +126,15 @@ class Window:
             return self._writes_in_flight < self.writes_max
         return len(self._in_flight) - self._writes_in_flight < min(_READS_IN_FLIGHT_MAX, self.writes_max)
 
+    def next_xid(self) -> int:
+        """Return an xid that no other request has."""
+        self._last_xid += 1
+        return self._last_xid
+
     def _number(self, pending: Pending) -> None:
         if pending.request.xid:
             return
-        self._last_xid += 1
-        pending.request.xid = self._last_xid
+        pending.request.xid = self.next_xid()
         if pending.is_write:
             self._last_write += 1
             pending.request.write_number = self._last_write

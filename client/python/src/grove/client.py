@@ -5,14 +5,14 @@ from __future__ import annotations
 import asyncio
 import base64
 import contextlib
-from collections.abc import Sequence
+from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from types import TracebackType
 
 import grpc
 
-from grove import _pem, errors
+from grove import _pem, _tokens, errors
 from grove._calls import Calls
 from grove._members import Members, is_address
 from grove._session import Session
@@ -67,12 +67,19 @@ class Client(Calls):
         user: str | None = None,
         password: str = "",
         learn_members: bool = True,
+        token_file: str | Path | None = None,
+        token: Callable[[], str | Awaitable[str]] | None = None,
     ) -> None:
         """Prepare a client; `async with` or `open` connects it.
 
         `servers` are the members, `host:port`, as a list or separated by commas. The session ends `session_timeout`
         seconds after the client has disappeared. `user` and `password` prove an identity of scheme `digest`. With
         `learn_members`, the client also tries the addresses that the ensemble names for its members.
+
+        With a user's secret as `password`, the client proves that user. A JWT comes from `token_file`, or from the
+        function `token`, which is called in another thread; a coroutine that it returns runs in the client's loop. The
+        client asks well before the token expires, at least every minute, and soon after a failure; a call has 10 s.
+        Only `open` fails with the source. Later, requests wait for a valid token while the session continues.
         """
         addresses = [a.strip() for a in (servers.split(",") if isinstance(servers, str) else servers)]
         for address in addresses:
@@ -82,7 +89,12 @@ class Client(Calls):
             raise ValueError("at least one member is needed")
         if not (session_timeout > 0 and request_timeout > 0):
             raise ValueError("timeouts are positive numbers of seconds")
+        if token is not None and token_file is not None:
+            raise ValueError("token and token_file exclude each other")
+        if token is not None and not callable(token):
+            raise TypeError("token is a function that returns the token")
         super().__init__(request_timeout)
+        self._token = token if token_file is None else _tokens.of_file(token_file)
         self._addresses = list(dict.fromkeys(addresses))
         self._learn_members = learn_members
         self._session_timeout = session_timeout
@@ -99,7 +111,7 @@ class Client(Calls):
         if self._session:
             raise RuntimeError("a client is opened once")
         members = Members(self._addresses, self._learn_members)
-        self._session = session = Session(members, self._dial, self._name, self._session_timeout)
+        self._session = session = Session(members, self._dial, self._name, self._session_timeout, self._token)
         try:
             async with asyncio.timeout(self._request_timeout):
                 await asyncio.shield(session.opened)

@@ -55,11 +55,23 @@ class BadVersionError(GroveError, reason="BAD_VERSION"):
 
 
 class NoAuthError(GroveError, reason="NO_AUTH"):
-    """The access control list does not allow it."""
+    """The access control list or, at a closed path, the roles do not allow it."""
 
 
 class AuthFailedError(GroveError, reason="AUTH_FAILED"):
-    """The credential was not accepted."""
+    """The credential was not accepted, or the token cannot be read. It ends the client."""
+
+
+class TokenExpiredError(GroveError, reason="TOKEN_EXPIRED"):
+    """The token has expired. Nothing was done."""
+
+
+class IssuerUnavailableError(GroveError, reason="ISSUER_UNAVAILABLE"):
+    """The member cannot get the key of the token from its issuer now. Nothing was done; try again later."""
+
+
+class UpgradeNotFinishedError(GroveError, reason="UPGRADE_NOT_FINISHED"):
+    """The request needs a higher feature level: run `grove upgrade finish`. Nothing was done."""
 
 
 class TooLargeError(GroveError, reason="TOO_LARGE"):

@@ -1,0 +1,175 @@
+"""Tokens: where they come from, when they are renewed, and which one a stream has shown."""
+
+from __future__ import annotations
+
+import asyncio
+import base64
+import contextlib
+import inspect
+import json
+import logging
+import math
+import random
+import re
+import threading
+import time
+from collections.abc import Awaitable, Callable
+from pathlib import Path
+
+from grove import _pem, errors
+from grove._window import Window
+from grove.v1 import session_pb2
+
+Supplier = Callable[[], str | Awaitable[str]]
+
+_LOG = logging.getLogger("grove")
+_FORM = re.compile(r"[\w-]+\.[\w-]+\.[\w-]*", re.ASCII)
+_BYTES_MAX = 128 << 10
+_SUPPLIER_LIMIT = 10.0
+_THREADS_MAX = 8  # A call that hangs keeps its thread.
+_DELAY_MIN = 0.25
+_RETRY_MAX = 5.0
+_INTERVAL_MAX = 60.0
+
+
+def of_file(file: str | Path) -> Supplier:
+    """Return a supplier that reads this file for each use."""
+    path = Path(file)
+
+    def read() -> str:
+        try:
+            with path.open("rb") as opened:
+                content = opened.read(_BYTES_MAX + 1)
+        except OSError as problem:
+            raise _failure(f"the token file cannot be read: {problem}") from None
+        token = _pem.ascii_of(content).decode().strip()
+        if len(content) > _BYTES_MAX or not _FORM.fullmatch(token):
+            raise _failure(f"the token file {str(path)!r} does not contain a JWT")
+        return token
+
+    return read
+
+
+class Tokens:
+    """The newest token of a session, and what the present stream has done with it."""
+
+    def __init__(self, supplier: Supplier, wake: Callable[[], None]) -> None:
+        self._supplier = supplier
+        self._wake = wake
+        self._threads = threading.Semaphore(_THREADS_MAX)
+        self._refused = asyncio.Event()
+        self._newest = self._sent = self._accepted = ""
+        self._is_due = False  # The stream has not sent the newest one since the supplier was last asked.
+        self.xid = 0
+        """That of the request without an answer, or 0."""
+
+    def restart(self) -> None:
+        """A new stream has begun."""
+        self._is_due, self.xid, self._accepted = True, 0, ""
+
+    def next_frame(self, window: Window) -> session_pb2.Requests | None:
+        """Return the request that shows the newest token, if one is due. It passes the requests that wait."""
+        if not self._is_due or self.xid or self._newest == self._accepted:
+            return None
+        self._is_due, self.xid, self._sent = False, window.next_xid(), self._newest
+        proof = session_pb2.AuthenticateRequest(scheme="jwt", credential=self._sent.encode())
+        request = session_pb2.Request(xid=self.xid, authenticate=proof)
+        return session_pb2.Requests(requests=[request], acknowledged_write_number=window.acknowledged)
+
+    def answered(self, is_accepted: bool) -> None:
+        """The member has answered the token."""
+        self.xid = 0
+        if is_accepted:
+            self._accepted = self._sent
+        else:
+            self._refused.set()
+
+    async def renew(self) -> None:
+        """Ask the supplier well before each token expires, and soon after a failure or a refusal. Never returns."""
+        delay, left = _DELAY_MIN, _seconds_left(self._newest)
+        while True:
+            if left > 0:
+                with contextlib.suppress(TimeoutError):
+                    async with asyncio.timeout(min(max(left / 3, _DELAY_MIN), _INTERVAL_MAX)):
+                        await self._refused.wait()
+            if left > 0 and not self._refused.is_set():
+                delay = _DELAY_MIN
+            else:
+                await asyncio.sleep(random.uniform(delay / 2, delay))
+                delay = min(_RETRY_MAX, 2 * delay)
+            try:
+                await self.fetch()
+                left = _seconds_left(self._newest)
+            except errors.GroveError as problem:
+                _LOG.warning("event=no_new_token reason=%r", str(problem))
+                left = 0
+
+    async def fetch(self) -> None:
+        """Ask the supplier once. After a failure the earlier token still applies."""
+        try:
+            async with asyncio.timeout(_SUPPLIER_LIMIT):
+                self._newest = await self._ask()
+        except TimeoutError:
+            text = f"the source of the token has not answered within {_SUPPLIER_LIMIT} s"
+            raise errors.RequestTimeoutError(text, "REQUEST_TIMEOUT") from None
+        finally:
+            self._is_due = True
+            self._refused.clear()
+            self._wake()
+
+    async def _ask(self) -> str:
+        try:
+            token = await self._call_in_thread()
+            if isinstance(token, BaseException):
+                raise token
+            if inspect.isawaitable(token):
+                token = await token
+        except errors.AuthFailedError:
+            raise
+        except (Exception, asyncio.CancelledError) as problem:
+            if (task := asyncio.current_task()) and task.cancelling():
+                raise asyncio.CancelledError from None
+            raise _failure(f"the supplier of the token has failed: {problem!r}") from problem
+        text = token.removeprefix("\ufeff").strip() if isinstance(token, str) else ""
+        if len(text) > _BYTES_MAX or not _FORM.fullmatch(text):
+            raise _failure("the supplier of the token has not returned a JWT as str")
+        return text
+
+    def _call_in_thread(self) -> asyncio.Future[object]:
+        """Return the supplier's result or exception. A thread of an executor would delay the end of the program."""
+        if not self._threads.acquire(blocking=False):
+            raise _failure(f"{_THREADS_MAX} earlier calls of the source of the token have not returned")
+        loop = asyncio.get_running_loop()
+        outcome: asyncio.Future[object] = loop.create_future()
+
+        def deliver(value: object) -> None:
+            if not outcome.done():
+                outcome.set_result(value)
+            elif inspect.iscoroutine(value):
+                value.close()
+
+        def call() -> None:
+            value: object
+            try:
+                value = self._supplier()
+            except Exception as problem:
+                value = problem
+            finally:
+                self._threads.release()
+            with contextlib.suppress(RuntimeError):  # The loop is closed.
+                loop.call_soon_threadsafe(deliver, value)
+
+        threading.Thread(target=call, name="grove-token", daemon=True).start()
+        return outcome
+
+
+def _failure(text: str) -> errors.GroveError:
+    return errors.AuthFailedError(text, "AUTH_FAILED")
+
+
+def _seconds_left(token: str) -> float:
+    """Return the time until a token expires by its own, unverified claim."""
+    try:
+        return float(json.loads(base64.urlsafe_b64decode(token.split(".")[1] + "=="))["exp"]) - time.time()
+    except (ValueError, TypeError, KeyError, OverflowError, RecursionError):
+        return math.inf  # The member decides.
