@@ -8,6 +8,7 @@ import { contend, type Held, type LockOptions } from "./lock.js";
 import { Members } from "./members.js";
 import { parentOf, refused, text, type CallOptions } from "./model.js";
 import { Session } from "./session.js";
+import { tokenOfFile, type TokenSupplier } from "./tokens.js";
 import { waitFor } from "./waiting.js";
 
 /** How to connect. */
@@ -27,8 +28,15 @@ export interface ClientOptions extends CallOptions {
   readonly tls?: TlsOptions | undefined;
   /** Proves an identity of scheme `digest`. */
   readonly user?: string | undefined;
-  /** The password of `user`. */
+  /** The password of `user`. With a user's secret, the client proves that user. */
   readonly password?: string | undefined;
+  /** A file with a JWT that proves an identity. It is read whenever `token` would be called. */
+  readonly tokenFile?: string | undefined;
+  /**
+   * Returns a JWT that proves an identity. It is called well before the token expires, at least every minute, and soon
+   * after a failure. Only `connect` fails with it; later, requests wait for a valid token while the session continues.
+   */
+  readonly token?: TokenSupplier | undefined;
 }
 
 /**
@@ -56,6 +64,11 @@ export class Client extends Calls {
         throw refused(`${String(timeout)} is no timeout: a positive number of milliseconds, below 2^31`);
       }
     }
+    const { token, tokenFile } = options;
+    if (token !== undefined && (tokenFile !== undefined || typeof token !== "function")) {
+      throw refused("token is a function that returns the token, and excludes tokenFile");
+    }
+    const supplier = tokenFile === undefined ? token : tokenOfFile(tokenFile);
     const members = new Members(addressesOf(servers), learnMembers);
     const dialer = new Dialer(options.tls);
     const proof = Buffer.from(`${user ?? ""}:${password}`).toString("base64");
@@ -64,7 +77,7 @@ export class Client extends Calls {
     const seconds = Math.floor(sessionTimeoutMs / 1_000);
     const timeout = { seconds: BigInt(seconds), nanos: Math.floor((sessionTimeoutMs - seconds * 1_000) * 1e6) };
     const open = { timeout, clientName: text(name), labels: {} };
-    const session = new Session(members, dialer, headers, open, sessionTimeoutMs);
+    const session = new Session(members, dialer, headers, open, sessionTimeoutMs, supplier);
     const late = (): Error =>
       new RequestTimeoutError(`no session in time: ${session.problem.message}`, "REQUEST_TIMEOUT");
     try {

@@ -51,11 +51,20 @@ export class NotEmptyError extends GroveError {}
 /** Another client has changed the znode. */
 export class BadVersionError extends GroveError {}
 
-/** The access control list does not allow it. */
+/** The access control list or, at a closed path, the roles do not allow it. */
 export class NoAuthError extends GroveError {}
 
-/** The credential was not accepted. */
+/** The credential was not accepted, or the token cannot be read. It ends the client. */
 export class AuthFailedError extends GroveError {}
+
+/** The token has expired. Nothing was done. */
+export class TokenExpiredError extends GroveError {}
+
+/** The member cannot get the key of the token from its issuer now. Nothing was done; try again later. */
+export class IssuerUnavailableError extends GroveError {}
+
+/** The request needs a higher feature level: run `grove upgrade finish`. Nothing was done. */
+export class UpgradeNotFinishedError extends GroveError {}
 
 /** A request or its data exceeds a limit. Nothing was done. */
 export class TooLargeError extends GroveError {}
@@ -87,6 +96,7 @@ const CLASSES: Record<string, typeof GroveError | undefined> = {
   BAD_VERSION: BadVersionError,
   CLOSED: ClosedError,
   INVALID_ACL: BadArgumentsError,
+  ISSUER_UNAVAILABLE: IssuerUnavailableError,
   NODE_EXISTS: NodeExistsError,
   NOT_EMPTY: NotEmptyError,
   NO_AUTH: NoAuthError,
@@ -97,7 +107,9 @@ const CLASSES: Record<string, typeof GroveError | undefined> = {
   REQUEST_TIMEOUT: RequestTimeoutError,
   SESSION_EXPIRED: SessionExpiredError,
   TLS_FAILED: TlsError,
+  TOKEN_EXPIRED: TokenExpiredError,
   TOO_LARGE: TooLargeError,
+  UPGRADE_NOT_FINISHED: UpgradeNotFinishedError,
 };
 
 /** Returns an error of the class that belongs to the reason. */

@@ -13,6 +13,7 @@ export {
   BadVersionError,
   ClosedError,
   GroveError,
+  IssuerUnavailableError,
   NoAuthError,
   NodeExistsError,
   NoNodeError,
@@ -23,7 +24,9 @@ export {
   RequestTimeoutError,
   SessionExpiredError,
   TlsError,
+  TokenExpiredError,
   TooLargeError,
+  UpgradeNotFinishedError,
 } from "./errors.js";
 export type { Group } from "./group.js";
 export type { Held, LockOptions, Naming } from "./lock.js";
@@ -46,4 +49,5 @@ export type {
 } from "./model.js";
 export * as operations from "./operations.js";
 export type { Condition, Operation } from "./operations.js";
+export type { TokenSupplier } from "./tokens.js";
 export type { Change, ChangeType, Watch } from "./watches.js";

@@ -1,6 +1,6 @@
 import type { Calls } from "./calls.js";
 import { Contenders, type Kind } from "./contenders.js";
-import { BadVersionError, ClosedError, GroveError, NoNodeError, SessionExpiredError } from "./errors.js";
+import { BadVersionError, ClosedError, GroveError, NoAuthError, NoNodeError, SessionExpiredError } from "./errors.js";
 import { choice, type CallOptions, type Created, type Data } from "./model.js";
 import * as operations from "./operations.js";
 import { abortable, patiently, pause, RETRY_DELAY_MS, sharedController } from "./waiting.js";
@@ -29,7 +29,7 @@ export class Held implements AsyncDisposable {
   readonly #client: Calls;
   readonly #lost = sharedController();
   #unguard = (): void => undefined;
-  #removed: Promise<void> | undefined;
+  #removed: Promise<NoAuthError | undefined> | undefined;
 
   /** @internal */
   constructor(client: Calls, { path, stat }: Created) {
@@ -62,9 +62,15 @@ export class Held implements AsyncDisposable {
     return operations.check(this.path, { mzxid: this.fencingToken });
   }
 
-  /** Releases the lock; resolves when the next contender has it. Later writes take effect after the release. */
+  /**
+   * Releases the lock; resolves when the next contender has it. Later writes take effect after the release. Fails with
+   * `NoAuthError` when the client may not delete its znode any longer; it keeps trying.
+   */
   async release(options: CallOptions = {}): Promise<void> {
-    await abortable(this.#lose(), options.signal);
+    const refusal = await abortable(this.#lose(), options.signal);
+    if (refusal) {
+      throw refusal;
+    }
   }
 
   /** Releases the lock without waiting for the answer. */
@@ -73,10 +79,12 @@ export class Held implements AsyncDisposable {
     return Promise.resolve();
   }
 
-  /** Resolves when the znode is gone. */
-  #lose(): Promise<void> {
+  /** Resolves when the znode is gone, or with the refusal to delete it. */
+  #lose(): Promise<NoAuthError | undefined> {
     // The deletion is sent after this turn of the event loop, so the signal comes first.
-    const removed = (this.#removed ??= remove(this.#client, this.path, this.fencingToken));
+    const removed = (this.#removed ??= new Promise((resolve) => {
+      void remove(this.#client, this.path, this.fencingToken, resolve).then(() => resolve(undefined));
+    }));
     if (!this.#lost.signal.aborted) {
       this.#unguard();
       this.#lost.abort(new NoNodeError(`the lock ${this.path} is not held any longer`, "NO_NODE"));
@@ -160,7 +168,7 @@ async function isThere(client: Calls, path: string, czxid: bigint, signal: Abort
 }
 
 /** Deletes an own znode, even if another client has set its data, however long it takes. Never fails. */
-async function remove(client: Calls, path: string, czxid: bigint): Promise<void> {
+async function remove(client: Calls, path: string, czxid: bigint, refused?: (why: NoAuthError) => void): Promise<void> {
   let isChanged = false;
   while (!client.ended.aborted) {
     try {
@@ -180,6 +188,9 @@ async function remove(client: Calls, path: string, czxid: bigint): Promise<void>
       ) {
         return;
       } else {
+        if (failure instanceof NoAuthError) {
+          refused?.(failure);
+        }
         await pause(RETRY_DELAY_MS, client.ended);
       }
     }

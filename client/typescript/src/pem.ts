@@ -26,7 +26,7 @@ export function readKey(file: PathLike): string {
   return text;
 }
 
-/** Drops byte order marks and the zeros of UTF-16: PEM itself is ASCII. */
-function ascii(content: Buffer): string {
+/** Drops byte order marks and the zeros of UTF-16: PEM itself is ASCII. @internal */
+export function ascii(content: Buffer): string {
   return Buffer.from(content.filter((byte) => byte > 0 && byte < 0x80)).toString();
 }

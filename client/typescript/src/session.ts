@@ -3,11 +3,12 @@ import type { Dialer } from "./dialer.js";
 import { ClosedError, GroveError, refusalOf, RequestTimeoutError, SessionExpiredError } from "./errors.js";
 import type { Duration } from "./generated/google/protobuf/duration.js";
 import type { SessionCredential } from "./generated/grove/v1/common.js";
-import type { ConnectResponse, Item, Open, Opened } from "./generated/grove/v1/session.js";
+import type { ConnectResponse, Item, Open, Opened, Response } from "./generated/grove/v1/session.js";
 import { Heartbeats } from "./heartbeats.js";
 import { Lease, now, type Moment } from "./lease.js";
 import type { Members } from "./members.js";
 import { Stream } from "./stream.js";
+import { Tokens, type TokenSupplier } from "./tokens.js";
 import { onAbort, pause, sharedController } from "./waiting.js";
 import { Watches } from "./watches.js";
 import { Pending, Window, type Operation } from "./window.js";
@@ -15,7 +16,7 @@ import { Pending, Window, type Operation } from "./window.js";
 const NO_ANSWER = "no member has answered yet: are the addresses right, and does the client use TLS if the members do?";
 // These concern the session or the stream, not the request, which is sent again.
 const ENDS_STREAM = new Set(["SESSION_EXPIRED", "SESSION_MOVED", "WRITE_OUT_OF_ORDER"]);
-const ENDS_SESSION = new Set(["SESSION_EXPIRED", "WRONG_SECRET"]);
+const ENDS_SESSION = new Set(["SESSION_EXPIRED", "WRONG_SECRET", "AUTH_FAILED"]);
 const IS_TRIED_AGAIN = new Set(["OVERLOADED", "NO_LEADER", "OUTCOME_UNKNOWN"]);
 
 /**
@@ -32,8 +33,7 @@ export class Session {
   readonly opened: Promise<void>;
   /** Aborted when the session has ended, by the error that says why. */
   readonly end = sharedController();
-  /** Why the last stream has ended. */
-  problem: GroveError = new RequestTimeoutError(NO_ANSWER, "REQUEST_TIMEOUT");
+  #problem: GroveError = new RequestTimeoutError(NO_ANSWER, "REQUEST_TIMEOUT");
   #confirmOpened!: () => void;
   #refuseOpened!: (why: GroveError) => void;
   #credential: SessionCredential | undefined;
@@ -44,6 +44,12 @@ export class Session {
   #heartbeats: Heartbeats | undefined;
   /** Whether the member of the last stream has served the session. */
   #wasServed = false;
+  /** The stream has proven the client's identity, and takes requests. */
+  #isReady = false;
+  #wasReady = false;
+  readonly #tokens: Tokens | undefined;
+  /** Why the client closes a session that it has never used. */
+  #refusal: GroveError | undefined;
   #hasSentClose = false;
   #isScheduled = false;
   /** Once the client closes: it looks for a member at least until this time, and until this round has failed. */
@@ -57,7 +63,9 @@ export class Session {
     private readonly headers: Readonly<Record<string, string>>,
     private readonly open: Open,
     timeoutMs: number,
+    token: TokenSupplier | undefined,
   ) {
+    this.#tokens = token && new Tokens(token, () => this.#wake());
     this.lease = new Lease(timeoutMs);
     onAbort(this.end.signal, () => this.lease.ended()); // Before all listeners of the program.
     this.opened = new Promise((resolve, reject) => {
@@ -66,7 +74,7 @@ export class Session {
     });
     this.opened.catch(() => undefined); // Nothing to report when no caller waits any longer.
     this.#task = this.#run().then(
-      (end) => this.#finish(end),
+      (end) => this.#finish(this.#refusal ?? end),
       (defect: unknown) => this.#finish(new GroveError(`a defect of the client: ${String(defect)}`)),
     );
   }
@@ -76,7 +84,13 @@ export class Session {
   }
 
   get isConnected(): boolean {
-    return this.#heartbeats !== undefined;
+    return this.#isReady;
+  }
+
+  /** Why no member takes requests. */
+  get problem(): GroveError {
+    const source = this.#problem.reason === "TOKEN_EXPIRED" ? this.#tokens?.problem : undefined;
+    return source ?? this.#problem;
   }
 
   /** The highest zxid that the client has seen. */
@@ -128,6 +142,16 @@ export class Session {
 
   /** Serves the session until it ends; returns why. */
   async #run(): Promise<GroveError> {
+    if (this.#tokens) {
+      const unanswered = this.#problem;
+      this.#problem = new RequestTimeoutError("the source of the token has not answered yet", "REQUEST_TIMEOUT");
+      await this.#tokens.fetch(this.#stopped.signal);
+      if (this.#tokens.problem) {
+        return this.#tokens.problem;
+      }
+      this.#problem = unanswered;
+      void this.#tokens.renew(this.end.signal);
+    }
     while (!this.#stopped.signal.aborted) {
       try {
         await this.#serve(this.members.current);
@@ -136,19 +160,19 @@ export class Session {
         if (!(failure instanceof GroveError)) {
           throw failure;
         }
-        this.problem = failure;
+        this.#problem = failure;
       }
-      if (this.#isFinal(this.problem)) {
-        return this.problem.reason === "WRONG_SECRET"
-          ? new SessionExpiredError(this.problem.message, "SESSION_EXPIRED")
-          : this.problem;
+      if (this.#refusal !== undefined || this.#isFinal(this.#problem)) {
+        return this.#problem.reason === "WRONG_SECRET"
+          ? new SessionExpiredError(this.#problem.message, "SESSION_EXPIRED")
+          : this.#problem;
       }
-      if (this.problem.reason === "OVERLOADED") {
+      if (this.#problem.reason === "OVERLOADED") {
         this.window.overloaded();
       }
       this.window.broken();
       const backoff = this.members.failed(this.lease.timeoutMs, this.lease.remainingMs());
-      const delay = Math.max(backoff, Number(this.problem.metadata["retry_after_ms"] ?? 0));
+      const delay = Math.max(backoff, Number(this.#problem.metadata["retry_after_ms"] ?? 0));
       if (this.#closing && performance.now() > this.#closing.until && this.members.rounds > this.#closing.round) {
         break;
       }
@@ -207,6 +231,7 @@ export class Session {
     } finally {
       this.#heartbeats?.stop();
       this.#heartbeats = undefined;
+      this.#isReady = false;
       this.#stream = undefined;
       await stream.closed;
     }
@@ -234,14 +259,40 @@ export class Session {
     if (this.#closing) {
       this.#closing.round = 0;
     }
-    this.window.addFirst(this.watches.carryOver());
     this.#saw(answer.header?.zxid ?? 0n);
     this.#hasSentClose = false;
     this.#wasServed = true;
     const limitMs = millisecondsOf(answer.confirmationLimit);
     this.#heartbeats = new Heartbeats(stream, this.lease, asked, limitMs, () => this.window.acknowledged);
-    this.#confirmOpened();
+    if (this.#tokens) {
+      this.#tokens.restart();
+      this.#problem = new RequestTimeoutError("the member has not answered the token yet", "REQUEST_TIMEOUT");
+    } else {
+      this.#ready();
+    }
     this.#wake();
+  }
+
+  #ready(): void {
+    if (!this.#isReady && !this.#refusal) {
+      this.window.addFirst(this.watches.carryOver());
+      this.#isReady = this.#wasReady = true;
+      this.#confirmOpened();
+    }
+  }
+
+  /** After a refusal the stream stays open, and keeps the session alive. */
+  #tokenAnswered(tokens: Tokens, { result }: Response): void {
+    tokens.answered(result?.$case !== "error");
+    if (result?.$case !== "error") {
+      this.#ready();
+      return;
+    }
+    this.#problem = refusalOf(result.value);
+    if (this.#problem.reason === "TOKEN_EXPIRED" && !this.#wasReady) {
+      this.#refusal = this.#problem;
+      this.#closing ??= { until: 0, round: 0 };
+    }
   }
 
   #take({ frame }: ConnectResponse, stream: Stream, heartbeats: Heartbeats): void {
@@ -252,7 +303,9 @@ export class Session {
         break;
       case "heartbeatAck":
         this.#saw(frame.value.zxid);
-        this.watches.completeUpTo(frame.value.zxid);
+        if (this.#isReady) {
+          this.watches.completeUpTo(frame.value.zxid); // Until then the stream has no watches.
+        }
         this.members.learn(frame.value.members);
         heartbeats.answered();
         break;
@@ -274,6 +327,10 @@ export class Session {
       return;
     }
     const response = item?.value;
+    if (response && response.xid === this.#tokens?.xid) {
+      this.#tokenAnswered(this.#tokens, response);
+      return;
+    }
     const pending = response && this.window.find(response.xid);
     if (!pending) {
       return;
@@ -299,7 +356,7 @@ export class Session {
 
   /** Sends what is waiting, in one frame with all that the program requests before it waits. */
   #wake(): void {
-    if (!this.#isScheduled && this.isConnected) {
+    if (!this.#isScheduled && this.#heartbeats) {
       this.#isScheduled = true;
       setImmediate(() => {
         this.#isScheduled = false;
@@ -310,15 +367,16 @@ export class Session {
 
   #flush(): void {
     const stream = this.#stream;
-    if (!stream || !this.isConnected || this.#hasSentClose) {
+    if (!stream || !this.#heartbeats || this.#hasSentClose) {
       return;
     }
     while (!stream.isBlocked) {
-      const requests = this.window.nextFrame();
+      const requests = this.#tokens?.nextFrame(this.window) ?? (this.#isReady ? this.window.nextFrame() : undefined);
       if (requests) {
         stream.write({ $case: "requests", value: requests });
       } else {
-        if (this.#closing && this.window.isEmpty) {
+        // Close does not wait for a valid token, only for the answer to one.
+        if (this.#closing && (this.#isReady ? this.window.isEmpty : this.#tokens?.xid === undefined)) {
           this.lease.ended(); // The session may end long before the answer arrives.
           stream.write({ $case: "close", value: { linger: undefined } });
           this.#hasSentClose = true;

@@ -123,9 +123,14 @@ export class Window {
       : this.#inFlight.size - this.#writesInFlight < Math.min(READS_IN_FLIGHT_MAX, this.writesMax);
   }
 
+  /** Returns an xid that no other request has. */
+  nextXid(): bigint {
+    return ++this.#lastXid;
+  }
+
   #number(pending: Pending): void {
     if (!pending.isNumbered) {
-      pending.request.xid = ++this.#lastXid;
+      pending.request.xid = this.nextXid();
       pending.request.writeNumber = pending.isWrite ? ++this.#lastWrite : 0n;
     }
   }

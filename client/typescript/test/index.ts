@@ -7,4 +7,5 @@ import "./recipes.test.js";
 import "./process.test.js";
 import "./client.test.js";
 import "./tls.test.js";
+import "./tokens.test.js";
 import "./faults.test.js";

@@ -1,0 +1,152 @@
+import { createReadStream } from "node:fs";
+import { buffer } from "node:stream/consumers";
+
+import { AuthFailedError, GroveError, RequestTimeoutError } from "./errors.js";
+import type { Requests } from "./generated/grove/v1/session.js";
+import { ascii } from "./pem.js";
+import { pause, waitFor } from "./waiting.js";
+import type { Window } from "./window.js";
+
+const FORM = /^[\w-]+\.[\w-]+\.[\w-]*$/;
+const BYTES_MAX = 128 * 1024;
+const SUPPLIER_LIMIT_MS = 10_000;
+const DELAY_MS_MIN = 250;
+const RETRY_MS_MAX = 5_000;
+const INTERVAL_MS_MAX = 60_000;
+
+/** Returns a JWT. The signal is aborted when the client no longer waits for it: after 10 s, or at its end. */
+export type TokenSupplier = (signal: AbortSignal) => string | Promise<string>;
+
+/** Returns a supplier that reads this file for each use. @internal */
+export function tokenOfFile(file: string): TokenSupplier {
+  return async (signal) => {
+    let content: Buffer;
+    try {
+      content = await buffer(createReadStream(file, { end: BYTES_MAX, signal }));
+    } catch (problem) {
+      throw failure(`the token file ${JSON.stringify(file)} cannot be read: ${String(problem)}`);
+    }
+    const token = ascii(content).trim();
+    if (content.length > BYTES_MAX || !FORM.test(token)) {
+      throw failure(`the token file ${JSON.stringify(file)} does not contain a JWT`);
+    }
+    return token;
+  };
+}
+
+/** The newest token of a session, and what the present stream has done with it. */
+export class Tokens {
+  /** That of the request without an answer. */
+  xid: bigint | undefined;
+  /** Why the supplier has failed when it was last asked. */
+  problem: GroveError | undefined;
+  #newest = "";
+  #sent = "";
+  #accepted = "";
+  /** The stream has not sent the newest one since the supplier was last asked. */
+  #isDue = false;
+  #refused = new AbortController();
+
+  constructor(
+    private readonly supplier: TokenSupplier,
+    private readonly wake: () => void,
+  ) {}
+
+  /** A new stream has begun. */
+  restart(): void {
+    this.#isDue = true;
+    this.xid = undefined;
+    this.#accepted = "";
+  }
+
+  /** Returns the request that shows the newest token, if one is due. It passes the requests that wait. */
+  nextFrame(window: Window): Requests | undefined {
+    if (!this.#isDue || this.xid !== undefined || this.#newest === this.#accepted) {
+      return undefined;
+    }
+    this.#isDue = false;
+    this.xid = window.nextXid();
+    this.#sent = this.#newest;
+    const operation = { $case: "authenticate", value: { scheme: "jwt", credential: Buffer.from(this.#sent) } } as const;
+    const request = { xid: this.xid, writeNumber: 0n, operation, traceparent: "", tracestate: "" };
+    return { requests: [request], acknowledgedWriteNumber: window.acknowledged };
+  }
+
+  /** The member has answered the token. */
+  answered(isAccepted: boolean): void {
+    this.xid = undefined;
+    if (isAccepted) {
+      this.#accepted = this.#sent;
+    } else {
+      this.#refused.abort();
+    }
+  }
+
+  /** Asks the supplier well before each token expires, and soon after a failure or a refusal. Never fails. */
+  async renew(end: AbortSignal): Promise<void> {
+    let delayMs = DELAY_MS_MIN;
+    while (!end.aborted) {
+      const leftMs = this.problem ? 0 : millisecondsLeft(this.#newest);
+      if (leftMs > 0) {
+        await pause(Math.min(Math.max(leftMs / 3, DELAY_MS_MIN), INTERVAL_MS_MAX), this.#refused.signal, end);
+      }
+      if (leftMs > 0 && !this.#refused.signal.aborted) {
+        delayMs = DELAY_MS_MIN;
+      } else {
+        await pause((delayMs * (1 + Math.random())) / 2, end);
+        delayMs = Math.min(RETRY_MS_MAX, 2 * delayMs);
+      }
+      await this.fetch(end);
+    }
+  }
+
+  /** Asks the supplier once. After a failure, which is stored in `problem`, the earlier token still applies. */
+  async fetch(end: AbortSignal): Promise<void> {
+    if (end.aborted) {
+      return;
+    }
+    const call = new AbortController();
+    const late = (): Error =>
+      new RequestTimeoutError(`the source of the token has not answered in ${SUPPLIER_LIMIT_MS} ms`, "REQUEST_TIMEOUT");
+    try {
+      this.#newest = await waitFor(this.#ask(call.signal), SUPPLIER_LIMIT_MS, late, end);
+      this.problem = undefined;
+    } catch (problem) {
+      this.problem = problem instanceof GroveError ? problem : undefined; // Otherwise the client has ended.
+      call.abort();
+    }
+    this.#isDue = true;
+    this.#refused = new AbortController();
+    this.wake();
+  }
+
+  async #ask(signal: AbortSignal): Promise<string> {
+    let token: unknown;
+    try {
+      token = await this.supplier(signal);
+    } catch (problem) {
+      throw problem instanceof AuthFailedError
+        ? problem
+        : failure(`the supplier of the token has failed: ${String(problem)}`);
+    }
+    const text = typeof token === "string" ? token.trim() : "";
+    if (text.length > BYTES_MAX || !FORM.test(text)) {
+      throw failure("the supplier of the token has not returned a JWT as a string");
+    }
+    return text;
+  }
+}
+
+function failure(text: string): GroveError {
+  return new AuthFailedError(text, "AUTH_FAILED");
+}
+
+/** The time until a token expires by its own, unverified claim. Without one, the member decides. */
+function millisecondsLeft(token: string): number {
+  try {
+    const { exp } = JSON.parse(Buffer.from(token.split(".")[1] ?? "", "base64url").toString()) as { exp?: unknown };
+    return typeof exp === "number" ? exp * 1_000 - Date.now() : Infinity;
+  } catch {
+    return Infinity;
+  }
+}

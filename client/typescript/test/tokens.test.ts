@@ -1,0 +1,206 @@
+/** Tokens, secrets and closed paths. */
+import assert from "node:assert/strict";
+import { createHash, generateKeyPairSync, sign } from "node:crypto";
+import { once } from "node:events";
+import { mkdtempSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after, before, describe, test } from "node:test";
+import { setTimeout as pause } from "node:timers/promises";
+
+import { Client as Connection, credentials, Metadata } from "@grpc/grpc-js";
+
+import { ChangeAccessRequest, PathMode, type AccessEdit } from "../src/generated/grove/v1/access.js";
+import { ErrorReason, Permission } from "../src/generated/grove/v1/common.js";
+import type { AddWatchRequest } from "../src/generated/grove/v1/watch.js";
+import { AuthFailedError, Client, NoAuthError, TokenExpiredError, type ClientOptions } from "../src/index.js";
+import { SESSION_TIMEOUT_MS } from "./ensemble.js";
+import { start } from "./members.js";
+import { PlayedMember } from "./played.js";
+
+type Edit = AccessEdit["edit"];
+
+const LIMIT = { timeout: 60_000 };
+const HOUR_MS = 3_600_000;
+const ADMIN = { user: "admin", password: `grove-secret-${"A".repeat(43)}` };
+const { PERMISSION_READ, PERMISSION_WRITE, PERMISSION_CREATE, PERMISSION_DELETE } = Permission;
+const ALL = [PERMISSION_READ, PERMISSION_WRITE, PERMISSION_CREATE, PERMISSION_DELETE];
+const { publicKey, privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
+
+/** Returns a token with the group `team`. */
+function signed(sub: string, endMs: number, aud = "grove"): string {
+  const claims = { iss: "https://issuer.example", aud, sub, groups: ["team"], exp: Math.floor(endMs / 1_000) };
+  const parts = [{ alg: "ES256", kid: "1" }, claims];
+  const text = parts.map((part) => Buffer.from(JSON.stringify(part)).toString("base64url")).join(".");
+  const signature = sign("sha256", Buffer.from(text), { key: privateKey, dsaEncoding: "ieee-p1363" });
+  return `${text}.${signature.toString("base64url")}`;
+}
+
+function lasting(): string {
+  return signed("app", Date.now() + HOUR_MS);
+}
+
+function grant(role: string, path: string, permissions: Permission[]): Edit {
+  return { $case: "setGrant", value: { role, grant: { path, permissions } } };
+}
+
+async function identities(client: Client): Promise<string[]> {
+  const { result } = await client.request({ $case: "whoAmI", value: {} });
+  return result?.$case === "whoAmI" ? result.value.identities.map(({ scheme, id }) => `${scheme}:${id}`) : [];
+}
+
+async function until(condition: () => boolean | Promise<boolean>): Promise<void> {
+  const deadline = Date.now() + 30_000;
+  while (!(await condition())) {
+    assert.ok(Date.now() < deadline, `still waiting for ${String(condition)}`);
+    await pause(10);
+  }
+}
+
+void describe("a member at which only the group team may use /team and /revoked", () => {
+  let folder: string;
+  let member: Awaited<ReturnType<typeof start>>;
+
+  function save(name: string, text: string): string {
+    writeFileSync(join(folder, "new"), text);
+    renameSync(join(folder, "new"), join(folder, name));
+    return join(folder, name);
+  }
+
+  function connect(options: ClientOptions = {}): Promise<Client> {
+    return Client.connect(member.servers, { sessionTimeoutMs: SESSION_TIMEOUT_MS, ...options });
+  }
+
+  function change(edits: Edit[], isAdmin = true): Promise<void> {
+    const [connection, headers] = [new Connection(member.servers, credentials.createInsecure()), new Metadata()];
+    if (isAdmin) {
+      headers.set("authorization", `Basic ${btoa(`${ADMIN.user}:${ADMIN.password}`)}`);
+    }
+    return new Promise<void>((resolve, reject) => {
+      connection.makeUnaryRequest(
+        "/grove.v1.AccessService/ChangeAccess",
+        (request: ChangeAccessRequest) => Buffer.from(ChangeAccessRequest.encode(request).finish()),
+        (bytes) => bytes,
+        { edits: edits.map((edit) => ({ edit })) },
+        headers,
+        (refusal) => (refusal ? reject(refusal) : resolve()),
+      );
+    }).finally(() => connection.close());
+  }
+
+  before(async () => {
+    folder = mkdtempSync(join(tmpdir(), "grove-"));
+    save("keys.json", JSON.stringify({ keys: [{ ...publicKey.export({ format: "jwk" }), kid: "1" }] }));
+    const issuers = save("issuers", "test.issuer=https://issuer.example\ntest.audience=grove\ntest.keys=keys.json\n");
+    member = await start("--members", "1", "--set", `jwt.issuers.file=${issuers}`);
+    const secret = { user: "admin", sha256: createHash("sha256").update(ADMIN.password).digest() };
+    await change(
+      [
+        { $case: "addUser", value: "admin" },
+        { $case: "addSecret", value: secret },
+      ],
+      false,
+    );
+    await using admin = await connect(ADMIN);
+    await admin.setAcl("/zookeeper", [{ scheme: "user", id: "admin", permissions: "rwcda" }]);
+    const roles = { admins: { scheme: "user", id: "admin" }, team: { scheme: "group", id: "test/team" } };
+    for (const [role, identity] of Object.entries(roles)) {
+      await change([
+        { $case: "addRole", value: role },
+        { $case: "bind", value: { role, member: identity } },
+      ]);
+    }
+    for (const path of ["/team", "/revoked"]) {
+      await admin.create(path);
+      const closed = { $case: "setMode", value: { path, mode: PathMode.PATH_MODE_CLOSED } } as const;
+      await change([grant("admins", path, ALL), grant("team", path, ALL), closed]);
+    }
+  });
+
+  after(async () => {
+    rmSync(folder, { recursive: true });
+    await member[Symbol.asyncDispose]();
+  });
+
+  void test("a secret is a password", LIMIT, async () => {
+    await using admin = await connect(ADMIN);
+    await using other = await connect();
+    assert.ok((await identities(admin)).includes("user:admin"));
+    await assert.rejects(other.get("/team"), NoAuthError);
+    await assert.rejects(connect({ ...ADMIN, password: ADMIN.password.replace("A", "B") }), AuthFailedError);
+  });
+
+  void test("connect fails at once without a valid token", LIMIT, async () => {
+    for (const [options, kind, cause] of [
+      [{ token: () => signed("app", Date.now() + HOUR_MS, "other") }, AuthFailedError, /aud/],
+      [{ token: () => signed("app", Date.now() - HOUR_MS) }, TokenExpiredError, /expired/],
+      [{ token: () => `Bearer ${lasting()}` }, AuthFailedError, /^[^.]*not returned a JWT[^.]*$/],
+      [{ token: () => Promise.reject(new Error("the issuer is down")) }, AuthFailedError, /the issuer is down/],
+      [{ tokenFile: join(folder, "none") }, AuthFailedError, /cannot be read/],
+    ] as const) {
+      await assert.rejects(connect(options), { name: kind.name, message: cause });
+    }
+  });
+
+  void test("a session outlives its tokens", LIMIT, async () => {
+    await using admin = await connect(ADMIN);
+    const endMs = Math.floor(Date.now() / 1_000 + 7) * 1_000;
+    const tokenFile = save("token", `\uFEFF${signed("first", endMs)}\r\n`);
+    await using client = await connect({ tokenFile, sessionTimeoutMs: 9_000 });
+    await client.create("/team/me", null, { mode: "ephemeral" });
+    await using lock = await client.lock("/team/lock");
+    await using changes = client.watch("/team", { withData: true });
+
+    save("token", signed("second", endMs));
+    await until(async () => (await identities(client)).includes("jwt:test/second"));
+    assert.ok(Date.now() < endMs);
+
+    await until(() => !client.isConnected);
+    rmSync(tokenFile);
+    await admin.set("/team", "missed");
+    const waiting = client.set("/team", "waited");
+    // The attach extends the lease, too.
+    for (let extensions = 0; extensions < 2; extensions++) {
+      const leaseEnd = performance.now() + client.leaseRemainingMs() + 1_000;
+      await until(() => client.leaseRemainingMs() > Math.max(0, leaseEnd - performance.now()));
+    }
+    assert.equal(client.isConnected, false);
+
+    save("token", lasting());
+    await waiting;
+    for (const data of ["missed", "waited"]) {
+      assert.equal(String((await changes.next()).value?.data), data);
+    }
+    assert.equal((await admin.get("/team/me")).stat.ephemeralOwner, client.sessionId);
+    assert.ok(lock.isCertain);
+  });
+
+  void test("watches, waiters and holders end with their grant", LIMIT, async () => {
+    await using admin = await connect(ADMIN);
+    await using holder = await connect({ token: lasting });
+    await using waiter = await connect({ token: lasting });
+    const lock = await holder.lock("/revoked/lock");
+    await using changes = holder.watch("/revoked");
+    await holder.sync();
+    const refused = [changes.next(), waiter.lock("/revoked/lock")].map((call) => assert.rejects(call, NoAuthError));
+    const lost = once(lock.signal, "abort");
+    await until(async () => (await admin.children("/revoked/lock")).length === 2);
+
+    await change([grant("team", "/revoked", [])]);
+    await Promise.all([...refused, lost]);
+    await assert.rejects(lock.release(), NoAuthError);
+    assert.ok(await holder.get("/team"));
+  });
+});
+
+void test("progress before the token is accepted skips no change", LIMIT, async () => {
+  await using member = await PlayedMember.start();
+  await using client = await Client.connect(member.address, { token: () => "a.b.c" });
+  client.watch("/app");
+  await client.sync();
+  member.answersToReads.push({ $case: "error", value: { reason: ErrorReason.ERROR_REASON_ISSUER_UNAVAILABLE } });
+  member.once("attach", () => member.send({ $case: "heartbeatAck", value: { zxid: 100n } }));
+  member.hangUp();
+  const [{ fromZxid }] = (await once(member, "addWatch")) as [AddWatchRequest];
+  assert.deepEqual([fromZxid, member.connections, member.answersToReads], [0n, 2, []]);
+});
