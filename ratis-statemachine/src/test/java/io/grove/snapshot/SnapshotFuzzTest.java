@@ -67,7 +67,7 @@ class SnapshotFuzzTest {
                 case CACHED_RESULT -> footer.setCachedResults(footer.getCachedResults() + 1);
                 case QUOTA -> footer.setQuotas(footer.getQuotas() + 1);
                 case ZNODE -> footer.setZnodes(footer.getZnodes() + 1);
-                case HEADER, FOOTER, ITEM_NOT_SET -> {}
+                case HEADER, ACCESS, FOOTER, ITEM_NOT_SET -> {}
             }
             counted.add(item.hasFooter() ? item.toBuilder().setFooter(footer).build() : item);
         }

@@ -76,8 +76,7 @@ final class Arrivals {
     }
 
     /** Takes one request. */
-    @Nullable
-    PendingRequest<?> next() {
+    @Nullable PendingRequest<?> next() {
         return queue.poll();
     }
 

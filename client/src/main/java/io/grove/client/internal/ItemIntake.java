@@ -38,8 +38,7 @@ final class ItemIntake {
      * @param calls receives the callbacks
      * @return null, or the answer that ends the stream; neither it nor the items after it are processed
      */
-    @Nullable
-    GroveException take(Items items, List<Runnable> calls) {
+    @Nullable GroveException take(Items items, List<Runnable> calls) {
         for (Item item : items.getItemsList()) {
             switch (item.getItemCase()) {
                 case RESPONSE -> {

@@ -65,8 +65,7 @@ final class RequestWindow {
      * @param refuse receives requests that can never be sent, with the reason
      * @return null when nothing may be sent
      */
-    @Nullable
-    Requests nextFrame(BiConsumer<PendingRequest<?>, GroveException> refuse) {
+    @Nullable Requests nextFrame(BiConsumer<PendingRequest<?>, GroveException> refuse) {
         Requests.Builder frame = Requests.newBuilder();
         int bytes = 0;
         for (PendingRequest<?> next = outgoing.peek(); next != null; next = outgoing.peek()) {
@@ -140,8 +139,7 @@ final class RequestWindow {
     }
 
     /** Removes the first request in flight that proves an identity, if there is one. */
-    @Nullable
-    PendingRequest<?> takeAuthenticate() {
+    @Nullable PendingRequest<?> takeAuthenticate() {
         for (PendingRequest<?> request : inFlight.values()) {
             if (request.template().hasAuthenticate()) {
                 inFlight.remove(request.xid);
@@ -158,8 +156,7 @@ final class RequestWindow {
     }
 
     /** The request in flight with this xid, if there is one. */
-    @Nullable
-    PendingRequest<?> find(long xid) {
+    @Nullable PendingRequest<?> find(long xid) {
         return inFlight.get(xid);
     }
 

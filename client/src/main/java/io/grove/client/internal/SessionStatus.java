@@ -21,8 +21,7 @@ final class SessionStatus {
         return state;
     }
 
-    @Nullable
-    SessionInfo info() {
+    @Nullable SessionInfo info() {
         return info;
     }
 

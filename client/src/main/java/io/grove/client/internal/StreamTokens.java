@@ -42,18 +42,14 @@ final class StreamTokens {
 
     /** The tokens of one stream. */
     private static final class OfStream {
-        @Nullable
-        String next;
+        @Nullable String next;
 
-        @Nullable
-        String sent;
+        @Nullable String sent;
 
-        @Nullable
-        String accepted;
+        @Nullable String accepted;
 
         /** The last accepted token, once this stream has fallen back to it. */
-        @Nullable
-        String fallback;
+        @Nullable String fallback;
 
         long sentXid;
     }
@@ -160,8 +156,7 @@ final class StreamTokens {
     }
 
     /** The frame with the token to send now, if there is one. */
-    @Nullable
-    Requests nextFrame(RequestWindow window) {
+    @Nullable Requests nextFrame(RequestWindow window) {
         OfStream present = stream;
         if (present == null || present.next == null || present.sent != null) {
             return null;
@@ -222,14 +217,12 @@ final class StreamTokens {
     }
 
     /** Why the present stream has no token, if it has none and an attempt has failed. */
-    @Nullable
-    GroveException obstacle() {
+    @Nullable GroveException obstacle() {
         return isAccepted() ? null : problem;
     }
 
     /** Why the client ends, if it does: it has begun without a usable token. */
-    @Nullable
-    GroveException refusal() {
+    @Nullable GroveException refusal() {
         return !wasEverAccepted
                         && problem != null
                         && (problem.reason() == Reason.TOKEN_EXPIRED || problem.reason() == Reason.TOKEN_UNAVAILABLE)

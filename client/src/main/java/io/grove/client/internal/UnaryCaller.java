@@ -79,8 +79,7 @@ final class UnaryCaller {
         return callbackQueue;
     }
 
-    @Nullable
-    Tracing tracing() {
+    @Nullable Tracing tracing() {
         return config.tracing();
     }
 

@@ -21,6 +21,8 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.lang.ArchRule;
+import io.grove.access.Access;
+import io.grove.tree.Caller;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -61,7 +63,12 @@ class ArchitectureTest {
     };
 
     private static final String[] PURE = {
-        "io.grove.collection..", "io.grove.tree..", "io.grove.session..", "io.grove.command..", "io.grove.machine.."
+        "io.grove.collection..",
+        "io.grove.tree..",
+        "io.grove.access..",
+        "io.grove.session..",
+        "io.grove.command..",
+        "io.grove.machine.."
     };
 
     /** Where gRPC, the Netty in it, and the generated protocol end: adapters only. */
@@ -247,6 +254,18 @@ class ArchitectureTest {
                 .dependOnClassesThat()
                 .resideInAnyPackage("com.google.protobuf..", "io.grove.log..")
                 .because("records are translated to the log's protos in io.grove.codec"));
+    }
+
+    @Test
+    void onlyAccessAnswersQuestionsOfRights() {
+        check(noClasses()
+                .that()
+                .doNotHaveFullyQualifiedName(Access.class.getName())
+                .and()
+                .doNotHaveFullyQualifiedName(Caller.class.getName())
+                .should()
+                .accessTargetWhere(access(Caller.class, "may"))
+                .because("a list alone knows neither closed paths nor roles"));
     }
 
     @Test

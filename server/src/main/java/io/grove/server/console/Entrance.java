@@ -51,8 +51,7 @@ final class Entrance {
      * Who has sent a request; null if no user is logged in. A login needs its cookie and its token: the browser sends
      * the cookie to each port of the host, and scripts of the console's origin can read the token.
      */
-    @Nullable
-    Login login(HttpQuestion question) {
+    @Nullable Login login(HttpQuestion question) {
         Login login = named(question);
         if (login != null && calls.hasLapsed(login)) {
             logins.end(login);
@@ -79,8 +78,7 @@ final class Entrance {
     }
 
     /** The answer to a request that is not served; null if it is. */
-    @Nullable
-    HttpAnswer refusal(HttpQuestion question, @Nullable Login login) {
+    @Nullable HttpAnswer refusal(HttpQuestion question, @Nullable Login login) {
         String token = token(question);
         HttpRefusal ofPage = pages.refusalAtConsole(question, question.call().startsWith("api/"), token != null);
         if (ofPage != null) {
@@ -96,8 +94,7 @@ final class Entrance {
      * Why a connection with these further identities can read and write nothing; null if it can. Where clients need a
      * certificate, a verified login takes its place, because browsers seldom have one.
      */
-    @Nullable
-    String whyClosed(Attributes connection, Caller proven) {
+    @Nullable String whyClosed(Attributes connection, Caller proven) {
         if (needsCertificates
                 && !Login.isVerified(proven)
                 && CertificateIdentity.of(connection.get(Grpc.TRANSPORT_ATTR_SSL_SESSION))

@@ -2,7 +2,6 @@ package io.grove.server.members;
 
 import io.grove.command.FeatureLevel;
 import io.grove.ratis.RatisNode;
-import io.grove.ratis.folder.MemberFolder;
 import io.grove.ratis.folder.StartRefusedException;
 import io.grove.ratis.folder.StartRefusedException.Reason;
 import io.grove.replication.HostPort;
@@ -55,7 +54,6 @@ public final class Newcomer implements AutoCloseable {
     private final Member self;
     private final Rules rules;
     private final RatisNode log;
-    private final MemberFolder folder;
     private final MemberCalls calls;
     private final Ticker ticker;
     private final Consumer<String> failed;
@@ -106,7 +104,6 @@ public final class Newcomer implements AutoCloseable {
         this.self = self;
         this.rules = rules;
         this.log = log;
-        this.folder = log.folder();
         this.calls = calls;
         this.ticker = ticker;
         this.failed = failed;
@@ -121,8 +118,8 @@ public final class Newcomer implements AutoCloseable {
      * @throws StartRefusedException when the member cannot start
      */
     public void start() throws StartRefusedException {
-        if (folder.isOutdated()) {
-            listed = folder.lastMembers().stream()
+        if (log.folder().isOutdated()) {
+            listed = log.folder().lastMembers().stream()
                     .filter(member -> !member.id().equals(self.id()))
                     .toList();
         }
@@ -150,7 +147,7 @@ public final class Newcomer implements AutoCloseable {
 
     /** The members that an earlier data folder of this member knew, and that the settings do not name. */
     private List<Member> noted() throws StartRefusedException {
-        return rules.restores() ? List.of() : folder.note().read();
+        return rules.restores() ? List.of() : log.folder().note().read();
     }
 
     private List<Member> callers() {
@@ -179,7 +176,7 @@ public final class Newcomer implements AutoCloseable {
 
     /** Continues, after a restart, to request the vote that this member had before its folder was lost. */
     public void resume() {
-        if (rules.returnsAlone() && folder.hadVote()) {
+        if (rules.returnsAlone() && log.folder().hadVote()) {
             settled.complete(null);
             asking.start();
         }
@@ -198,7 +195,7 @@ public final class Newcomer implements AutoCloseable {
                 enter();
                 settled.complete(null);
             }
-            while (rules.returnsAlone() && folder.hadVote()) {
+            while (rules.returnsAlone() && log.folder().hadVote()) {
                 requestVote();
                 pause(PAUSE_MAX_MS);
             }
@@ -218,7 +215,12 @@ public final class Newcomer implements AutoCloseable {
         while (true) {
             List<Answer> answers = ask();
             Step step = FirstStart.decide(
-                    new FirstStart.Self(self, own, log.folders(), rules.entry() != Entry.JOIN, folder.isOutdated()),
+                    new FirstStart.Self(
+                            self,
+                            own,
+                            log.folders(),
+                            rules.entry() != Entry.JOIN,
+                            log.folder().isOutdated()),
                     answers);
             boolean isAnswerOfNewMembers = learn(answers);
             if (step instanceof Step.Begin begin) {
@@ -236,7 +238,7 @@ public final class Newcomer implements AutoCloseable {
                 throw new StartRefusedException(Reason.OTHER_MEMBER, refusal.reason());
             } else if (step instanceof Step.Return lost) {
                 if (lost.leader().membership().hasVoter(self.id())) {
-                    folder.missVote();
+                    log.folder().missVote();
                 }
                 if (rules.returnsAlone()) {
                     requestReturn(lost.leader());
@@ -331,7 +333,8 @@ public final class Newcomer implements AutoCloseable {
         for (Map.Entry<Member, CompletableFuture<Description>> question : questions.entrySet()) {
             Description found = answer(question.getValue());
             // An old copy is discarded only for its own ensemble.
-            boolean isForeign = found != null && found.isAdmitted() && folder.isOutdated() && !found.isWith(log);
+            boolean isForeign =
+                    found != null && found.isAdmitted() && log.folder().isOutdated() && !found.isWith(log);
             if (found == null || found.isAdmitted() || expected.contains(question.getKey())) {
                 answers.add(new Answer(question.getKey(), isForeign ? null : found));
             }
@@ -375,7 +378,7 @@ public final class Newcomer implements AutoCloseable {
         long now = ticker.nanos();
         long waitedMs = TimeUnit.NANOSECONDS.toMillis(now - begunNanos);
         boolean isKnown = !listed.isEmpty();
-        folder.seek(step.groupId());
+        log.folder().seek(step.groupId());
         if (isKnown) {
             settled.complete(null);
         } else if (rules.entry() == Entry.JOIN && waitedMs > JOIN_MS) {
@@ -387,7 +390,7 @@ public final class Newcomer implements AutoCloseable {
         String reason = isKnown || noted().isEmpty()
                 ? step.reason()
                 : step.reason() + "; to begin a new ensemble without the members in file "
-                        + folder.note().file() + ", delete it";
+                        + log.folder().note().file() + ", delete it";
         notice.report(reason, now);
         pause(Math.min(PAUSE_MAX_MS, Math.max(PAUSE_MIN_MS, waitedMs / PAUSE_SHARE)));
     }

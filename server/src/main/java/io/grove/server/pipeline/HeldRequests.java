@@ -48,8 +48,7 @@ final class HeldRequests {
     }
 
     /** Where requests go now; null while they are held, so that no lock-free read overtakes them. Needs no lock. */
-    @Nullable
-    StreamRequests open() {
+    @Nullable StreamRequests open() {
         return open;
     }
 

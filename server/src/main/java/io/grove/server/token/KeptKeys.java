@@ -38,8 +38,7 @@ final class KeptKeys {
     }
 
     /** Null if there are none, or if they are damaged or from another source. */
-    @Nullable
-    Kept read() {
+    @Nullable Kept read() {
         if (!Files.exists(file)) {
             return null;
         }

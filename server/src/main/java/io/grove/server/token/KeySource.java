@@ -16,8 +16,7 @@ interface KeySource {
     String DISCOVERY = "/.well-known/openid-configuration";
 
     /** The value of {@code iss} in its tokens; null if only a fetch tells it. */
-    @Nullable
-    String issuer();
+    @Nullable String issuer();
 
     /** Identifies the source. Keys that were kept under another origin are not used. */
     String origin();
@@ -27,8 +26,7 @@ interface KeySource {
      *
      * @return the keys, if they are among it
      */
-    @Nullable
-    KeySet open() throws IOException;
+    @Nullable KeySet open() throws IOException;
 
     /** Reads the keys. It blocks for a limited time. */
     KeySet fetch() throws IOException;

@@ -13,6 +13,7 @@ import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
 import com.nimbusds.jose.util.JSONObjectUtils;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.grove.server.time.SystemTicker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -111,7 +112,12 @@ public final class LocalIssuer implements AutoCloseable {
         claims.put("aud", AUDIENCE);
         claims.put("sub", subject);
         claims.put("groups", groups);
-        claims.put("exp", Instant.now().plus(lifetime).plusMillis(999).getEpochSecond());
+        claims.put(
+                "exp",
+                Instant.ofEpochMilli(new SystemTicker().wallMillis())
+                        .plus(lifetime)
+                        .plusMillis(999)
+                        .getEpochSecond());
         claims.put("jti", UUID.randomUUID().toString());
         return claims;
     }

@@ -237,8 +237,7 @@ final class AnswerWriter {
     }
 
     /** Its session, null until it has one. From any thread. */
-    @Nullable
-    SessionId session() {
+    @Nullable SessionId session() {
         OutboundFrame.Opened open = opened;
         return open == null ? null : open.sessionId();
     }

@@ -25,8 +25,7 @@ final class SaslWork implements AutoCloseable {
     }
 
     /** Begins a negotiation; null if this member has no SASL. */
-    @Nullable
-    Negotiation negotiate() {
+    @Nullable Negotiation negotiate() {
         Mechanisms known = mechanisms;
         return known == null ? null : known.negotiate();
     }
