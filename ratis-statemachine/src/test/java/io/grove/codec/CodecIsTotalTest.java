@@ -2,6 +2,7 @@ package io.grove.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grove.access.AccessEdit;
 import io.grove.command.Batch;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
@@ -19,6 +20,7 @@ final class CodecIsTotalTest {
     @Test
     void everyCommandIsSampled() {
         assertThat(classesOf(Samples.commands())).isEqualTo(leavesOf(Command.class));
+        assertThat(classesOf(Samples.edits())).isEqualTo(leavesOf(AccessEdit.class));
         assertThat(classesOf(Samples.operations())).isEqualTo(leavesOf(Command.Operation.class));
     }
 

@@ -22,21 +22,25 @@ import org.junit.jupiter.params.provider.MethodSource;
  * added: a new command or field gets its own file.
  */
 final class LogGoldenTest {
-    /** Commands that came after the golden before, by the golden that has them. */
-    private static final Batch FEATURE_LEVEL = new Batch(
-            1_750_000_000_123L,
-            Samples.envelopes().stream()
-                    .filter(envelope -> envelope.command() instanceof Command.RaiseFeatureLevel)
-                    .toList());
+    /** Writes the golden of a command that came after the first golden, if that was asked for. */
+    private static void writeIfMissing(String name, Class<? extends Command> kind) {
+        Batch batch = new Batch(
+                1_750_000_000_123L,
+                Samples.envelopes().stream()
+                        .filter(envelope -> kind.isInstance(envelope.command()))
+                        .toList());
+        Goldens.writeIfMissing(name, LogCodec.encode(batch), Described.text(batch));
+    }
 
     private static List<String> goldens() {
-        return List.of("log-v1", "log-v1-feature-level");
+        return List.of("log-v1", "log-v1-feature-level", "log-v1-access");
     }
 
     @ParameterizedTest
     @MethodSource("goldens")
     void isDecoded(String name) throws FormatException {
-        Goldens.writeIfMissing("log-v1-feature-level", LogCodec.encode(FEATURE_LEVEL), Described.text(FEATURE_LEVEL));
+        writeIfMissing("log-v1-feature-level", Command.RaiseFeatureLevel.class);
+        writeIfMissing("log-v1-access", Command.ChangeAccess.class);
 
         Goldens.assertDescribes(name, Described.text(LogCodec.decode(Goldens.bytes(name))));
     }

@@ -72,6 +72,8 @@ final class ModelTest {
         for (ErrorCode code : ErrorCode.values()) {
             reachable.add(code.name());
         }
+        // The model has no policy; RandomPolicyTest has a model of its own.
+        reachable.remove(Command.ChangeAccess.class.getSimpleName());
         // For endpoints, which answer each operation of a failed multi.
         reachable.remove(ErrorCode.RUNTIME_INCONSISTENCY.name());
         return reachable;

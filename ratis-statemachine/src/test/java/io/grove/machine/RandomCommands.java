@@ -6,6 +6,7 @@ import io.grove.command.Command.IfExists;
 import io.grove.command.CommandEnvelope;
 import io.grove.command.Expected;
 import io.grove.command.FeatureLevel;
+import io.grove.testing.Samples;
 import io.grove.tree.Acl;
 import io.grove.tree.AclEntry;
 import io.grove.tree.Caller;
@@ -57,6 +58,14 @@ final class RandomCommands {
         long epoch = open == null || random.nextInt(20) == 0 ? 1 : open.attachEpoch();
         long number = random.nextInt(4) == 0 ? last - 2 + random.nextInt(5) : last + 1;
         return new CommandEnvelope(session, epoch, number, last - random.nextInt(4), any(CALLERS), command(state));
+    }
+
+    /** As {@link #next}, but some envelopes change the policy. */
+    CommandEnvelope nextWithPolicy(MachineState state) {
+        return random.nextInt(20) > 0
+                ? next(state)
+                : CommandEnvelope.ofEnsemble(
+                        any(CALLERS), new Command.ChangeAccess(List.of(any(Samples.edits())), OptionalLong.empty()));
     }
 
     private Command command(MachineState state) {

@@ -28,7 +28,7 @@ class RandomRunTest {
         RandomCommands commands = new RandomCommands(seed);
         for (int step = 0; step < STEPS; step++) {
             run.setTimeMs(1000 + step % 100);
-            run.apply(commands.next(run.state()));
+            run.apply(commands.nextWithPolicy(run.state()));
         }
 
         assertThat(run.state().zxid()).isEqualTo(STEPS);
@@ -42,7 +42,7 @@ class RandomRunTest {
             RandomCommands commands = new RandomCommands(seed);
             MachineState state = MachineState.EMPTY;
             for (int step = 0; step < STEPS; step++) {
-                Applied applied = CoordinationMachine.apply(state, step, commands.next(state));
+                Applied applied = CoordinationMachine.apply(state, step, commands.nextWithPolicy(state));
                 state = applied.next();
                 outcomes.add(
                         applied.result() instanceof Result.Failure failure

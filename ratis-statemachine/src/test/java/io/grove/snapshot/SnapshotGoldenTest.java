@@ -3,13 +3,22 @@ package io.grove.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.grove.access.AccessEdit;
+import io.grove.access.PathMode;
 import io.grove.codec.NewerVersionException;
 import io.grove.command.Command;
+import io.grove.command.FeatureLevel;
 import io.grove.machine.MachineState;
 import io.grove.testing.Goldens;
+import io.grove.testing.Samples;
 import io.grove.testing.States;
+import io.grove.tree.Acl;
+import io.grove.tree.SystemPaths;
+import io.grove.tree.ZnodePath;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.util.List;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -43,5 +52,24 @@ final class SnapshotGoldenTest {
         assertThatThrownBy(() -> SnapshotReader.read(new ByteArrayInputStream(golden), 2))
                 .isInstanceOf(NewerVersionException.class)
                 .hasMessageContaining("feature level 3, this program knows levels up to 2");
+    }
+
+    @Test
+    void anAccessPolicyIsRead() throws IOException {
+        MachineState closed = States.after(
+                States.rich(),
+                new Command.RaiseFeatureLevel(FeatureLevel.ACCESS),
+                new Command.SetAcl(SystemPaths.ZOOKEEPER, Acl.WORLD_READ, OptionalLong.empty()),
+                new Command.ChangeAccess(Samples.edits(), OptionalLong.empty()),
+                new Command.ChangeAccess(
+                        List.of(new AccessEdit.SetMode(new ZnodePath("/b"), PathMode.CLOSED)), OptionalLong.empty()));
+        Goldens.writeIfMissing("snapshot-v1-access", SnapshotSamples.bytes(closed), States.text(closed));
+
+        MachineState state = SnapshotReader.read(new ByteArrayInputStream(Goldens.bytes("snapshot-v1-access")));
+
+        Goldens.assertDescribes("snapshot-v1-access", States.text(state));
+        assertThat(state.access().hasClosedPaths()).isTrue();
+        assertThat(state.access().hasReportedPaths()).isTrue();
+        assertThat(state.digest()).isEqualTo(closed.digest());
     }
 }

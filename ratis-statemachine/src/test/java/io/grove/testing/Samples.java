@@ -1,9 +1,14 @@
 package io.grove.testing;
 
+import io.grove.access.AccessEdit;
+import io.grove.access.Duty;
+import io.grove.access.PathMode;
+import io.grove.access.Secret;
 import io.grove.command.Batch;
 import io.grove.command.Command;
 import io.grove.command.Command.AttachSession;
 import io.grove.command.Command.Barrier;
+import io.grove.command.Command.ChangeAccess;
 import io.grove.command.Command.Check;
 import io.grove.command.Command.CheckNotExists;
 import io.grove.command.Command.CloseReason;
@@ -120,8 +125,34 @@ public final class Samples {
         commands.add(new PublishConfig(new byte[0]));
         commands.add(new RaiseFeatureLevel(1));
         commands.add(new RaiseFeatureLevel(Integer.MAX_VALUE));
+        commands.add(new ChangeAccess(List.of(), OptionalLong.of(0)));
+        commands.add(new ChangeAccess(edits(), OptionalLong.empty()));
         commands.add(new Barrier());
         return List.copyOf(commands);
+    }
+
+    /** Edits of every kind. The empty policy accepts them in this order, and then has something of everything. */
+    public static List<AccessEdit> edits() {
+        Identity group = new Identity(Identity.GROUP, "sso/\u00e4");
+        Secret retired = new Secret("0f".repeat(32), 0);
+        return List.of(
+                new AccessEdit.AddUser("ann"),
+                new AccessEdit.AddSecret("ann", retired),
+                new AccessEdit.AddSecret("ann", new Secret("a1".repeat(32), 1_750_000_000_000L)),
+                new AccessEdit.RemoveSecret("ann", retired.id()),
+                new AccessEdit.AddUser("bob"),
+                new AccessEdit.RemoveUser("bob"),
+                new AccessEdit.AddRole("team"),
+                new AccessEdit.SetGrant("team", PATH, Permission.ALL),
+                new AccessEdit.SetGrant("team", ZnodePath.ROOT, Permission.READ.bit()),
+                new AccessEdit.SetDuties("team", Duty.ALL),
+                new AccessEdit.Bind("team", new Identity(Identity.USER, "ann")),
+                new AccessEdit.Bind("team", new Identity(Identity.IP, "10.0.0.0/8")),
+                new AccessEdit.Bind("team", group),
+                new AccessEdit.Unbind("team", group),
+                new AccessEdit.AddRole("other"),
+                new AccessEdit.RemoveRole("other"),
+                new AccessEdit.SetMode(PATH, PathMode.REPORT));
     }
 
     /** Access control lists: the ones with names, and one with every scheme. */

@@ -128,6 +128,11 @@ public final class States {
     public static String text(MachineState state) {
         StringBuilder text = new StringBuilder();
         text.append(state.zxid()).append(' ').append(state.timeMs()).append('\n');
+        if (state.access().version() != 0) {
+            text.append(state.access().version())
+                    .append(' ')
+                    .append(Described.text(state.access().edits()));
+        }
         for (ZnodePath path : state.quotas().paths()) {
             text.append(path).append(' ').append(Described.text(state.quotas().find(path)));
         }
