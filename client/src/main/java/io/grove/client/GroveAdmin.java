@@ -70,7 +70,7 @@ public interface GroveAdmin extends AutoCloseable {
     /**
      * Applies 1 to 10,000 edits in their order, all or none. Needs ADMIN on {@code /zookeeper}. Errors: NO_AUTH,
      * UPGRADE_NOT_FINISHED, BAD_VERSION, TOO_LARGE; NO_NODE and NODE_EXISTS for a user, secret, role, grant or binding
-     * that is missing or exists, with the index of the edit as {@code edit} in the metadata; BAD_ARGUMENTS, also if the
+     * that is missing or exists, with the index of the edit as "edit" in the metadata; BAD_ARGUMENTS, also if the
      * caller would no longer be an administrator, or if a path would be closed while everyone is one. A change is never
      * applied twice: after OUTCOME_UNKNOWN, REQUEST_TIMEOUT, CLOSED and INTERNAL, {@link #policy()} shows the outcome.
      *

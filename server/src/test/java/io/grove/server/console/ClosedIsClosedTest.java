@@ -210,8 +210,7 @@ class ClosedIsClosedTest {
                 hidesWhatExists(call, "{'operations':[{'check':{'path':'PATH','expectedVersion':'0'}}]}", "NO_AUTH");
             case "CheckAccess" ->
                 hidesWhatExists(call, "{'path':'PATH','permission':'PERMISSION_READ'}", "\"allowed\":false");
-            case "ChangeAccess" ->
-                hidesWhatExists(call, "{'edits':[{'setMode':{'path':'PATH','mode':'PATH_MODE_OPEN'}}]}", "NO_AUTH");
+            case "ChangeAccess" -> hidesWhatExists(call, "{'edits':[{'setMode':{'path':'PATH','mode':1}}]}", "NO_AUTH");
             // These name no znode.
             case "Sync",
                     "WhoAmI",

@@ -2,6 +2,7 @@ package io.grove.server.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grove.access.Duty;
 import io.grove.command.Command;
 import io.grove.machine.MachineState;
 import io.grove.server.request.Page;
@@ -12,6 +13,7 @@ import io.grove.server.request.Reply;
 import io.grove.testing.States;
 import io.grove.tree.Caller;
 import io.grove.tree.CreateMode;
+import io.grove.tree.Permission;
 import io.grove.tree.SessionId;
 import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
@@ -147,6 +149,9 @@ class QueryReaderTest {
                 new Query.ListQuotas(path, Page.FIRST),
                 new Query.ListEphemerals(OWNER, path, Page.FIRST),
                 new Query.ListSessions(Page.FIRST),
+                new Query.GetAccess(),
+                new Query.CheckPermission(Permission.READ, path, null),
+                new Query.CheckDuty(Duty.OBSERVE, null),
                 new Query.Batch(List.of()));
 
         assertThat(queries.stream().<Class<?>>map(Object::getClass))

@@ -218,7 +218,10 @@ class ReadAccessTest {
         assertThat(QueryReader.read(closed, query, FRIEND)).isInstanceOf(Reply.Ephemerals.class);
         assertThat(QueryReader.read(closed, query, new Viewer(new SessionId(1), Caller.ANONYMOUS)))
                 .isInstanceOf(Reply.Ephemerals.class);
-        assertNoAuth(QueryReader.read(closed, query, STRANGER), "/zookeeper");
+        assertThat(QueryReader.read(closed, query, STRANGER)).isInstanceOfSatisfying(Reply.Refusal.class, refusal -> {
+            assertThat(refusal.reason()).isEqualTo(RefusalReason.NO_AUTH);
+            assertThat(refusal.message()).contains("ADMIN on /zookeeper", "duty OBSERVE");
+        });
         Query unknown = new Query.ListEphemerals(new SessionId(99), ZnodePath.ROOT, Page.FIRST);
         assertThat(((Reply.Refusal) QueryReader.read(closed, unknown, STRANGER)).reason())
                 .isEqualTo(RefusalReason.SESSION_EXPIRED);
