@@ -194,8 +194,20 @@ public final class Access {
     /** Why the caller may not set the quota of a path; null if the caller may. A quota can stop a whole subtree. */
     public @Nullable Denial quotaDenial(ZnodePath path, ZnodeTree tree) {
         boolean isNearClosed = closedAbove(path) != null || hasClosedBelow(path, 0);
-        if (isNearClosed || roleWith(Duty.QUOTAS) != null) {
-            return lacking(Duty.QUOTAS, tree);
+        return isNearClosed ? lacking(Duty.QUOTAS, tree) : openQuotaDenial(tree);
+    }
+
+    /** Why the caller may not set every quota; null if the caller may. */
+    @Nullable
+    Denial quotasDenial(ZnodeTree tree) {
+        Denial denial = quotaDenial(ZnodePath.ROOT, tree);
+        return denial != null || closedAbove(ZnodePath.ROOT) != null ? denial : openQuotaDenial(tree);
+    }
+
+    /** Away from closed paths, the list of {@code /zookeeper/quota} decides for all without such a role. */
+    private @Nullable Denial openQuotaDenial(ZnodeTree tree) {
+        if (roleWith(Duty.QUOTAS) != null) {
+            return null;
         }
         Denial denial = ungranted(Permission.ADMIN, SystemPaths.QUOTA);
         return denial != null || may(Permission.ADMIN, SystemPaths.QUOTA, tree)
@@ -222,7 +234,8 @@ public final class Access {
     }
 
     /** The role of the caller with the highest grant that gives a permission at a path; null if there is none. */
-    @Nullable String grantingRole(Permission permission, ZnodePath path) {
+    @Nullable
+    String grantingRole(Permission permission, ZnodePath path) {
         for (Node node = table.index().root(); node != null; node = node.towards(path.value())) {
             int role = firstRole(node.grants(), permission.bit());
             if (role >= 0) {
@@ -233,7 +246,8 @@ public final class Access {
     }
 
     /** The highest closed path at or above a path; null if there is none. */
-    @Nullable ZnodePath closedAbove(ZnodePath path) {
+    @Nullable
+    ZnodePath closedAbove(ZnodePath path) {
         for (Node node = table.index().root(); node != null; node = node.towards(path.value())) {
             if (isClosed(node)) {
                 return node.path();

@@ -45,13 +45,16 @@ public record Decision(boolean isAllowed, String reason) {
         return new Decision(true, policy + ", and " + list);
     }
 
-    /** Whether the caller has a duty. */
+    /** Whether the caller has a duty; for QUOTAS, whether the caller may set every quota. */
     public static Decision of(Access access, Duty duty, ZnodeTree tree) {
-        Denial denial = access.lacking(duty, tree);
+        Denial denial = duty == Duty.QUOTAS ? access.quotasDenial(tree) : access.lacking(duty, tree);
         if (denial != null) {
             return new Decision(false, denial.text());
         }
         String role = access.roleWith(duty);
+        if (role == null && !access.isAdministrator(tree)) {
+            return new Decision(true, "no path is closed, and the list of " + SystemPaths.QUOTA + " allows ADMIN");
+        }
         return new Decision(
                 true,
                 role == null

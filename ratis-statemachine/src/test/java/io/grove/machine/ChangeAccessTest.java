@@ -349,6 +349,34 @@ class ChangeAccessTest {
         }
     }
 
+    /** CAN_I_IS_TRUE: away from closed paths, quotas have a list of their own. */
+    @Test
+    void theAnswerAboutQuotasFollowsTheirList() {
+        Acl onlyBob = new Acl(List.of(new AclEntry(BOB, Permission.ALL)));
+        apply(ADMIN, new Command.SetAcl(SystemPaths.QUOTA, onlyBob, OptionalLong.empty()));
+        assertThat(setsAllQuotas(OTHER)).isTrue();
+        assertThat(setsAllQuotas(ADMIN)).isFalse();
+
+        accept(ADMIN, new SetMode(APP, PathMode.CLOSED));
+        assertThat(setsAllQuotas(OTHER)).isFalse();
+        assertThat(setsAllQuotas(ADMIN)).isFalse();
+
+        accept(ADMIN, new Bind("team", ANN), new SetGrant("team", SystemPaths.ZOOKEEPER, Permission.ALL));
+        accept(ADMIN, new SetMode(ZnodePath.ROOT, PathMode.CLOSED));
+        assertThat(setsAllQuotas(OTHER)).isFalse();
+        assertThat(setsAllQuotas(ADMIN)).isTrue();
+    }
+
+    private boolean setsAllQuotas(Caller caller) {
+        boolean setsAll = Stream.of(APP, new ZnodePath("/other"))
+                .map(path -> apply(caller, new Command.SetQuota(path, Quota.NONE)))
+                .allMatch(applied -> applied.result().equals(ACCEPTED));
+        Decision decision = Decision.of(
+                run.state().accessOf(caller), Duty.QUOTAS, run.state().tree());
+        assertThat(decision.isAllowed()).as(decision.reason()).isEqualTo(setsAll);
+        return setsAll;
+    }
+
     /** Members of earlier versions must agree with this one until the level is raised. */
     @Test
     void aPolicyThatWasNeverChangedIsInNoDigestAndNoSnapshot() throws IOException {
