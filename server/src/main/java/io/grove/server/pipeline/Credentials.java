@@ -1,6 +1,8 @@
 package io.grove.server.pipeline;
 
+import io.grove.access.AccessEdit;
 import io.grove.access.AccessTable;
+import io.grove.access.EditRefusedException;
 import io.grove.command.FeatureLevel;
 import io.grove.machine.MachineState;
 import io.grove.server.config.GroveConfig;
@@ -22,6 +24,7 @@ import io.grove.server.time.ScheduledTask;
 import io.grove.tree.Caller;
 import io.grove.tree.Identity;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -192,16 +195,39 @@ public final class Credentials {
 
     /** {@link #REQUIRED} if the member requires authentication and the caller lacks it; otherwise null. */
     public @Nullable Refusal refusalOfStranger(Caller caller) {
-        if (!isRequired) {
-            return null;
-        }
-        AccessTable table = state.current().access();
+        return isRequired && isStranger(caller, state.current().access()) ? REQUIRED : null;
+    }
+
+    private static boolean isStranger(Caller caller, AccessTable table) {
         for (Identity identity : caller.identities()) {
             // Any client can invent a digest.
             if (identity.isProven() && (!identity.scheme().equals(Identity.DIGEST) || table.names(identity))) {
-                return null;
+                return false;
             }
         }
-        return REQUIRED;
+        return true;
+    }
+
+    /**
+     * Refuses a change after which this member would refuse the administrator who makes it. The state machine finds all
+     * other lockouts, but does not know the settings of members.
+     */
+    @Nullable
+    Refusal refusalOfLockout(Caller caller, List<AccessEdit> edits) {
+        MachineState root = state.current();
+        if (!isRequired
+                || !isStranger(caller, AccessTable.EMPTY)
+                || !root.accessOf(caller).isAdministrator(root.tree())) {
+            return null;
+        }
+        try {
+            return isStranger(caller, root.access().with(edits, root.zxid()))
+                    ? Refusal.badArguments("no role would name the caller's digest, which authentication.required"
+                            + " demands, so the caller could not undo this change: let another administrator make it")
+                    : null;
+        } catch (EditRefusedException refused) {
+            // The state machine refuses it, too, and names the edit.
+            return null;
+        }
     }
 }

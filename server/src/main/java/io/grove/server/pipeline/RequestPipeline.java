@@ -231,7 +231,10 @@ public final class RequestPipeline {
 
     /** Changes the access policy: answers {@link Reply.Written}. Completes as above. */
     public CompletableFuture<Answer> changeAccess(Command.ChangeAccess change, Caller caller, long timeoutMs) {
-        return unaryCalls.changeAccess(change, new UnaryCalls.Client(caller), timeoutMs);
+        Reply.Refusal lockout = credentials.refusalOfLockout(caller, change.edits());
+        return lockout == null
+                ? unaryCalls.changeAccess(change, new UnaryCalls.Client(caller), timeoutMs)
+                : CompletableFuture.completedFuture(Answer.at(state.current().zxid(), lockout));
     }
 
     /** Processes a heartbeat: answers {@link Reply.KeptAlive} when a leader has confirmed it. Completes as above. */

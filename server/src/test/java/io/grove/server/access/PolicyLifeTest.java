@@ -157,6 +157,34 @@ class PolicyLifeTest {
         }
     }
 
+    @Test
+    void whereAuthenticationIsRequiredNoAdministratorBecomesAStrangerAndCanISaysNoToStrangers() throws Exception {
+        try (TestEnsemble member = TestEnsemble.start(folder, 1, Visitor.SUPER, "--authentication.required=true")) {
+            Visitor root = Visitor.root(member);
+            Visitor ann = new Visitor(member, "ann:password");
+            String digest = ann.post("WhoAmI", "{}").replaceAll(".*(\\{'scheme':'digest'[^}]*}).*", "$1");
+            String question = "{'permission':'PERMISSION_READ','path':'/','identities':[" + digest + "]}";
+            assertThat(root.ok("CheckAccess", question))
+                    .contains("requires authentication")
+                    .doesNotContain("'allowed':true");
+            root.change("{'addRole':'old'}", "{'bind':{'role':'old','member':" + digest + "}}");
+            assertThat(root.ok("CheckAccess", question)).contains("'allowed':true");
+            root.ok(
+                    "SetAcl",
+                    "{'path':'/zookeeper','acl':{'entries':[{'identity':" + digest
+                            + ",'permissions':['PERMISSION_ADMIN']}]}}");
+
+            for (String edit : List.of("{'removeRole':'old'}", "{'unbind':{'role':'old','member':" + digest + "}}")) {
+                assertThat(ann.call("ChangeAccess", "{'edits':[" + edit + "]}"))
+                        .startsWith("BAD_ARGUMENTS")
+                        .contains("could not undo");
+            }
+            assertThat(ann.call("ChangeAccess", "{'edits':[{'removeRole':'other'}]}"))
+                    .startsWith("NO_NODE");
+            ann.change("{'removeRole':'old'}", "{'addRole':'new'}", "{'bind':{'role':'new','member':" + digest + "}}");
+        }
+    }
+
     private static void assertIsRefusedEverywhere(Visitor stranger) throws Exception {
         Set<String> open = Set.of("Connect", "KeepAlive", "CloseSession", "WhoAmI", "GetStatus");
         for (String method : Visitor.METHODS.keySet()) {

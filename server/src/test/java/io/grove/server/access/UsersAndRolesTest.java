@@ -296,6 +296,7 @@ class UsersAndRolesTest {
                 "{'addSecret':{'user':'u','sha256':'YQ=='}}",
                 "{'removeSecret':{'user':'u','id':'x'}}",
                 "{'bind':{'role':'r'}}",
+                "{'bind':{'role':'r','member':{'scheme':'x509','id':'CN = a, O = b'}}}",
                 "{'setGrant':{'role':'r'}}",
                 grant("r", "relative", "READ"),
                 grant("r", "/a", "UNSPECIFIED"),

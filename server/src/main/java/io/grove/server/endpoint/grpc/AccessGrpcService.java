@@ -1,5 +1,6 @@
 package io.grove.server.endpoint.grpc;
 
+import io.grove.access.Decision;
 import io.grove.api.v1.AccessServiceGrpc;
 import io.grove.api.v1.ChangeAccessRequest;
 import io.grove.api.v1.ChangeAccessResponse;
@@ -10,21 +11,25 @@ import io.grove.api.v1.GetAccessResponse;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.grpc.mapping.AccessMapping;
 import io.grove.server.endpoint.grpc.mapping.Headers;
+import io.grove.server.pipeline.Credentials;
 import io.grove.server.pipeline.RequestPipeline;
 import io.grove.server.request.Operation;
 import io.grove.server.request.Reply;
 import io.grove.server.time.Ticker;
+import io.grove.tree.Caller;
 import io.grpc.stub.StreamObserver;
 
 /** The access policy. */
 final class AccessGrpcService extends AccessServiceGrpc.AccessServiceImplBase {
     private final RequestPipeline pipeline;
+    private final Credentials credentials;
     private final Ticker ticker;
     private final UnaryAnswers calls;
     private final Headers headers;
 
     AccessGrpcService(EndpointServices services, UnaryAnswers calls, Headers headers) {
         this.pipeline = services.core().pipeline();
+        this.credentials = services.core().credentials();
         this.ticker = services.ticker();
         this.calls = calls;
         this.headers = headers;
@@ -60,8 +65,15 @@ final class AccessGrpcService extends AccessServiceGrpc.AccessServiceImplBase {
                 Operation.CHECK_ACCESS,
                 observer,
                 timeoutMs -> pipeline.submitUnary(AccessMapping.read(request), Callers.current(), timeoutMs),
-                answer -> AccessMapping.decision((Reply.Decided) answer.reply())
+                answer -> AccessMapping.decision(decided(request, (Reply.Decided) answer.reply()))
                         .setHeader(headers.ofRead(request.getRead(), answer))
                         .build());
+    }
+
+    /** Lists and roles do not matter for a client that this member refuses to serve. */
+    private Reply.Decided decided(CheckAccessRequest request, Reply.Decided byPolicy) {
+        Caller other = AccessMapping.other(request.getIdentitiesList());
+        Reply.Refusal refusal = other == null ? null : credentials.refusalOfStranger(other);
+        return refusal == null ? byPolicy : new Reply.Decided(new Decision(false, refusal.message()));
     }
 }

@@ -29,6 +29,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the messages of the access policy. Throws {@link RefusedException} for invalid ones. */
@@ -61,7 +62,8 @@ public final class AccessMapping {
         return ReadMapping.UNARY.options(read);
     }
 
-    private static @Nullable Caller other(List<io.grove.api.v1.Identity> messages) {
+    /** The client that a question is about; null for the caller. */
+    public static @Nullable Caller other(List<io.grove.api.v1.Identity> messages) {
         if (messages.size() > IDENTITIES_MAX) {
             throw new RefusedException(
                     Reply.Refusal.tooMany("the question", "identities", messages.size(), IDENTITIES_MAX));
@@ -121,9 +123,7 @@ public final class AccessMapping {
             case REMOVE_ROLE -> new AccessEdit.RemoveRole(edit.getRemoveRole());
             case SET_GRANT ->
                 grant(edit.getSetGrant().getRole(), edit.getSetGrant().getGrant());
-            case BIND ->
-                new AccessEdit.Bind(
-                        edit.getBind().getRole(), identity(edit.getBind().getMember()));
+            case BIND -> bind(edit.getBind().getRole(), identity(edit.getBind().getMember()));
             case UNBIND ->
                 new AccessEdit.Unbind(
                         edit.getUnbind().getRole(), identity(edit.getUnbind().getMember()));
@@ -139,6 +139,17 @@ public final class AccessMapping {
                         mode(edit.getSetMode().getMode()));
             case EDIT_NOT_SET -> throw new IllegalArgumentException("an edit is empty, or unknown to this member");
         };
+    }
+
+    /** Subjects are compared as texts, so one in another spelling, such as that of openssl, would name no client. */
+    private static AccessEdit bind(String role, Identity member) {
+        AccessEdit bind = new AccessEdit.Bind(role, member);
+        String spelled = member.scheme().equals(Identity.X509) ? new X500Principal(member.id()).getName() : member.id();
+        if (!spelled.equals(member.id())) {
+            throw new IllegalArgumentException("a subject must be spelled as in RFC 2253, as `grove whoami` prints it:"
+                    + " x509:" + spelled + ", perhaps with its parts in reverse order");
+        }
+        return bind;
     }
 
     private static AccessEdit grant(String role, Grant grant) {
