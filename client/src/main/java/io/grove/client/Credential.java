@@ -30,6 +30,11 @@ public record Credential(String scheme, byte[] proof) {
      */
     public static Credential parse(String text) {
         int colon = text.indexOf(':');
+        int secret = text.indexOf(UserSecret.PREFIX);
+        boolean isBehindUser = text.startsWith("digest:") && text.lastIndexOf(':', secret) > colon;
+        if (secret >= 0 && !isBehindUser && !text.startsWith("x-")) {
+            throw new IllegalArgumentException("the secret of a user is given as digest:NAME:SECRET");
+        }
         if (!text.startsWith("digest:") && !(text.startsWith("x-") && colon > 0)) {
             throw new IllegalArgumentException(
                     "a credential is SCHEME:PROOF with the scheme digest or x-..., such as digest:user:password");

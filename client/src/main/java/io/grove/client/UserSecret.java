@@ -12,6 +12,8 @@ import java.util.HexFormat;
  * store {@link #text()} before {@link AccessEdit.AddSecret} is sent. Immutable; {@link #toString()} omits the text.
  */
 public final class UserSecret {
+    static final String PREFIX = "grove-secret-";
+
     private static final int RANDOM_BYTES = 32;
     private static final int ID_DIGITS = 8;
 
@@ -25,8 +27,7 @@ public final class UserSecret {
     public static UserSecret generate() {
         byte[] random = new byte[RANDOM_BYTES];
         new SecureRandom().nextBytes(random);
-        return new UserSecret(
-                "grove-secret-" + Base64.getUrlEncoder().withoutPadding().encodeToString(random));
+        return new UserSecret(PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(random));
     }
 
     /** The secret itself, which clients give in place of a password. */

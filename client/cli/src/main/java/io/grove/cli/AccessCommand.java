@@ -48,7 +48,7 @@ final class AccessCommand {
         @Override
         int run(GroveAdmin admin) {
             PathMode mode = isReport ? PathMode.REPORT : PathMode.CLOSED;
-            return change(
+            change(
                     admin,
                     List.of(new AccessEdit.SetMode(path, mode)),
                     fields(path, mode),
@@ -56,6 +56,10 @@ final class AccessCommand {
                             + (isReport
                                     ? " is not closed; 'grove audit --refused' names who lacks a grant"
                                     : " is closed"));
+            if (isReport) {
+                warnIfUnprotected(admin, output());
+            }
+            return 0;
         }
     }
 
@@ -63,19 +67,20 @@ final class AccessCommand {
     @Command(
             name = "open",
             mixinStandardHelpOptions = true,
-            description =
-                    "Ends the closing or the report mode of a path. Closed paths above and below it stay" + " closed.")
+            description = "Ends the closing or the report mode of a path. Closed paths above and below it stay closed.")
     static final class Open extends PolicyCommand {
         @Parameters(index = "0", paramLabel = "PATH", description = "The top of a subtree, which need not exist.")
         private String path = "";
 
         @Override
         int run(GroveAdmin admin) {
-            return change(
+            change(
                     admin,
                     List.of(new AccessEdit.SetMode(path, PathMode.OPEN)),
                     fields(path, PathMode.OPEN),
                     path + " is no longer a closed path");
+            warnIfUnprotected(admin, output());
+            return 0;
         }
     }
 

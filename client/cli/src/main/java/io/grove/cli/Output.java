@@ -1,6 +1,7 @@
 package io.grove.cli;
 
 import io.grove.cli.program.Terminals;
+import io.grove.cli.subtree.TypedPasswords;
 import io.grove.client.GroveException;
 import io.grove.client.Stat;
 import java.io.PrintWriter;
@@ -107,9 +108,9 @@ public record Output(PrintWriter out, PrintWriter err, OutputFormat format) {
         }
     }
 
-    /** Prints one line on the standard error of a command. */
+    /** Prints one line on the standard error of a command, without the secrets of users that were typed by mistake. */
     public static void say(PrintWriter err, String line) {
-        err.println(SafeText.line(line));
+        err.println(SafeText.line(TypedPasswords.withoutSecrets(line)));
         err.flush();
     }
 
@@ -136,8 +137,9 @@ public record Output(PrintWriter out, PrintWriter err, OutputFormat format) {
     /** Prints a failure with this reason. */
     public void failure(String reason, String message, Optional<String> path) {
         if (format.hasFields()) {
-            JsonLine fields = new JsonLine().put("error", reason).put("message", message);
-            path.ifPresent(where -> fields.put("path", where));
+            JsonLine fields =
+                    new JsonLine().put("error", reason).put("message", TypedPasswords.withoutSecrets(message));
+            path.ifPresent(where -> fields.put("path", TypedPasswords.withoutSecrets(where)));
             new Output(err, err, format).result(fields, "", "");
         } else {
             say(err, "grove: " + reason + ": " + message);

@@ -161,8 +161,7 @@ final class RoleCommand {
     @Command(
             name = "unbind",
             mixinStandardHelpOptions = true,
-            description =
-                    "Removes members from a role. Their streams end, and their sessions continue on new" + " ones.")
+            description = "Removes members from a role. Their streams end, and their sessions continue on new ones.")
     static final class Unbind extends OfRole {
         @Parameters(
                 index = "1..*",

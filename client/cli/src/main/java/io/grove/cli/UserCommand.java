@@ -59,8 +59,7 @@ final class UserCommand {
             name = "list",
             aliases = "ls",
             mixinStandardHelpOptions = true,
-            description =
-                    "Prints the users, with their roles and the ids of their secrets. Needs the duty" + " observe.")
+            description = "Prints the users, with their roles and the ids of their secrets. Needs the duty observe.")
     static final class Ls extends PolicyCommand {
 
         @Override

@@ -11,6 +11,8 @@ import java.util.regex.Pattern;
 public final class TypedPasswords {
     private static final String SECRET_PREFIX = "grove-secret-";
 
+    private static final Pattern SECRET = Pattern.compile(SECRET_PREFIX + "[A-Za-z0-9_-]{20,}");
+
     /** A user, and the padded Base64 of a hash of 16 to 64 bytes. */
     private static final Pattern HASHED =
             Pattern.compile("[^:]*:(?=.{24,88}\\z)([A-Za-z0-9+/]{4})*+([A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?");
@@ -42,6 +44,11 @@ public final class TypedPasswords {
                             : "digest:USER:HASH takes the hash of the password, not the password;"
                                     + " 'grove whoami' prints it for that user");
         }
+    }
+
+    /** A message without the secrets of users that it repeats. */
+    public static String withoutSecrets(String message) {
+        return SECRET.matcher(message).replaceAll("<secret>");
     }
 
     /** Refuses a text that contains the secret of a user. */

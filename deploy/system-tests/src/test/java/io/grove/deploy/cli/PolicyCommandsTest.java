@@ -39,6 +39,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -293,6 +294,48 @@ class PolicyCommandsTest {
     }
 
     @Test
+    void aDryRunOfAnObserverTakesAHiddenHashForThatOfTheFile() throws Exception {
+        Commands eve = withNewSecret("add", "eve");
+        String role =
+                "access: {roles: {e: {duties: observe, members: ['user:eve', 'digest:%s:" + "A".repeat(27) + "=']}}}";
+        root.ok("apply", file(role.formatted("old")));
+
+        Outcome same = eve.run("apply", file(role.formatted("old")), "--dry-run");
+        assertThat(same.out()).isEmpty();
+        assertThat(same.err()).contains("hashes");
+        assertThat(eve.ok("apply", file(role.formatted("new")), "--dry-run").lines())
+                .hasSize(2);
+        refused(eve.run("apply", file(role.formatted("old"))), 1, "NO_AUTH");
+    }
+
+    @Test
+    void aFileWithTooManyDifferencesIsRefusedAlreadyInADryRun() throws Exception {
+        String users = file("access: {users: "
+                + IntStream.range(0, 10_001).mapToObj(i -> "u" + i).toList() + "}");
+
+        refused(root.run("apply", users, "--dry-run"), 1, "10001 edits");
+        refused(root.run("apply", users), 1, "several files");
+    }
+
+    @Test
+    void aChangeThatLeavesEveryoneAnAdministratorSaysSo() throws Exception {
+        try (TestEnsemble other = TestEnsemble.start(folder.resolve("other"), 1)) {
+            Commands anyone = Commands.at(other.channel("m1").authority());
+            Commands boss = anyone.with("--auth=digest:boss:"
+                    + anyone.ok("user", "add", "boss", "-o", "value").strip());
+            String closed = file("access: {closed: /, roles: {a: {members: 'user:boss', grants: {/: rwcda}}}}");
+            for (String[] change :
+                    List.of(new String[] {"access", "open", "/"}, new String[] {"access", "close", "/", "--report"})) {
+                assertThat(boss.run("apply", closed).err()).isEmpty();
+                assertThat(boss.run(change).err()).contains("every client is an administrator");
+            }
+            boss.ok("apply", closed);
+            assertThat(boss.run("apply", file("access: {reported: /}")).err())
+                    .contains("every client is an administrator");
+        }
+    }
+
+    @Test
     void wrongWordsAreRefusedWithoutRepeatingASecret() {
         String secret = UserSecret.generate().text();
         refused(root.run("user", "add", secret), 2, "a secret was given");
@@ -301,6 +344,15 @@ class PolicyCommandsTest {
         refused(root.run("user", "retire", "root", secret), 2, "hexadecimal");
         refused(root.run("role", "bind", "r", "digest:ann:" + secret), 2, "a secret was given");
         refused(root.run("role", "bind", "r", "ann"), 2, "user:NAME");
+        refused(root.run("role", "bind", "r", "x509:CN = a, O = b"), 1, "x509:CN=a,O=b");
+        String credential = "digest:ann:" + secret;
+        refused(stranger.run("get", "/", "--aut=" + credential), 2, "did you mean '--auth'");
+        refused(stranger.run("get", "/", credential), 2, "digest:ann:");
+        refused(stranger.run("get", "/", "--auth-file", credential), 2, "no such file");
+        refused(stranger.run("get", secret, "--json"), 1, "BAD_ARGUMENTS");
+        for (String form : List.of("", "ann:", "user:ann:", "digest:")) {
+            refused(stranger.run("get", "/", "--auth", form + secret), 2, "digest:NAME:SECRET");
+        }
         refused(root.run("role", "bind", "missing", "user:root"), 1, "no role missing");
         refused(root.run("role", "grant", "r", "/a", "read"), 2, "letters");
         refused(root.run("role", "grant", "r", "a", "r"), 1, "BAD_ARGUMENTS");
