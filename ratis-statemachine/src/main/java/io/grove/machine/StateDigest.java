@@ -26,11 +26,11 @@ import org.jspecify.annotations.Nullable;
  * The digest of a state: it shows that members which applied the same log have the same state (APPLY_IS_DETERMINISTIC).
  *
  * <p>The content digest is the sum, modulo 2^64, of one term for each fact: the metadata of each znode, the data of
- * each znode, each session, each recorded write of a session, each quota, the policy. A term is a {@link Fingerprint} of the fact
- * together with its key (path, session id, write number). Because terms can be subtracted, a command updates the digest
- * by the terms of what it changed, whatever the size of the state. (An additive hash of a set: Bellare, Micciancio, "A
- * New Paradigm for Collision-Free Hashing", 1997; ZooKeeper's tree digest is of the same kind.) The final digest also
- * includes zxid, time and feature level.
+ * each znode, each session, each recorded write of a session, each quota, the policy. A term is a {@link Fingerprint}
+ * of the fact together with its key (path, session id, write number). Because terms can be subtracted, a command
+ * updates the digest by the terms of what it changed, whatever the size of the state. (An additive hash of a set:
+ * Bellare, Micciancio, "A New Paradigm for Collision-Free Hashing", 1997; ZooKeeper's tree digest is of the same kind.)
+ * The final digest also includes zxid, time and feature level.
  *
  * <p>The tree determines which ephemerals a session owns, so this has no term of its own.
  */

@@ -152,7 +152,8 @@ final class UserCommand {
                 throw new GroveException(
                         Reason.BAD_ARGUMENTS,
                         "the user " + user
-                                + " has no older secret; 'grove user rotate' adds a new one, and ID removes the only one");
+                                + " has no older secret; 'grove user rotate' adds a new one,"
+                                + " and ID removes the only one");
             }
             return secrets.get(0).id();
         }

@@ -44,14 +44,15 @@ record Reading(KeptState kept, Viewer viewer, Access access, PageBudget.Effort e
         return kept.allows(access, Permission.ADMIN, path, znode);
     }
 
-    /** Why the caller may not see the sessions of others or the policy, in this state or now; null if the caller may. */
+    /** Why the caller may not see the sessions of others or the policy, then or now; null if the caller may. */
     Reply.@Nullable Refusal refusalOfObserver() {
         Denial denial = access.lacking(Duty.OBSERVE, kept.now().tree());
         denial = denial == null ? access.lacking(Duty.OBSERVE, state().tree()) : denial;
         return denial == null ? null : Reply.Refusal.of(denial, SystemPaths.ZOOKEEPER);
     }
 
-    @Nullable Znode find(ZnodePath path) {
+    @Nullable
+    Znode find(ZnodePath path) {
         return state().tree().find(path);
     }
 

@@ -151,6 +151,31 @@ class UsersAndRolesTest {
         assertThat(bystander.call("Sync", "{}")).contains("sync");
     }
 
+    /** ROLES_ONLY_RESTRICT, for reads and events. */
+    @Test
+    void noGrantOverridesAList() {
+        Visitor.Session user = tenant("listed").open();
+        user.call(
+                "AddWatch",
+                "{'path':'/listed','mode':'WATCH_MODE_PERSISTENT_RECURSIVE','watchId':'1','filter':{'withData':true}}");
+        root.ok(
+                "Create",
+                "{'path':'/listed/own','acl':{'entries':[{'identity':{'scheme':'user','id':'other'},"
+                        + "'permissions':['PERMISSION_READ']}]}}");
+        root.create("/listed/shared");
+
+        for (String method : List.of("Get", "Exists", "ListChildren", "Scan", "GetAcl", "CountDescendants")) {
+            assertThat(user.call(method, "{'path':'/listed/own'}")).as(method).contains("NO_AUTH");
+        }
+        assertThat(user.call("Scan", "{'path':'/listed'}"))
+                .contains("/listed/shared")
+                .doesNotContain("/listed/own");
+        assertThat(user.stream.eventsSoFar().stream().map(Visitor::text))
+                .singleElement()
+                .asString()
+                .contains("/listed/shared");
+    }
+
     @Test
     void thePastAndLaterPagesAreReadWithTheRolesOfNow() {
         Visitor user = tenant("past");

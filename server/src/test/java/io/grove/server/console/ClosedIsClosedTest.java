@@ -31,8 +31,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * CLOSED_IS_CLOSED at every address of the console. All names and data below {@code /closed} contain a mark. A user with
- * the rights finds it by the same requests, so that no case passes because it asks for nothing.
+ * CLOSED_IS_CLOSED at every address of the console. All names and data below {@code /closed} contain a mark. A user
+ * with the rights finds it by the same requests, so that no case passes because it asks for nothing.
  */
 @Timeout(120)
 class ClosedIsClosedTest {

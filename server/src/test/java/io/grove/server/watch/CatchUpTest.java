@@ -2,6 +2,11 @@ package io.grove.server.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grove.access.AccessEdit;
+import io.grove.access.AccessTable;
+import io.grove.access.EditRefusedException;
+import io.grove.access.PathMode;
+import io.grove.command.FeatureLevel;
 import io.grove.machine.MachineState;
 import io.grove.session.SessionTable;
 import io.grove.tree.Acl;
@@ -24,6 +29,7 @@ class CatchUpTest {
 
     private ZnodeTree tree = ZnodeTree.initial();
     private long zxid = 10;
+    private AccessTable policy = AccessTable.EMPTY;
 
     private void create(String path, Acl acl) {
         zxid++;
@@ -40,7 +46,8 @@ class CatchUpTest {
     }
 
     private List<String> missed(String path, WatchMode mode, long seenZxid) {
-        MachineState state = MachineState.restored(tree, SessionTable.empty(), QuotaTable.EMPTY, zxid, 0);
+        MachineState state = MachineState.restored(
+                tree, SessionTable.empty(), QuotaTable.EMPTY, policy, zxid, 0, FeatureLevel.ACCESS);
         List<Watch> watches = List.of(new Watch(1, new ZnodePath(path), mode));
         return WatchMatrixTest.texts(CatchUp.events(state, watches, Caller.ANONYMOUS, seenZxid, BYTES_MAX));
     }
@@ -80,6 +87,25 @@ class CatchUpTest {
                         "Cr /a/set/new/below []");
         assertThat(missed("/a", WatchMode.PERSISTENT_RECURSIVE, zxid)).isEmpty();
         assertThat(missed("/a", WatchMode.PERSISTENT, seen)).containsExactly("Ch /a []");
+    }
+
+    /** CLOSED_IS_CLOSED. */
+    @Test
+    void findsNothingAtAClosedPath() throws EditRefusedException {
+        policy = policy.with(List.of(new AccessEdit.SetMode(new ZnodePath("/a/closed"), PathMode.CLOSED)), 1);
+        create("/a", Acl.OPEN);
+        create("/a/closed", Acl.OPEN);
+        create("/a/closed/gone", Acl.OPEN);
+        long seen = zxid;
+        set("/a");
+        set("/a/closed");
+        create("/a/closed/new", Acl.OPEN);
+        delete("/a/closed/gone");
+
+        assertThat(missed("/a", WatchMode.PERSISTENT_RECURSIVE, seen)).containsExactly("Da /a []");
+        for (String path : List.of("/a/closed", "/a/closed/new", "/a/closed/gone")) {
+            assertThat(missed(path, WatchMode.PERSISTENT, seen)).isEmpty();
+        }
     }
 
     @Test

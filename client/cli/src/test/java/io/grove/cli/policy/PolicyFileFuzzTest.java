@@ -31,7 +31,8 @@ class PolicyFileFuzzTest {
                         REFUSED.keySet().stream().sorted(),
                         Stream.of(
                                 "access: {users: [a], closed: /, roles: {r: {members: ['user:a'], grants: {/: r}}}}",
-                                "{\"access\": {\"reported\": [\"/a\"], \"roles\": {\"r\": {\"duties\": [\"backup\"]}}}}"))
+                                "{\"access\": {\"reported\": [\"/a\"],"
+                                        + " \"roles\": {\"r\": {\"duties\": [\"backup\"]}}}}"))
                 .map(text -> text.getBytes(StandardCharsets.UTF_8))
                 .toList();
     }

@@ -259,8 +259,8 @@ class PolicyCommandsTest {
     void applyMakesThePolicyAsTheFileSaysAndShowPrintsSuchAFile() throws Exception {
         String yaml = root.ok("access", "show", "-o", "yaml");
         String json = root.ok("access", "show", "--json");
-        String more = file(
-                "\uFEFFaccess:\r\n  users: [dee]\r\n  reported: /d\r\n  roles:\r\n    d: {members: ['user:dee'], grants: {/d: rw}, duties: backup}\r\n");
+        String more = file("\uFEFFaccess:\r\n  users: [dee]\r\n  reported: /d\r\n  roles:\r\n"
+                + "    d: {members: ['user:dee'], grants: {/d: rw}, duties: backup}\r\n");
         List<String> changes = List.of(
                 "+ user dee",
                 "+ role d",
