@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /** What a client reads from a token, without verifying it. No message quotes the token. */
 public final class TokenText {
-    private static final int CHARACTERS_MAX = 64 << 10;
+    /** The limit of members. Far beyond it, a call fails in the transport, without a cause. */
+    private static final int CHARACTERS_MAX = 16 << 10;
 
     /** A nested claim of this name may match, too; that only makes the client ask its source earlier. */
     private static final Pattern EXPIRY = Pattern.compile("\"exp\"\\s*+:\\s*+(\\d{1,12}+)(?:\\.\\d++)?\\s*+[,}]");
@@ -22,8 +23,12 @@ public final class TokenText {
         if (token.isEmpty()) {
             throw new IllegalArgumentException("the token is empty");
         }
-        if (token.length() > CHARACTERS_MAX || token.chars().anyMatch(c -> c <= ' ' || c > '~')) {
-            throw new IllegalArgumentException("a token is one word of ASCII, with at most 64 KiB");
+        if (token.chars().anyMatch(c -> c <= ' ' || c > '~')) {
+            throw new IllegalArgumentException("a token is one word of ASCII");
+        }
+        if (token.length() > CHARACTERS_MAX) {
+            throw new IllegalArgumentException(
+                    "the token has " + token.length() + " bytes; members accept up to " + CHARACTERS_MAX);
         }
         return token;
     }

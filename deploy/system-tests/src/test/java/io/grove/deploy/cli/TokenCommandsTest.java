@@ -73,6 +73,7 @@ class TokenCommandsTest {
         assertRefused("--token-command=echo hidden words", "one word", "hidden");
         assertRefused("--token-command=echo hidden", "AUTH_FAILED", "hidden");
         assertRefused("--token-command=yes hidden", "more than 64 KiB", "hidden");
+        assertRefused("--token-command=echo " + "hidden".repeat(7_000), "members accept up to 16384", "hidden");
     }
 
     private static void assertRefused(String option, String cause, String secret) {

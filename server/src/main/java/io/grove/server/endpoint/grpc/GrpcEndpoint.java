@@ -19,6 +19,7 @@ import io.grove.server.endpoint.grpc.mapping.Headers;
 import io.grove.server.http.PageGuard;
 import io.grove.server.pipeline.Proof;
 import io.grove.server.request.Request;
+import io.grove.server.security.Authenticator;
 import io.grove.server.time.ScheduledTask;
 import io.grove.server.time.Workers;
 import io.grove.server.tracing.Spans;
@@ -47,6 +48,9 @@ import org.jspecify.annotations.Nullable;
  * session streams are sent on the loops, too; a few separate threads send other late answers.
  */
 public final class GrpcEndpoint implements AutoCloseable {
+    /** Room for the largest token, as with HTTP/1.1. The default of gRPC is half of that token. */
+    private static final int HEADERS_BYTES_MAX = 2 * Authenticator.CREDENTIAL_BYTES_MAX;
+
     private static final int DRAIN_THREADS = 2;
     private static final long CONNECTION_IDLE_MINUTES = 5;
 
@@ -183,6 +187,7 @@ public final class GrpcEndpoint implements AutoCloseable {
                 .flowControlWindow(NettyServerBuilder.DEFAULT_FLOW_CONTROL_WINDOW)
                 .decompressorRegistry(RequestBytes.LEFT_COMPRESSED)
                 .maxInboundMessageSize(messageBytesMax(config))
+                .maxInboundMetadataSize(HEADERS_BYTES_MAX)
                 // Connections without calls are not limited, see ClientLimits. Clients open new ones when they need
                 // them.
                 .maxConnectionIdle(CONNECTION_IDLE_MINUTES, TimeUnit.MINUTES)
