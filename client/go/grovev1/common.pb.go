@@ -296,8 +296,8 @@ const (
 	// The token has expired. Nothing more is done in its name, but a session continues: attach again, and send a new
 	// token. gRPC status UNAUTHENTICATED.
 	ErrorReason_ERROR_REASON_TOKEN_EXPIRED ErrorReason = 36
-	// The member lacks the key of the token, and cannot get it from the issuer now. Nothing was done; try again. gRPC
-	// status UNAVAILABLE.
+	// The member lacks the key of the token, and cannot get it from the issuer now. For a later token of a session also:
+	// its key is not published, or its time has not begun. Nothing was done; try again. gRPC status UNAVAILABLE.
 	ErrorReason_ERROR_REASON_ISSUER_UNAVAILABLE ErrorReason = 37
 )
 

@@ -812,6 +812,7 @@ func (*Request_Authenticate) isRequest_Operation() {}
 // OVERLOADED, NO_LEADER or STALE_READ_REFUSED), and the stream stays open. If it has no valid earlier token, it then
 // waits for one: heartbeats keep the session, their answers report no progress, and any request but a token ends the
 // stream with TOKEN_EXPIRED. So wait for the answer to a stream's first token before sending other requests.
+// After several refusals such a stream ends, so that its client tries another member.
 type AuthenticateRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// `digest`, `jwt`, or the scheme of a plug-in.

@@ -48,11 +48,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -69,6 +72,8 @@ class TokenAccessTest {
 
     /** The superuser {@code super} with the password {@code test}. */
     private static final String SUPER_DIGEST = "--super.digest=super:D/InIHSb7yEEbrWz8b9l71RjZJU=";
+
+    private static final ErrorReason ISSUER_UNAVAILABLE = ErrorReason.ERROR_REASON_ISSUER_UNAVAILABLE;
 
     private static LocalIssuer issuer;
     private static TestEnsemble ensemble;
@@ -101,12 +106,20 @@ class TokenAccessTest {
     }
 
     private static Response show(StreamClient stream, long xid, String token) {
+        send(stream, xid, token);
+        return stream.response(xid);
+    }
+
+    private static void send(StreamClient stream, long xid, String token) {
         stream.send(Request.newBuilder()
                 .setXid(xid)
                 .setAuthenticate(AuthenticateRequest.newBuilder()
                         .setScheme("jwt")
                         .setCredential(ByteString.copyFromUtf8(token))));
-        return stream.response(xid);
+    }
+
+    private static ErrorReason refusal(StreamClient stream, long xid, String token) {
+        return show(stream, xid, token).getError().getReason();
     }
 
     private static Response exists(StreamClient stream, long xid, String path) {
@@ -237,15 +250,14 @@ class TokenAccessTest {
             StreamClient stream = StreamClient.open(ensemble.channel("m1"), 2_000);
             assertThat(stream.isOpened()).isTrue();
             AtomicLong xid = new AtomicLong();
+            assertThat(refusal(stream, xid.incrementAndGet(), token)).isEqualTo(ISSUER_UNAVAILABLE);
 
-            // Each attempt waits up to a second for a fetch.
-            await().during(Duration.ofSeconds(3)).atMost(TestEnsemble.LONG).until(() -> {
-                stream.heartbeat();
-                return show(stream, xid.incrementAndGet(), token).getError().getReason()
-                        == ErrorReason.ERROR_REASON_ISSUER_UNAVAILABLE;
-            });
+            await().during(Duration.ofSeconds(3)).atMost(TestEnsemble.LONG).untilAsserted(stream::heartbeat);
             issuer.comeUp();
-            stream.heartbeat();
+            await().atMost(TestEnsemble.LONG).until(() -> {
+                stream.heartbeat();
+                return post("SessionService/WhoAmI", token, "{}").statusCode() == 200;
+            });
 
             assertThat(show(stream, xid.incrementAndGet(), token).hasAuthenticate())
                     .isTrue();
@@ -253,6 +265,63 @@ class TokenAccessTest {
         } finally {
             issuer.comeUp();
         }
+    }
+
+    @Test
+    void theLargestTokenFitsIntoTheHeaderOfACall() {
+        String token = token(
+                HOUR,
+                Stream.generate(() -> "team/" + UUID.randomUUID()).limit(256).toArray(String[]::new));
+
+        assertThat(token.length()).isGreaterThan(15_000);
+        assertThat(TreeServiceGrpc.newBlockingStub(with("Bearer " + token))
+                        .get(GetRequest.newBuilder().setPath("/").build())
+                        .hasStat())
+                .isTrue();
+    }
+
+    @Test
+    void aTokenThatMayOnlyBeEarlyEndsNoClientThatHasSomethingToLose() {
+        Map<String, Object> claims = issuer.claims("ann", List.of(), HOUR);
+        String unpublished;
+        try (LocalIssuer next = LocalIssuer.start()) {
+            unpublished = next.sign(claims);
+        }
+        claims.put("nbf", Instant.now().plusSeconds(600).getEpochSecond());
+
+        for (String early : List.of(unpublished, issuer.sign(claims))) {
+            assertThat(Failures.reasonOf(() -> TreeServiceGrpc.newBlockingStub(with("Bearer " + early))
+                            .get(GetRequest.newBuilder().setPath("/").build())))
+                    .contains("AUTH_FAILED");
+            StreamClient fresh = StreamClient.open(ensemble.channel("m1"), 30_000);
+            assertThat(fresh.isOpened()).isTrue();
+            send(fresh, 1, early);
+            assertThat(Failures.reason(fresh.failure())).contains("AUTH_FAILED");
+
+            StreamClient stream = StreamClient.open(ensemble.channel("m1"), 30_000);
+            SessionCredential session = stream.opened().getSession();
+            assertThat(show(stream, 1, token(HOUR)).hasAuthenticate()).isTrue();
+            assertThat(refusal(stream, 2, early)).isEqualTo(ISSUER_UNAVAILABLE);
+            assertThat(exists(stream, 3, "/").hasExists()).isTrue();
+
+            StreamClient again = StreamClient.attach(ensemble.channel("m1"), session, 0);
+            assertThat(again.isOpened()).isTrue();
+            assertThat(refusal(again, 1, early)).isEqualTo(ISSUER_UNAVAILABLE);
+            assertThat(show(again, 2, token(HOUR)).hasAuthenticate()).isTrue();
+        }
+    }
+
+    @Test
+    void aStreamThatGetsNoTokenAcceptedEndsSoThatItsClientTriesAnotherMember() {
+        StreamClient stream = StreamClient.open(ensemble.channel("m1"), 30_000);
+        assertThat(stream.isOpened()).isTrue();
+        String expired = token(HOUR.negated());
+
+        for (int xid = 1; xid <= 12; xid++) {
+            assertThat(show(stream, xid, expired).getError().getMessage()).contains("this member's clock shows");
+        }
+
+        assertThat(Failures.reason(stream.failure())).contains("TOKEN_EXPIRED");
     }
 
     @Test

@@ -144,14 +144,15 @@ public final class Credentials {
     private CompletableFuture<Proof> ofToken(Owner owner, TokenVerdict verdict) {
         Refusal refusal = switch (verdict.outcome()) {
             case ACCEPTED -> null;
-            case INVALID -> Refusal.of(RefusalReason.AUTH_FAILED, verdict.reason());
+            case INVALID, NOT_YET -> Refusal.of(RefusalReason.AUTH_FAILED, verdict.reason());
             case EXPIRED -> Refusal.of(RefusalReason.TOKEN_EXPIRED, verdict.reason());
             case UNAVAILABLE -> Refusal.of(RefusalReason.ISSUER_UNAVAILABLE, verdict.reason());
             case BUSY -> Refusal.overloaded(Overload.TOKENS, verdict.reason(), RETRY_AFTER_MS);
         };
         return refusal == null
-                ? atAccessLevel(owner, "a token", new Proof(verdict.proven(), verdict.expiresAtMs(), null))
-                : CompletableFuture.completedFuture(Proof.refused(refusal));
+                ? atAccessLevel(owner, "a token", new Proof(verdict.proven(), verdict.expiresAtMs(), null, false))
+                : CompletableFuture.completedFuture(new Proof(
+                        Caller.ANONYMOUS, Proof.NEVER, refusal, verdict.outcome() == TokenVerdict.Outcome.NOT_YET));
     }
 
     /** Members of earlier versions must not meet the new kinds of identities in the log. */

@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
  * @param proven the identities; none if it was refused
  * @param expiresAtMs when they end, milliseconds since 1970; {@link #NEVER} unless the credential is a token
  * @param refusal why it was refused; null if it was not
+ * @param mayPassLater whether it is a token that is refused with AUTH_FAILED, although it may only be too early
  */
-public record Proof(Caller proven, long expiresAtMs, Reply.@Nullable Refusal refusal) {
+public record Proof(Caller proven, long expiresAtMs, Reply.@Nullable Refusal refusal, boolean mayPassLater) {
     /** The expiry of everything but tokens. */
     public static final long NEVER = Long.MAX_VALUE;
 
@@ -21,12 +22,12 @@ public record Proof(Caller proven, long expiresAtMs, Reply.@Nullable Refusal ref
 
     /** Identities that do not expire. */
     public static Proof of(Caller proven) {
-        return new Proof(proven, NEVER, null);
+        return new Proof(proven, NEVER, null, false);
     }
 
     /** A refused credential. */
     public static Proof refused(Reply.Refusal refusal) {
-        return new Proof(Caller.ANONYMOUS, NEVER, refusal);
+        return new Proof(Caller.ANONYMOUS, NEVER, refusal, false);
     }
 
     static Proof failed(String message) {

@@ -17,6 +17,12 @@ final class StreamIdentity {
     /** Most identities of a stream, without groups: they travel with each of its writes. */
     static final int IDENTITIES_MAX = 32;
 
+    /** A stream without a token ends after this number of refusals, because the cause may be this member's clock. */
+    private static final int REFUSALS_MAX = 12;
+
+    /** The same if this member can't check the token. Others may have its key, or reach its issuer. */
+    private static final int UNCHECKED_MAX = 3;
+
     private final LocalState state;
     private final Credentials credentials;
     private final SessionConnection connection;
@@ -25,6 +31,7 @@ final class StreamIdentity {
     private @Nullable Proof token;
     private ScheduledTask expiry = () -> {};
     private volatile boolean awaitsToken;
+    private int refusals;
 
     /** {@code end} ends the stream, behind its earlier writes. */
     StreamIdentity(
@@ -41,9 +48,12 @@ final class StreamIdentity {
      */
     void authenticated(long xid, Proof proof, boolean isToken) {
         Reply.Refusal refusal = proof.refusal();
+        // AUTH_FAILED would end a client that may hold locks. A new one has nothing to lose, and should fail at once.
+        if (refusal != null && proof.mayPassLater() && (token != null || connection.attachEpoch() > 1)) {
+            refusal = Reply.Refusal.of(RefusalReason.ISSUER_UNAVAILABLE, refusal.message());
+        }
         if (refusal != null && isToken && refusal.reason() != RefusalReason.AUTH_FAILED) {
-            awaitsToken = token == null;
-            connection.answer(xid, refusal);
+            postpone(xid, refusal);
             return;
         }
         Caller before = connection.caller();
@@ -56,6 +66,15 @@ final class StreamIdentity {
         connection.authenticated(after);
         expireWith(proof);
         connection.answer(xid, new Reply.Authenticated(after.identities()));
+    }
+
+    private void postpone(long xid, Reply.Refusal refusal) {
+        awaitsToken = token == null;
+        connection.answer(xid, refusal);
+        int most = refusal.reason() == RefusalReason.ISSUER_UNAVAILABLE ? UNCHECKED_MAX : REFUSALS_MAX;
+        if (awaitsToken && ++refusals >= most) {
+            end.accept(refusal);
+        }
     }
 
     private static Caller withoutToken(Caller caller) {

@@ -17,6 +17,8 @@ public record TokenVerdict(Outcome outcome, Caller proven, long expiresAtMs, Str
         ACCEPTED,
         /** It will never be accepted. */
         INVALID,
+        /** Its key is not published, or its time has not begun. A later check, or another member, may accept it. */
+        NOT_YET,
         /** It was valid. */
         EXPIRED,
         /** Its key is not known, and its issuer does not answer. */

@@ -30,6 +30,9 @@ final class IssuerKeys implements AutoCloseable {
 
     private static final long RETRY_MS = 5_000;
 
+    /** The requests of a stream wait behind its next token, although the last one is still valid. */
+    private static final long WAIT_MS = 3_000;
+
     /** Unchanged keys are written again only to keep their time, which needs no precision. */
     private static final long KEEP_AGAIN_MS = 60_000;
 
@@ -42,8 +45,8 @@ final class IssuerKeys implements AutoCloseable {
 
     private volatile KeptKeys.@Nullable Kept current;
 
-    // Only for the thread.
-    private boolean isFailing;
+    // Only the thread writes them.
+    private volatile boolean isFailing;
     private long keptAtMs;
 
     // Guarded by this object.
@@ -98,13 +101,15 @@ final class IssuerKeys implements AutoCloseable {
     }
 
     /** The same object until the keys change; null before the first are known. */
-    @Nullable KeySet keys() {
+    @Nullable
+    KeySet keys() {
         KeptKeys.Kept now = current;
         return now == null ? null : now.keys();
     }
 
     /** The value of {@code iss} in its tokens; null while it is not known. */
-    @Nullable String claimedName() {
+    @Nullable
+    String claimedName() {
         KeySet keys = keys();
         return keys == null ? issuer.source().issuer() : keys.issuer();
     }
@@ -114,7 +119,10 @@ final class IssuerKeys implements AutoCloseable {
         return now == null ? Double.POSITIVE_INFINITY : Math.max(0, ticker.wallMillis() - now.fetchedAtMs()) / 1_000.0;
     }
 
-    /** Waits for a fetch that begins after this call: one that is running may have missed a new key. */
+    /**
+     * Waits for a fetch that begins after this call: one that is running may have missed a new key. After a failed
+     * fetch it only asks for the next one.
+     */
     CompletableFuture<Fetch> nextFetch(Owner owner) {
         CompletableFuture<Fetch> waiter = new CompletableFuture<>();
         CompletableFuture<Fetch> loser;
@@ -122,17 +130,24 @@ final class IssuerKeys implements AutoCloseable {
             if (phase == Phase.NEW || phase == Phase.CLOSED) {
                 return CompletableFuture.completedFuture(Fetch.FAILED);
             }
+            if (phase == Phase.IDLE) {
+                fetchSoon();
+            }
+            if (isFailing) {
+                return CompletableFuture.completedFuture(Fetch.FAILED);
+            }
             waiters.add(waiter);
             loser = places.add(owner, waiter);
             if (loser != null) {
                 waiters.remove(loser);
             }
-            if (phase == Phase.IDLE) {
-                fetchSoon();
-            }
         }
         if (loser != null) {
             loser.complete(Fetch.TOO_MANY_WAIT);
+        }
+        if (keys() != null) {
+            ScheduledTask limit = scheduler.schedule(() -> waiter.complete(Fetch.FAILED), WAIT_MS);
+            CompletableFuture<Fetch> unused = waiter.whenComplete((outcome, never) -> limit.cancel());
         }
         return waiter;
     }

@@ -6,20 +6,17 @@ import io.grove.server.security.Authenticator;
 import io.grove.tree.Caller;
 import io.grove.tree.Identity;
 import java.text.ParseException;
-import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** A JWT of the right form. Nothing in it is proven before {@link #isSignedBy}. Keys that it names are never used. */
 final class Token {
     static final int GROUPS_MAX = 256;
-
-    /** The issuer's clock may be ahead. There is no such leeway for the expiry. */
-    private static final long NOT_BEFORE_LEEWAY_MS = 60_000;
 
     /** The end of the year 9999. */
     private static final double SECONDS_MAX = 253_402_300_799.0;
@@ -78,22 +75,12 @@ final class Token {
         return timeMs("exp");
     }
 
-    /** Whether its header has the id of one of these keys. */
-    boolean namesKeyOf(KeySet set) {
-        String id = signed.getHeader().getKeyID();
-        return id != null
-                && set.keys().stream().anyMatch(key -> id.equals(key.jwk().getKeyID()));
-    }
-
     boolean isSignedBy(KeySet set) {
         return set.keys().stream().anyMatch(key -> key.isNamedBy(signed.getHeader()) && key.hasSigned(signed));
     }
 
-    void requireBegun(long nowMs) throws InvalidTokenException {
-        if (claims.get("nbf") != null && timeMs("nbf") > nowMs + NOT_BEFORE_LEEWAY_MS) {
-            throw new InvalidTokenException("the token is not valid before " + Instant.ofEpochMilli(timeMs("nbf"))
-                    + ", and this member's clock shows " + Instant.ofEpochMilli(nowMs));
-        }
+    long beginsAtMs() throws InvalidTokenException {
+        return claims.get("nbf") == null ? 0 : timeMs("nbf");
     }
 
     /** Its subject and its groups. */
@@ -128,11 +115,22 @@ final class Token {
     }
 
     private List<?> groups(String claim) {
-        Object value = claim.isEmpty() ? null : claims.get(claim);
+        Object value = claim.isEmpty() ? null : find(claims, claim);
         if (value == null) {
             return List.of();
         }
         return value instanceof List<?> several ? several : List.of(value);
+    }
+
+    /** A name with dots may be that of one claim, such as a URL, or lead into objects. */
+    private static @Nullable Object find(Map<?, ?> object, String name) {
+        Object value = object.get(name);
+        for (int dot = name.indexOf('.'); value == null && dot >= 0; dot = name.indexOf('.', dot + 1)) {
+            if (object.get(name.substring(0, dot)) instanceof Map<?, ?> inner) {
+                value = find(inner, name.substring(dot + 1));
+            }
+        }
+        return value;
     }
 
     private static Identity identity(String scheme, Issuer issuer, String name) throws InvalidTokenException {

@@ -44,6 +44,10 @@ public final class Tokens implements TokenVerifier, AutoCloseable {
     private static final int USUAL_CHARS_MAX = 2 << 10;
 
     private static final long LONG_CHARS_MAX = 32 << 20;
+
+    /** The issuer's clock may be ahead. There is no such leeway for the expiry. */
+    private static final long NOT_BEFORE_LEEWAY_MS = 60_000;
+
     private static final Logger LOG = LoggerFactory.getLogger(Tokens.class);
     private static final TokenVerdict BUSY = TokenVerdict.refused(Outcome.BUSY, "too many tokens wait for their check");
 
@@ -163,9 +167,8 @@ public final class Tokens implements TokenVerifier, AutoCloseable {
                         ? second.verdict()
                         : TokenVerdict.refused(
                                 Outcome.UNAVAILABLE,
-                                "this member does not know the token's key, and can't fetch"
-                                        + " the keys of the issuer "
-                                        + keys.issuer().name() + "; its log says why");
+                                "this member does not know the token's key, and the issuer "
+                                        + keys.issuer().name() + " is slow or fails; the member's log names failures");
             });
         });
     }
@@ -188,21 +191,24 @@ public final class Tokens implements TokenVerifier, AutoCloseable {
             KeySet keys = issuer.keys();
             long nowMs = ticker.wallMillis();
             boolean isSigned = keys != null && keys.issuer().equals(token.issuer()) && token.isSignedBy(keys);
-            if (!isSigned && keys != null && token.namesKeyOf(keys)) {
-                throw new InvalidTokenException("the token's signature is wrong");
-            }
+
             // Also with an unknown key: an old token may have outlived its key, and its client should send a new one.
             if (token.expiresAtMs() <= nowMs) {
-                String reason =
-                        "the token expired at " + Instant.ofEpochMilli(token.expiresAtMs()) + ": send a new one";
+                String reason = "the token expired at " + Instant.ofEpochMilli(token.expiresAtMs())
+                        + ", and this member's clock shows " + Instant.ofEpochMilli(nowMs) + ": send a new one";
                 return new Check(TokenVerdict.refused(Outcome.EXPIRED, reason), null);
             }
+            // Also with a known id: some issuers give a new key the id of the old one.
             if (keys == null || !isSigned) {
                 String reason = "the token is not signed by a key of the issuer "
                         + issuer.issuer().name();
-                return new Check(TokenVerdict.refused(Outcome.INVALID, reason), issuer);
+                return new Check(TokenVerdict.refused(Outcome.NOT_YET, reason), issuer);
             }
-            token.requireBegun(nowMs);
+            if (token.beginsAtMs() > nowMs + NOT_BEFORE_LEEWAY_MS) {
+                String reason = "the token is not valid before " + Instant.ofEpochMilli(token.beginsAtMs())
+                        + ", and this member's clock shows " + Instant.ofEpochMilli(nowMs);
+                return new Check(TokenVerdict.refused(Outcome.NOT_YET, reason), null);
+            }
             TokenVerdict verdict = TokenVerdict.accepted(token.caller(issuer.issuer()), token.expiresAtMs());
             accepted.add(hash, new AcceptedTokens.Accepted(verdict, issuer, keys), nowMs);
             return new Check(verdict, null);

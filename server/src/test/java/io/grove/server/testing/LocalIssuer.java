@@ -150,6 +150,11 @@ public final class LocalIssuer implements AutoCloseable {
         keys.add(0, newKey());
     }
 
+    /** Signs with a new key from now on, and publishes it in place of the last one, with the same id. */
+    public void replaceKeyUnderItsId() {
+        keys.set(0, new RSAKey.Builder(newKey()).keyID(signingKey().getKeyID()).build());
+    }
+
     /** Publishes only the newest key from now on. */
     public void withdrawOldKeys() {
         keys.retainAll(List.of(signingKey()));

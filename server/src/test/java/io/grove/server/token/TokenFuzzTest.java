@@ -71,7 +71,7 @@ class TokenFuzzTest {
             Token token = Token.parse(text);
             assertThat(token.isSignedBy(keys)).isFalse();
             assertThat(token.expiresAtMs()).isNotNegative();
-            token.requireBegun(0);
+            assertThat(token.beginsAtMs()).isNotNegative();
             Caller caller = token.caller(new Issuer("n", "a", "sub", "groups", new FileKeys(token.issuer(), FILE)));
             assertThat(caller.identities())
                     .allMatch(one -> Authenticator.isGoodId(one.id()) && Identity.isOfIssuer(one.id()));

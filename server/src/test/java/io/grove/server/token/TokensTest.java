@@ -58,6 +58,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -135,8 +136,13 @@ class TokensTest {
     }
 
     private void assertInvalid(Tokens tokens, String token, String why) throws Exception {
+        assertRefused(tokens, token, Outcome.INVALID, why);
+    }
+
+    private void assertRefused(Tokens tokens, String token, Outcome outcome, String why) throws Exception {
+        clock.aheadMs.addAndGet(1_000);
         TokenVerdict verdict = verdict(tokens, token);
-        assertThat(verdict.outcome()).as(why).isEqualTo(Outcome.INVALID);
+        assertThat(verdict.outcome()).as(why).isEqualTo(outcome);
         assertThat(verdict.reason()).contains(why).doesNotContain(token);
     }
 
@@ -197,7 +203,7 @@ class TokensTest {
         assertInvalid(tokens, with("iss", null), "no claim iss");
         assertInvalid(tokens, with("exp", null), "no claim exp");
         assertInvalid(tokens, with("exp", "tomorrow"), "no claim exp");
-        assertInvalid(tokens, with("nbf", clock.wallMillis() / 1_000 + 120), "not valid before");
+        assertRefused(tokens, with("nbf", clock.wallMillis() / 1_000 + 120), Outcome.NOT_YET, "not valid before");
         assertInvalid(tokens, with("sub", ""), "no claim sub");
         assertInvalid(tokens, with("sub", "x".repeat(1_024)), "more than 1024 characters");
         assertInvalid(tokens, with("groups", List.of(1)), "a list of strings");
@@ -218,7 +224,7 @@ class TokensTest {
         assertInvalid(tokens, "no token", "not a signed JWT");
         assertInvalid(tokens, new PlainObject(new Payload(claims())).serialize(), "not signed");
         assertInvalid(tokens, new PlainObject(new Payload(claims())).serialize() + parts[2], "not a signed JWT");
-        assertInvalid(tokens, parts[0] + "." + otherClaims + "." + parts[2], "signature is wrong");
+        assertRefused(tokens, parts[0] + "." + otherClaims + "." + parts[2], Outcome.NOT_YET, "not signed by a key");
         assertInvalid(
                 tokens,
                 signed(
@@ -234,7 +240,11 @@ class TokensTest {
                     .jwkURL(URI.create(stranger.url() + "/keys"))
                     .x509CertURL(URI.create(stranger.url() + "/keys"))
                     .jwk(stranger.signingKey().toPublicJWK());
-            assertInvalid(tokens, signed(ownKey, new RSASSASigner(stranger.signingKey())), "not signed by a key");
+            assertRefused(
+                    tokens,
+                    signed(ownKey, new RSASSASigner(stranger.signingKey())),
+                    Outcome.NOT_YET,
+                    "not signed by a key");
             assertThat(stranger.keyRequests()).isZero();
         }
     }
@@ -265,8 +275,31 @@ class TokensTest {
         issuer.withdrawOldKeys();
 
         assertThat(outcome(tokens, token())).isEqualTo(Outcome.ACCEPTED);
-        assertThat(outcome(tokens, old)).isEqualTo(Outcome.INVALID);
+        assertThat(outcome(tokens, old)).isEqualTo(Outcome.NOT_YET);
         assertThat(outcome(tokens, expired)).isEqualTo(Outcome.EXPIRED);
+    }
+
+    @Test
+    void aNewKeyMayHaveTheIdOfTheOldOne() throws Exception {
+        Tokens tokens = start();
+        assertThat(outcome(tokens, token())).isEqualTo(Outcome.ACCEPTED);
+
+        issuer.replaceKeyUnderItsId();
+
+        assertThat(outcome(tokens, token())).isEqualTo(Outcome.ACCEPTED);
+    }
+
+    @Test
+    void groupsMayBeInANestedClaim() throws Exception {
+        Tokens tokens = start("local.groups.claim=access.my.app.roles");
+        Identity ops = new Identity("group", "local/ops");
+
+        for (String token : List.of(
+                with("access", Map.of("my.app", Map.of("roles", List.of("ops")))),
+                with("access.my.app.roles", "ops"))) {
+            assertThat(verdict(tokens, token).proven().identities()).contains(ops);
+        }
+        assertThat(verdict(tokens, with("access", "ops")).proven().identities()).hasSize(1);
     }
 
     @Test
@@ -278,7 +311,7 @@ class TokensTest {
         issuer.rotateKeys();
         issuer.withdrawOldKeys();
 
-        await().until(() -> outcome(tokens, old) == Outcome.INVALID);
+        await().until(() -> outcome(tokens, old) == Outcome.NOT_YET);
     }
 
     @Test
@@ -297,7 +330,7 @@ class TokensTest {
         String ofNewKey = token();
         assertThat(outcome(tokens, ofNewKey)).isEqualTo(Outcome.UNAVAILABLE);
         issuer.comeUp();
-        assertThat(outcome(tokens, ofNewKey)).isEqualTo(Outcome.ACCEPTED);
+        await().until(() -> outcome(tokens, ofNewKey) == Outcome.ACCEPTED);
         assertThat(tokens.keyAges().get("local").getAsDouble()).isLessThan(60);
     }
 
@@ -330,9 +363,8 @@ class TokensTest {
         assertThat(issuer.keyRequests()).isLessThanOrEqualTo(3);
     }
 
-    @Test
-    void aFetchThatBeganBeforeTheTokenDoesNotDecide() throws Exception {
-        BlockingQueue<CompletableFuture<KeySet>> fetches = new LinkedBlockingQueue<>();
+    /** Keys whose fetches the test answers. */
+    private IssuerKeys answeredBy(BlockingQueue<CompletableFuture<KeySet>> fetches) {
         KeySource source = new KeySource() {
             @Override
             public String issuer() {
@@ -350,14 +382,38 @@ class TokensTest {
             }
 
             @Override
-            public KeySet fetch() {
+            public KeySet fetch() throws IOException {
                 CompletableFuture<KeySet> answer = new CompletableFuture<>();
                 fetches.add(answer);
-                return answer.join();
+                try {
+                    return answer.get();
+                } catch (ExecutionException | InterruptedException e) {
+                    throw new IOException(e);
+                }
             }
         };
         IssuerKeys keys = new IssuerKeys(new Issuer("i", "a", "sub", "", source), folder, 60_000, clock, scheduler);
         started.add(keys);
+        return keys;
+    }
+
+    @Test
+    void aSilentIssuerHoldsTokensUpOnlyBrieflyAndAFailingOneNotAtAll() throws Exception {
+        BlockingQueue<CompletableFuture<KeySet>> fetches = new LinkedBlockingQueue<>();
+        IssuerKeys keys = answeredBy(fetches);
+        keys.start();
+        fetches.take().complete(new KeySet("i", List.of()));
+        await().until(() -> keys.keys() != null);
+
+        assertThat(keys.nextFetch(CLIENT).get(30, TimeUnit.SECONDS)).isEqualTo(IssuerKeys.Fetch.FAILED);
+        fetches.take().completeExceptionally(new IOException("silent"));
+        await().until(() -> keys.nextFetch(CLIENT).getNow(null) == IssuerKeys.Fetch.FAILED);
+    }
+
+    @Test
+    void aFetchThatBeganBeforeTheTokenDoesNotDecide() throws Exception {
+        BlockingQueue<CompletableFuture<KeySet>> fetches = new LinkedBlockingQueue<>();
+        IssuerKeys keys = answeredBy(fetches);
         long beganNanos = clock.nanos();
         keys.start();
         CompletableFuture<KeySet> early = fetches.take();
