@@ -33,6 +33,7 @@ import io.grove.api.v1.WatchRequest;
 import io.grove.api.v1.WatchResponse;
 import io.grove.api.v1.WatchServiceGrpc;
 import io.grove.server.testing.Failures;
+import io.grove.server.testing.FirstLevel;
 import io.grove.server.testing.LocalIssuer;
 import io.grove.server.testing.StreamClient;
 import io.grove.server.testing.TestEnsemble;
@@ -322,6 +323,22 @@ class TokenAccessTest {
         }
 
         assertThat(Failures.reason(stream.failure())).contains("TOKEN_EXPIRED");
+    }
+
+    @Test
+    void tokensBeginWithTheSecondFeatureLevel(@TempDir Path folder) throws Exception {
+        try (TestEnsemble old = FirstLevel.start(folder, "--jwt.issuers.file=" + issuer.writeIssuersFile(folder))) {
+            StreamClient early = StreamClient.open(old.channel("m1"), 30_000);
+            assertThat(early.isOpened()).isTrue();
+            send(early, 1, token(HOUR));
+            assertThat(early.failure()).hasMessageContaining("grove upgrade finish");
+
+            FirstLevel.leave(old);
+
+            StreamClient late = StreamClient.open(old.channel("m1"), 30_000);
+            assertThat(late.isOpened()).isTrue();
+            assertThat(show(late, 1, token(HOUR)).hasAuthenticate()).isTrue();
+        }
     }
 
     @Test

@@ -40,8 +40,8 @@ public final class Mechanisms {
         names = new PrincipalNames(
                 config.get(SaslSettings.RULES),
                 kerberos == null ? "" : kerberos.defaultRealm(),
-                config.get(SaslSettings.REMOVE_HOST),
-                config.get(SaslSettings.REMOVE_REALM));
+                kerberos != null && config.get(SaslSettings.REMOVE_HOST),
+                kerberos != null && config.get(SaslSettings.REMOVE_REALM));
         superusers = config.get(SaslSettings.SUPERUSERS);
     }
 
@@ -98,11 +98,13 @@ public final class Mechanisms {
         return !passwords.isEmpty();
     }
 
-    @Nullable String password(String user) {
+    @Nullable
+    String password(String user) {
         return passwords.get(user);
     }
 
-    @Nullable KerberosService kerberos() {
+    @Nullable
+    KerberosService kerberos() {
         return kerberos;
     }
 

@@ -21,9 +21,11 @@ final class PrincipalNames {
     /** Gives the short name for the realm and the components, or null if it does not apply. */
     @FunctionalInterface
     private interface Rule {
-        @Nullable String apply(List<String> parts);
+        @Nullable
+        String apply(List<String> parts);
     }
 
+    /** {@code defaultRealm} is empty if it is not known. */
     PrincipalNames(String text, String defaultRealm, boolean removesHost, boolean removesRealm)
             throws SaslSetupException {
         this.removesHost = removesHost;
@@ -36,6 +38,11 @@ final class PrincipalNames {
             if (!next.region(at, stripped.length()).lookingAt()) {
                 throw new SaslSetupException(
                         which + " must be DEFAULT or RULE:[N:FORMAT](PATTERN)s/FROM/TO/, where N is 1 or 2");
+            }
+            if (next.group(1) == null && defaultRealm.isEmpty() && (removesHost || removesRealm)) {
+                throw new SaslSetupException(
+                        which + " is DEFAULT, but there is no default realm, so names would keep"
+                                + " their host and realm: set default_realm in krb5.conf, or name the principal in the JAAS file");
             }
             try {
                 all.add(next.group(1) == null ? ofRealm(defaultRealm) : rule(next));

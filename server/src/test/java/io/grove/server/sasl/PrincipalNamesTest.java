@@ -3,6 +3,7 @@ package io.grove.server.sasl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,6 +32,16 @@ final class PrincipalNamesTest {
             throws SaslSetupException {
         assertThat(new PrincipalNames(rules, "A", removesHost, removesRealm).of(principal))
                 .isEqualTo(name);
+    }
+
+    @Test
+    void theDefaultRuleNeedsARealmWhereItWouldShortenNames() throws SaslSetupException {
+        assertThatThrownBy(() -> new PrincipalNames("DEFAULT", "", false, true))
+                .isInstanceOf(SaslSetupException.class)
+                .hasMessageContaining("no default realm");
+        assertThat(new PrincipalNames("DEFAULT", "", false, false).of("a/h@A")).isEqualTo("a/h@A");
+        assertThat(new PrincipalNames("RULE:[2:$1]", "", true, true).of("a/h@A"))
+                .isEqualTo("a");
     }
 
     @ParameterizedTest

@@ -1,5 +1,9 @@
 package io.grove.server.testing;
 
+import static org.awaitility.Awaitility.await;
+
+import io.grove.api.v1.ClusterServiceGrpc;
+import io.grove.api.v1.FinishUpgradeRequest;
 import io.grove.api.v1.GetStatusResponse;
 import io.grove.machine.MachineState;
 import io.grove.ratis.folder.SnapshotFiles;
@@ -36,5 +40,13 @@ public final class FirstLevel {
         ensemble.startMember("m1");
         ensemble.awaitReady();
         return ensemble;
+    }
+
+    /** Finishes the upgrade, as soon as the member has reported the level that it knows. */
+    public static void leave(TestEnsemble ensemble) {
+        await().atMost(TestEnsemble.LONG)
+                .until(() -> ClusterServiceGrpc.newBlockingStub(ensemble.channel("m1"))
+                        .finishUpgrade(FinishUpgradeRequest.getDefaultInstance())
+                        .getFinished());
     }
 }
