@@ -255,10 +255,7 @@ class TokenAccessTest {
 
             await().during(Duration.ofSeconds(3)).atMost(TestEnsemble.LONG).untilAsserted(stream::heartbeat);
             issuer.comeUp();
-            await().atMost(TestEnsemble.LONG).until(() -> {
-                stream.heartbeat();
-                return post("SessionService/WhoAmI", token, "{}").statusCode() == 200;
-            });
+            stream.heartbeat();
 
             assertThat(show(stream, xid.incrementAndGet(), token).hasAuthenticate())
                     .isTrue();

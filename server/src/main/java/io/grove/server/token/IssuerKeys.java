@@ -45,8 +45,8 @@ final class IssuerKeys implements AutoCloseable {
 
     private volatile KeptKeys.@Nullable Kept current;
 
-    // Only the thread writes them.
-    private volatile boolean isFailing;
+    // Only for the thread.
+    private boolean isFailing;
     private long keptAtMs;
 
     // Guarded by this object.
@@ -55,6 +55,9 @@ final class IssuerKeys implements AutoCloseable {
     private Phase phase = Phase.NEW;
     private ScheduledTask timer = () -> {};
     private long beganNanos;
+
+    /** The last fetch has failed, and has taken longer than tokens wait. */
+    private boolean isSilent;
 
     /** How the wait for a fetch has ended. */
     enum Fetch {
@@ -120,8 +123,8 @@ final class IssuerKeys implements AutoCloseable {
     }
 
     /**
-     * Waits for a fetch that begins after this call: one that is running may have missed a new key. After a failed
-     * fetch it only asks for the next one.
+     * Waits for a fetch that begins after this call: one that is running may have missed a new key. While the
+     * issuer is silent, it only asks for the next fetch.
      */
     CompletableFuture<Fetch> nextFetch(Owner owner) {
         CompletableFuture<Fetch> waiter = new CompletableFuture<>();
@@ -133,7 +136,7 @@ final class IssuerKeys implements AutoCloseable {
             if (phase == Phase.IDLE) {
                 fetchSoon();
             }
-            if (isFailing) {
+            if (isSilent) {
                 return CompletableFuture.completedFuture(Fetch.FAILED);
             }
             waiters.add(waiter);
@@ -231,6 +234,7 @@ final class IssuerKeys implements AutoCloseable {
 
     private void finish(List<CompletableFuture<Fetch>> served, Fetch outcome) {
         synchronized (this) {
+            isSilent = outcome == Fetch.FAILED && TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - beganNanos) > WAIT_MS;
             for (CompletableFuture<Fetch> waiter : served) {
                 if (waiters.remove(waiter)) {
                     places.remove(waiter);

@@ -200,8 +200,10 @@ public final class Tokens implements TokenVerifier, AutoCloseable {
             }
             // Also with a known id: some issuers give a new key the id of the old one.
             if (keys == null || !isSigned) {
-                String reason = "the token is not signed by a key of the issuer "
-                        + issuer.issuer().name();
+                String reason = keys == null || keys.issuer().equals(token.issuer())
+                        ? "the token is not signed by a key of the issuer "
+                                + issuer.issuer().name()
+                        : unknown(token.issuer());
                 return new Check(TokenVerdict.refused(Outcome.NOT_YET, reason), issuer);
             }
             if (token.beginsAtMs() > nowMs + NOT_BEFORE_LEEWAY_MS) {
@@ -222,9 +224,9 @@ public final class Tokens implements TokenVerifier, AutoCloseable {
         List<String> audiences = new ArrayList<>();
         for (IssuerKeys keys : issuers) {
             String name = keys.claimedName();
-            // The cluster's issuer is the last one, and may be any until its keys are known.
-            if ((name == null || name.equals(claimed))
-                    && token.isFor(keys.issuer().audience())) {
+            // The cluster's issuer is the last one. It may be any, because the next fetch may find a new name.
+            boolean mayBeAny = keys.issuer().source().issuer() == null && audiences.isEmpty();
+            if ((mayBeAny || claimed.equals(name)) && token.isFor(keys.issuer().audience())) {
                 return keys;
             }
             if (claimed.equals(name)) {
@@ -233,8 +235,12 @@ public final class Tokens implements TokenVerifier, AutoCloseable {
         }
         throw new InvalidTokenException(
                 audiences.isEmpty()
-                        ? "this member does not know the token's issuer " + Documents.shown(claimed)
+                        ? unknown(claimed)
                         : "the token is not for the audience " + String.join(" or ", audiences));
+    }
+
+    private static String unknown(String issuer) {
+        return "this member does not know the token's issuer " + Documents.shown(issuer);
     }
 
     @Override

@@ -398,7 +398,7 @@ class TokensTest {
     }
 
     @Test
-    void aSilentIssuerHoldsTokensUpOnlyBrieflyAndAFailingOneNotAtAll() throws Exception {
+    void aSilentIssuerHoldsTokensUpBrieflyAndThenNotAtAll() throws Exception {
         BlockingQueue<CompletableFuture<KeySet>> fetches = new LinkedBlockingQueue<>();
         IssuerKeys keys = answeredBy(fetches);
         keys.start();
@@ -406,7 +406,9 @@ class TokensTest {
         await().until(() -> keys.keys() != null);
 
         assertThat(keys.nextFetch(CLIENT).get(30, TimeUnit.SECONDS)).isEqualTo(IssuerKeys.Fetch.FAILED);
-        fetches.take().completeExceptionally(new IOException("silent"));
+        CompletableFuture<KeySet> unanswered = fetches.take();
+        clock.aheadMs.addAndGet(KeySource.TIMEOUT.toMillis());
+        unanswered.completeExceptionally(new IOException("silent"));
         await().until(() -> keys.nextFetch(CLIENT).getNow(null) == IssuerKeys.Fetch.FAILED);
     }
 
@@ -548,6 +550,7 @@ class TokensTest {
 
         documents.put(KeySource.DISCOVERY, discovery(issuer.url(), issuer.url() + "/keys"));
         documents.put("/openid/v1/jwks", issuer.publicKeys());
+        await().until(() -> outcome(tokens, token) == Outcome.ACCEPTED);
 
         assertThat(verdict(tokens, token).proven().identities())
                 .map(Identity::toString)
@@ -556,13 +559,15 @@ class TokensTest {
                         "group:k8s/system:serviceaccounts",
                         "group:k8s/system:serviceaccounts:billing");
         assertInvalid(tokens, with("aud", "kubernetes"), "not for the audience grove");
-        assertInvalid(tokens, with("iss", "another-cluster"), "does not know");
+        assertRefused(tokens, with("iss", "renamed"), Outcome.NOT_YET, "does not know");
+        documents.put(KeySource.DISCOVERY, discovery("renamed", issuer.url() + "/keys"));
+        assertThat(outcome(tokens, with("iss", "renamed"))).isEqualTo(Outcome.ACCEPTED);
         assertThat(requests).contains("/openid/v1/jwks Bearer own");
         assertThat(issuer.keyRequests()).isZero();
 
         tokens.close();
         documents.clear();
-        assertThat(outcome(start(config), token)).isEqualTo(Outcome.ACCEPTED);
+        assertThat(outcome(start(config), with("iss", "renamed"))).isEqualTo(Outcome.ACCEPTED);
         Files.writeString(folder.resolve("ca.crt"), "of another cluster");
         assertThat(start(config).keyAges().get("k8s").getAsDouble()).isInfinite();
     }
