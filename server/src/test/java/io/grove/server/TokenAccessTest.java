@@ -49,13 +49,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Base64;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -250,16 +248,14 @@ class TokenAccessTest {
             String token = token(HOUR);
             StreamClient stream = StreamClient.open(ensemble.channel("m1"), 2_000);
             assertThat(stream.isOpened()).isTrue();
-            AtomicLong xid = new AtomicLong();
-            assertThat(refusal(stream, xid.incrementAndGet(), token)).isEqualTo(ISSUER_UNAVAILABLE);
+            assertThat(refusal(stream, 1, token)).isEqualTo(ISSUER_UNAVAILABLE);
 
             await().during(Duration.ofSeconds(3)).atMost(TestEnsemble.LONG).untilAsserted(stream::heartbeat);
             issuer.comeUp();
             stream.heartbeat();
 
-            assertThat(show(stream, xid.incrementAndGet(), token).hasAuthenticate())
-                    .isTrue();
-            assertThat(exists(stream, xid.incrementAndGet(), "/").hasExists()).isTrue();
+            assertThat(show(stream, 2, token).hasAuthenticate()).isTrue();
+            assertThat(exists(stream, 3, "/").hasExists()).isTrue();
         } finally {
             issuer.comeUp();
         }
@@ -285,7 +281,7 @@ class TokenAccessTest {
         try (LocalIssuer next = LocalIssuer.start()) {
             unpublished = next.sign(claims);
         }
-        claims.put("nbf", Instant.now().plusSeconds(600).getEpochSecond());
+        claims.put("nbf", claims.get("exp"));
 
         for (String early : List.of(unpublished, issuer.sign(claims))) {
             assertThat(Failures.reasonOf(() -> TreeServiceGrpc.newBlockingStub(with("Bearer " + early))

@@ -40,9 +40,9 @@ final class PrincipalNames {
                         which + " must be DEFAULT or RULE:[N:FORMAT](PATTERN)s/FROM/TO/, where N is 1 or 2");
             }
             if (next.group(1) == null && defaultRealm.isEmpty() && (removesHost || removesRealm)) {
-                throw new SaslSetupException(
-                        which + " is DEFAULT, but there is no default realm, so names would keep"
-                                + " their host and realm: set default_realm in krb5.conf, or name the principal in the JAAS file");
+                throw new SaslSetupException(which + " is DEFAULT, but there is no default realm, so names would keep"
+                        + " their host and realm: set default_realm in krb5.conf,"
+                        + " or name the principal in the JAAS file");
             }
             try {
                 all.add(next.group(1) == null ? ofRealm(defaultRealm) : rule(next));
