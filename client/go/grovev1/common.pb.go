@@ -560,8 +560,9 @@ type Identity struct {
 	// plug-in.
 	Scheme string `protobuf:"bytes,1,opt,name=scheme,proto3" json:"scheme,omitempty"`
 	// `anyone` for `world`; empty for `auth`; `user:base64(sha1(user:password))` for `digest`; an address, with `/bits`
-	// for a network, for `ip`; a subject's distinguished name by RFC 2253 for `x509`; a name for `user` and `sasl`; `USER/ID`
-	// for `secret`; `ISSUER/SUBJECT` for `jwt`; `ISSUER/GROUP` for `group`. Lists cannot name a `secret` or a `group`.
+	// for a network, for `ip`; a subject's distinguished name by RFC 2253 for `x509`; a name for `user` and `sasl`;
+	// `USER/ID` for `secret`; `ISSUER/SUBJECT` for `jwt`; `ISSUER/GROUP` for `group`. Lists cannot name a `secret` or a
+	// `group`.
 	Id            string `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Recently accepted tokens by their hash. The least recently used ones leave first. Thread-safe; its lock is a leaf. */
+/** Recently accepted tokens by their hash. The least recently used leave first. Thread-safe; its lock is a leaf. */
 final class AcceptedTokens {
     private static final int ENTRY_BYTES = 300;
     private static final int IDENTITY_BYTES = 70;

@@ -221,7 +221,7 @@ public final class GrpcEndpoint implements AutoCloseable {
         return consoleCalls;
     }
 
-    /** Who makes a call over a connection with this {@code authorization}; it adds nothing unless it is known to be valid. */
+    /** The caller at a connection with this {@code authorization}, which counts only if it is known to be valid. */
     public Caller caller(Attributes connection, @Nullable String authorization) {
         Caller known = Callers.ofConnection(connection);
         Request.Authenticate shown = Callers.credential(authorization);
