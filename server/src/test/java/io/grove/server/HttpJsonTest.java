@@ -150,7 +150,7 @@ class HttpJsonTest {
                         .body())
                 .contains("{\"scheme\":\"ip\",\"id\":\"127.0.0.1\"}", "{\"scheme\":\"digest\",\"id\":\"ann:");
         HttpResponse<String> refused =
-                HTTP.send(request.setHeader("Authorization", "Bearer x").build(), BodyHandlers.ofString());
+                HTTP.send(request.setHeader("Authorization", "Digest x").build(), BodyHandlers.ofString());
         assertThat(refused.statusCode()).isEqualTo(401);
         assertThat(refused.headers().firstValue("WWW-Authenticate"))
                 .contains("Basic realm=\"grove\", Bearer realm=\"grove\"");

@@ -22,7 +22,7 @@ record Login(String id, String user, String authorization, Proof proof, String t
         return login == null ? Caller.ANONYMOUS : login.proof().proven();
     }
 
-    /** Whether a credential could have been wrong: that of the superuser, a secret or a token, but no other password. */
+    /** Whether a credential could have been wrong: the superuser's, a secret or a token, but no other password. */
     static boolean isVerified(Caller proven) {
         return proven.isSuper()
                 || proven.identities().stream()

@@ -142,7 +142,7 @@ final class CredentialCalls implements ServerInterceptor {
     }
 
     /**
-     * A call whose credential is examined. It has requested no message, so only the single one of a JSON call can arrive.
+     * A call whose credential is examined. It has requested no message, so only that of a JSON call can arrive.
      * Thread-safe, because {@link MessageLimits} passes a large message on from another thread.
      */
     private static final class Held<T> extends ServerCall.Listener<T> {

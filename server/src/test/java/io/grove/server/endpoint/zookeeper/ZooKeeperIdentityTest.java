@@ -42,6 +42,7 @@ import org.apache.zookeeper.proto.GetSASLRequest;
 import org.apache.zookeeper.proto.SetSASLResponse;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,6 +52,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** SASL, users' secrets and closed paths at ZooKeeper's port of a member that requires authentication. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("ensemble")
 final class ZooKeeperIdentityTest {
     private SecuredClients member;
     private ZooKeeper root;
