@@ -316,6 +316,16 @@ class TokenAccessTest {
         }
 
         assertThat(Failures.reason(stream.failure())).contains("TOKEN_EXPIRED");
+
+        Map<String, Object> early = issuer.claims("ann", List.of(), HOUR);
+        early.put("nbf", early.get("exp"));
+        StreamClient again =
+                StreamClient.attach(ensemble.channel("m1"), stream.opened().getSession(), 0);
+        assertThat(again.isOpened()).isTrue();
+        for (int xid = 1; xid <= 3; xid++) {
+            assertThat(refusal(again, xid, issuer.sign(early))).isEqualTo(ISSUER_UNAVAILABLE);
+        }
+        assertThat(Failures.reason(again.failure())).contains("ISSUER_UNAVAILABLE");
     }
 
     @Test
