@@ -2,6 +2,8 @@ package io.grove.server.pipeline;
 
 import io.grove.access.Access;
 import io.grove.access.Denial;
+import io.grove.access.Duty;
+import io.grove.command.Command;
 import io.grove.machine.GrantCheck;
 import io.grove.machine.MachineState;
 import io.grove.server.read.ReadGrants;
@@ -14,7 +16,7 @@ import io.grove.server.watch.WatchMode;
 import io.grove.tree.Caller;
 import io.grove.tree.Permission;
 import io.grove.tree.SessionId;
-import io.grove.tree.ZnodePath;
+import io.grove.tree.SystemPaths;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,10 +66,20 @@ public final class GrantReports {
                     write.target(),
                     GrantCheck.denial(strict, write.command()),
                     GrantCheck.denial(asked.access(), write.command()));
+            if (write.command() instanceof Command.SetQuota set
+                    && strict.quotaDenial(set.path(), state.tree()) != null
+                    && asked.access().quotaDenial(set.path(), state.tree()) == null) {
+                record(asked, operation, set.path().value(), lacks(Duty.QUOTAS));
+            }
         } else if (request instanceof Request.Read read) {
             for (Query query : read.query() instanceof Query.Batch batch ? batch.queries() : List.of(read.query())) {
                 if (query instanceof Query.OfPath one) {
                     report(asked, operation(one), one.path().value(), denial(strict, one), denial(asked.access(), one));
+                }
+                if (query instanceof Query.ListSessions || query instanceof Query.GetAccess) {
+                    Operation operation =
+                            query instanceof Query.GetAccess ? Operation.GET_ACCESS : Operation.LIST_SESSIONS;
+                    checkDuty(state, caller, session, Duty.OBSERVE, operation);
                 }
             }
         } else if (request instanceof Request.AddWatch add) {
@@ -75,6 +87,25 @@ public final class GrantReports {
         } else if (request instanceof Request.RearmWatches rearm) {
             rearm.watches().forEach(watch -> check(asked, strict, watch));
         }
+    }
+
+    /** Looks at a request that needs a duty, which administrators lose when {@code /zookeeper} is closed to them. */
+    public void checkDuty(MachineState state, Caller caller, SessionId session, Duty duty, Operation operation) {
+        if (!state.access().hasReportedPaths()) {
+            return;
+        }
+        Access access = state.accessOf(caller);
+        if (access.has(duty, state.tree()) && !access.ifReportedWereClosed().has(duty, state.tree())) {
+            record(
+                    new Asked(access, session, state.access().version()),
+                    operation,
+                    SystemPaths.ZOOKEEPER.value(),
+                    lacks(duty));
+        }
+    }
+
+    private static String lacks(Duty duty) {
+        return "no role has the duty " + duty;
     }
 
     private record Asked(Access access, SessionId session, long version) {}
@@ -112,19 +143,21 @@ public final class GrantReports {
         if (then == null || now != null) {
             return;
         }
+        record(
+                asked,
+                operation,
+                target.isEmpty() ? then.path().value() : target,
+                "no role grants " + then.permission() + " for this request at or below " + then.path());
+    }
+
+    private void record(Asked asked, Operation operation, String path, String why) {
         Caller caller = asked.access().caller();
-        ZnodePath closed = then.path();
         // A caller can have many long identities, so only a hash is kept.
         long key = (long) caller.hashCode() << Integer.SIZE
-                | Integer.toUnsignedLong(List.of(closed, then.permission().name(), asked.version())
-                        .hashCode());
+                | Integer.toUnsignedLong(List.of(why, asked.version()).hashCode());
         long nanos = ticker.nanos();
-        if (isDue(key, nanos)) {
-            String path = target.isEmpty() ? closed.value() : target;
-            String why = "no role grants " + then.permission() + " for this request at or below " + closed;
-            if (receiver.wouldRefuse(caller, asked.session(), operation, path, why)) {
-                remember(key, nanos);
-            }
+        if (isDue(key, nanos) && receiver.wouldRefuse(caller, asked.session(), operation, path, why)) {
+            remember(key, nanos);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.grove.server.pipeline;
 
+import io.grove.access.Duty;
 import io.grove.command.Command;
 import io.grove.server.collection.FairQueue;
 import io.grove.server.config.GroveConfig;
@@ -10,6 +11,7 @@ import io.grove.server.request.ClientKind;
 import io.grove.server.request.Consistency;
 import io.grove.server.request.Credential;
 import io.grove.server.request.OpenSessionParams;
+import io.grove.server.request.Operation;
 import io.grove.server.request.Overload;
 import io.grove.server.request.ReadOptions;
 import io.grove.server.request.RefusalReason;
@@ -221,11 +223,13 @@ public final class RequestPipeline {
      * Closes any session of a client, for an administrator: answers {@link Reply.SessionClosed}. Completes as above.
      */
     public CompletableFuture<Answer> killSession(SessionId sessionId, Caller caller, long timeoutMs) {
+        reports.checkDuty(state.current(), caller, SessionId.NONE, Duty.SESSIONS, Operation.KILL_SESSION);
         return unaryCalls.killSession(sessionId, new UnaryCalls.Client(caller), timeoutMs);
     }
 
     /** Raises the feature level, for an administrator: answers {@link Reply.Synced}. Completes as above. */
     public CompletableFuture<Answer> raiseFeatureLevel(int level, Caller caller, long timeoutMs) {
+        reports.checkDuty(state.current(), caller, SessionId.NONE, Duty.MEMBERS, Operation.FINISH_UPGRADE);
         return unaryCalls.raiseFeatureLevel(level, new UnaryCalls.Client(caller), timeoutMs);
     }
 

@@ -14,6 +14,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.AppenderBase;
+import io.grove.api.v1.ListAuditRecordsResponse;
 import io.grove.ratis.folder.SnapshotFiles;
 import io.grove.server.testing.FirstLevel;
 import io.grove.server.testing.TestEnsemble;
@@ -126,6 +127,41 @@ class PolicyLifeTest {
 
             anyone.ok("Create", create);
             anyone.addUser("ann").ok("Get", "{'path':'/a'}");
+        }
+    }
+
+    /** Closing {@code /} also ends administration without a role, such as that of a job which takes backups. */
+    @Test
+    void theReportModeNamesCallersThatWouldLoseADuty() throws Exception {
+        try (TestEnsemble member = TestEnsemble.start(folder, 1, Visitor.SUPER)) {
+            Visitor root = new Visitor(member, "root:secret");
+            Visitor onDuty = root.addUser("onDuty");
+            root.change(mode("/", "REPORT"), "{'setDuties':{'role':'onDuty','duties':['DUTY_BACKUP']}}");
+            onDuty.call("Backup", "{}");
+            Visitor job = root.addUser("job");
+            job.call("Backup", "{}");
+            job.call("Backup", "{}");
+            job.ok("ListSessions", "{}");
+            job.ok("SetQuota", "{'path':'/a'}");
+            job.call("KillSession", "{'sessionId':'1000'}");
+            job.call("RemoveMember", "{'id':'m9'}");
+            root.addUser("top").ok("GetLoad", "{}");
+
+            await().atMost(TestEnsemble.LONG).untilAsserted(() -> {
+                var page = (ListAuditRecordsResponse)
+                        root.answers("ListAuditRecords", "{'onlyRefused':true}").next();
+                assertThat(page.getRecordsList())
+                        .filteredOn(record -> record.getOutcome().equals("WOULD_REFUSE"))
+                        .map(record -> record.getOperation() + " "
+                                + record.getIdentities(0).getId())
+                        .containsExactlyInAnyOrder(
+                                "backup job",
+                                "list_sessions job",
+                                "set_quota job",
+                                "kill_session job",
+                                "remove_member job",
+                                "get_load top");
+            });
         }
     }
 

@@ -62,6 +62,9 @@ final class BackupCalls {
         ServerCallStreamObserver<BackupResponse> call = (ServerCallStreamObserver<BackupResponse>) observer;
         BackupStream stream = new BackupStream(call);
         Caller caller = Callers.current();
+        services.core()
+                .grantReports()
+                .checkDuty(services.core().state(), caller, SessionId.NONE, Duty.BACKUP, Operation.BACKUP);
         // After this read, the member's state is fresh enough for the backup.
         Request.Read check = new Request.Read(
                 new Query.CheckDuty(Duty.BACKUP, null),

@@ -261,7 +261,7 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                 Operation.GET_LOAD,
                 observer,
                 () -> {
-                    require(Duty.OBSERVE, "seeing who causes load");
+                    require(Duty.OBSERVE, Operation.GET_LOAD, "seeing who causes load");
                     return CompletableFuture.completedFuture(
                             services.meters().load().report(services.ticker().nanos()));
                 },
@@ -277,7 +277,7 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                 observer,
                 () -> {
                     AuditQuery query = AuditMapping.query(request);
-                    require(Duty.OBSERVE, "reading who did what");
+                    require(Duty.OBSERVE, Operation.LIST_AUDIT_RECORDS, "reading who did what");
                     return searches.find(Callers.owner(), query);
                 },
                 this::message);
@@ -308,7 +308,10 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                         : failure);
     }
 
-    private void require(Duty duty, String what) {
+    private void require(Duty duty, Operation operation, String what) {
+        services.core()
+                .grantReports()
+                .checkDuty(services.core().state(), Callers.current(), SessionId.NONE, duty, operation);
         Viewer viewer = new Viewer(SessionId.NONE, Callers.current());
         if (!viewer.has(duty, services.core().state())) {
             throw new RefusedException(Refusal.of(
@@ -327,7 +330,7 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                 observer,
                 () -> {
                     ChangeOrder asked = order.get();
-                    require(Duty.MEMBERS, "changing members");
+                    require(Duty.MEMBERS, operation, "changing members");
                     return services.audit()
                             .changing(
                                     Callers.current(),
