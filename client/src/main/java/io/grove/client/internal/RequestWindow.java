@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -214,7 +215,7 @@ final class RequestWindow {
      * @param giveUp receives each with its error; the request is then dropped, unless it is in flight or a numbered
      *     write
      */
-    void giveUpLate(long nowNanos, String detail, BiConsumer<PendingRequest<?>, GroveException> giveUp) {
+    void giveUpLate(long nowNanos, Supplier<String> detail, BiConsumer<PendingRequest<?>, GroveException> giveUp) {
         for (PendingRequest<?> request : inFlight.values()) {
             if (request.hasNoDeadline() || request.abandoned) {
                 continue;
@@ -223,7 +224,7 @@ final class RequestWindow {
                 break;
             }
             request.abandoned = true;
-            giveUp.accept(request, late(request, detail));
+            giveUp.accept(request, late(request, detail.get()));
         }
         for (Iterator<PendingRequest<?>> i = outgoing.iterator(); i.hasNext(); ) {
             PendingRequest<?> request = i.next();
@@ -237,7 +238,7 @@ final class RequestWindow {
             if (request.writeNumber == 0) {
                 i.remove();
             }
-            giveUp.accept(request, late(request, detail));
+            giveUp.accept(request, late(request, detail.get()));
         }
     }
 

@@ -285,8 +285,8 @@ final class SessionConnection implements StreamAttempt.Owner {
         long now = loop.nowNanos();
         boolean wasPaused = ticks.lateNanos() > lease.timeoutNanos() / 6;
         streams.delivery().giveRoom();
-        String detail = life.state() == State.CONNECTED && traffic.isAdmitted() ? "" : "; " + streams.search();
-        traffic.giveUpLate(now, detail);
+        traffic.giveUpLate(
+                now, () -> life.state() == State.CONNECTED && traffic.isAdmitted() ? "" : "; " + streams.search());
         if (ticks.takeProgress(now)) {
             traffic.reportProgress();
         }
@@ -294,9 +294,9 @@ final class SessionConnection implements StreamAttempt.Owner {
         ticks.next(calmNanos());
     }
 
-    /** The time in which no tick is needed; only an idle client has any. */
+    /** The time in which no tick is needed; only an idle client has any, also while it looks for a member. */
     private long calmNanos() {
-        return life.state() == State.CONNECTED && traffic.window().isEmpty() ? streams.calmNanos() : 0;
+        return life.state() != State.CLOSING && traffic.window().isEmpty() ? streams.calmNanos() : 0;
     }
 
     private long closeTimeoutMs() {

@@ -92,7 +92,10 @@ final class SessionStreams {
 
     /** The time in which the stream needs no tick. */
     long calmNanos() {
-        return inDelivery.isAmple() && attempt != null ? attempt.calmNanos() : 0;
+        if (!inDelivery.isAmple()) {
+            return 0;
+        }
+        return attempt == null ? Long.MAX_VALUE : attempt.calmNanos();
     }
 
     private void takeMore() {

@@ -9,6 +9,7 @@ import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -172,7 +173,7 @@ final class SessionTraffic {
         return calls;
     }
 
-    void giveUpLate(long nowNanos, String detail) {
+    void giveUpLate(long nowNanos, Supplier<String> detail) {
         window.giveUpLate(nowNanos, detail, this::giveUp);
     }
 

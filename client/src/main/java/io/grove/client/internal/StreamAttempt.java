@@ -239,9 +239,11 @@ final class StreamAttempt implements Dialer.Listener {
         }
     }
 
-    /** The time in which {@link #tick} has nothing to do. */
+    /** The time in which {@link #tick} has nothing to do. The limits for opening have timers of their own. */
     long calmNanos() {
-        return heartbeats == null ? 0 : heartbeats.calmNanos(runtime.loop().now());
+        return heartbeats == null
+                ? Long.MAX_VALUE
+                : heartbeats.calmNanos(runtime.loop().now());
     }
 
     private void askPast(Dialer.MemberStream present, Heartbeats beats, long nowNanos) {

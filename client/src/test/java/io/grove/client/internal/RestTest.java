@@ -44,6 +44,23 @@ class RestTest {
         assertThat(test.sessionEvents).containsExactly(SessionEvent.CONNECTED);
     }
 
+    /** Thousands of clients of one process may wait for their turn to connect. */
+    @Test
+    void anIdleClientRestsWhileItLooksForAMember() {
+        TestClient test = new TestClient(
+                        1, new FakeEnsemble(), TestClient.config().withSessionTimeout(Duration.ofSeconds(30)))
+                .connected();
+        test.dialer.silent.addAll(TestClient.config().members());
+        test.dialer.last().cut();
+        test.loop.advance(500);
+        long before = test.loop.timers();
+
+        test.loop.advance(3_000);
+
+        assertThat(test.sessionEvents).endsWith(SessionEvent.SUSPENDED);
+        assertThat(test.loop.timers() - before).isLessThan(10);
+    }
+
     @Test
     void aRequestOfARestingClientEndsAtItsTimeLimit() {
         TestClient test = new TestClient(

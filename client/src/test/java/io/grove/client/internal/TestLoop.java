@@ -43,6 +43,11 @@ final class TestLoop implements Loop {
         return () -> late.remove(entry);
     }
 
+    /** How many timers were set so far. */
+    long timers() {
+        return number;
+    }
+
     @Override
     public void stop() {
         stopped = true;
