@@ -10,6 +10,7 @@ import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.StreamSupport;
 
 /**
  * The invariants of every state and every step, by name. For tests and simulation, because it reads the whole state. A
@@ -30,6 +31,13 @@ public final class Invariants {
                 state.footprint().equals(Footprint.of(state.tree(), state.sessions(), state.quotas(), state.access())),
                 "APPLY_IS_DETERMINISTIC",
                 () -> "the footprint kept by the commands is not that of the state");
+        require(
+                state.sessions().clientCount()
+                        == StreamSupport.stream(state.sessions().spliterator(), false)
+                                .filter(session -> !session.isInternal())
+                                .count(),
+                "APPLY_IS_DETERMINISTIC",
+                () -> "the number of clients' sessions kept by the commands is not that of the state");
     }
 
     /** Checks one step, and the state after it. */

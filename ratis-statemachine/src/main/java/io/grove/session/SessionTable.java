@@ -18,18 +18,22 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SessionTable implements Iterable<Session> {
     private static final SessionTable EMPTY =
-            new SessionTable(PersistentSortedMap.empty(), PersistentSortedMap.empty());
+            new SessionTable(PersistentSortedMap.empty(), PersistentSortedMap.empty(), 0);
 
     private final PersistentSortedMap<SessionId, Session> sessions;
 
     /** Paths in order; a session without ephemerals has no entry. */
     private final PersistentSortedMap<SessionId, PersistentSortedMap<ZnodePath, SessionId>> ephemerals;
 
+    private final int clientCount;
+
     private SessionTable(
             PersistentSortedMap<SessionId, Session> sessions,
-            PersistentSortedMap<SessionId, PersistentSortedMap<ZnodePath, SessionId>> ephemerals) {
+            PersistentSortedMap<SessionId, PersistentSortedMap<ZnodePath, SessionId>> ephemerals,
+            int clientCount) {
         this.sessions = sessions;
         this.ephemerals = ephemerals;
+        this.clientCount = clientCount;
     }
 
     /** The table without sessions. */
@@ -62,13 +66,13 @@ public final class SessionTable implements Iterable<Session> {
         return sessions.size();
     }
 
-    /** Number of open sessions of clients, without the members' own. Walks all of them. */
+    /** Number of open sessions of clients, without the members' own. */
     public int clientCount() {
-        int count = 0;
-        for (Session session : this) {
-            count += session.isInternal() ? 0 : 1;
-        }
-        return count;
+        return clientCount;
+    }
+
+    private static int clients(@Nullable Session session) {
+        return session == null || session.isInternal() ? 0 : 1;
     }
 
     /** The open sessions in the order in which they were opened. */
@@ -123,28 +127,30 @@ public final class SessionTable implements Iterable<Session> {
 
     /** This table with another version of a session that is open. */
     public SessionTable replace(Session session) {
-        return new SessionTable(sessions.replace(session.id(), session), ephemerals);
+        return new SessionTable(sessions.replace(session.id(), session), ephemerals, clientCount);
     }
 
     /** This table with a session, which replaces the one with the same id. */
     public SessionTable with(Session session) {
-        return new SessionTable(sessions.plus(session.id(), session), ephemerals);
+        int count = clientCount - clients(find(session.id())) + clients(session);
+        return new SessionTable(sessions.plus(session.id(), session), ephemerals, count);
     }
 
     /** This table without a session, whose ephemerals must already be removed. */
     public SessionTable without(SessionId id) {
-        return new SessionTable(sessions.minus(id), ephemerals);
+        return new SessionTable(sessions.minus(id), ephemerals, clientCount - clients(find(id)));
     }
 
     /** This table with an ephemeral. */
     public SessionTable withEphemeral(SessionId owner, ZnodePath path) {
-        return new SessionTable(sessions, ephemerals.plus(owner, paths(owner).plus(path, owner)));
+        return new SessionTable(sessions, ephemerals.plus(owner, paths(owner).plus(path, owner)), clientCount);
     }
 
     /** This table without an ephemeral. */
     public SessionTable withoutEphemeral(SessionId owner, ZnodePath path) {
         PersistentSortedMap<ZnodePath, SessionId> paths = paths(owner).minus(path);
-        return new SessionTable(sessions, paths.isEmpty() ? ephemerals.minus(owner) : ephemerals.plus(owner, paths));
+        return new SessionTable(
+                sessions, paths.isEmpty() ? ephemerals.minus(owner) : ephemerals.plus(owner, paths), clientCount);
     }
 
     private PersistentSortedMap<ZnodePath, SessionId> paths(SessionId owner) {

@@ -213,8 +213,7 @@ public final class Credentials {
      * Refuses a change after which this member would refuse the administrator who makes it. The state machine finds all
      * other lockouts, but does not know the settings of members.
      */
-    @Nullable
-    Refusal refusalOfLockout(Caller caller, List<AccessEdit> edits) {
+    @Nullable Refusal refusalOfLockout(Caller caller, List<AccessEdit> edits) {
         MachineState root = state.current();
         if (!isRequired
                 || !isStranger(caller, AccessTable.EMPTY)

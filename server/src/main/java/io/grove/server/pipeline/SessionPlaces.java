@@ -28,8 +28,6 @@ final class SessionPlaces implements AppliedObserver {
     private final Usage usage = new Usage();
     private final Map<SessionId, Owner> owners = new HashMap<>();
     private final Map<Object, Owner> openings = new HashMap<>();
-    private int countedSize;
-    private int internalCount;
 
     SessionPlaces(int sessionsMax) {
         this.sessionsMax = sessionsMax;
@@ -42,9 +40,8 @@ final class SessionPlaces implements AppliedObserver {
      */
     synchronized Reply.@Nullable Refusal reserve(Object opening, Owner owner, SessionTable sessions) {
         release(opening);
-        // Counting the sessions of clients takes a walk over all, so this happens only when it matters.
-        if (!allows(owner, sessions.size()) && !allows(owner, clientCount(sessions))) {
-            int count = clientCount(sessions) + openings.size();
+        int count = sessions.clientCount() + openings.size();
+        if (!usage.allowsNearlyAll(owner, 1, (long) sessionsMax - count)) {
             String rest = count < sessionsMax ? ", and the rest is kept for clients that have fewer than this one" : "";
             return Reply.Refusal.overloaded(
                     Overload.SESSIONS,
@@ -54,18 +51,6 @@ final class SessionPlaces implements AppliedObserver {
         openings.put(opening, owner);
         usage.add(owner, 1);
         return null;
-    }
-
-    private boolean allows(Owner owner, int sessions) {
-        return usage.allowsNearlyAll(owner, 1, (long) sessionsMax - sessions - openings.size());
-    }
-
-    private int clientCount(SessionTable sessions) {
-        if (sessions.size() != countedSize) {
-            countedSize = sessions.size();
-            internalCount = countedSize - sessions.clientCount();
-        }
-        return countedSize - internalCount;
     }
 
     /** An opening has ended, with or without a session. May be called repeatedly. */
