@@ -2324,7 +2324,7 @@ type FinishUpgradeResponse struct {
 	FeatureLevel int32 `protobuf:"varint,2,opt,name=feature_level,json=featureLevel,proto3" json:"feature_level,omitempty"`
 	// The level that each member knows. The feature level stays while a member does not report one.
 	Members []*KnownLevel `protobuf:"bytes,3,rep,name=members,proto3" json:"members,omitempty"`
-	// Whether all members have reported a level, and the ensemble has the highest one that all of them know.
+	// Whether all members have reported the same level, and the ensemble has it.
 	Finished      bool `protobuf:"varint,4,opt,name=finished,proto3" json:"finished,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -48,9 +48,11 @@ class UpgradeTest {
                 create(ensemble, id, "/" + id);
             }
             awaitKnown(Map.of("m1", NEW, "m2", NEW, "m3", OLD));
-            assertThat(finish(ensemble, "m1").getFeatureLevel())
+            FinishUpgradeResponse early = finish(ensemble, "m1");
+            assertThat(early.getFeatureLevel())
                     .as("as long as one does not know it")
                     .isEqualTo(OLD);
+            assertThat(early.getFinished()).isFalse();
 
             upgrade(ensemble, "m3");
             assertThat(ensemble.status("m3").getFeatureLevel()).isEqualTo(OLD);

@@ -22,7 +22,7 @@ final class UpgradeCommand {
             description = {
                 "Raises the feature level of the ensemble to the highest one that all members know. From then on no",
                 "member can return to the previous version. Exit codes: 0 done, 5 a member did not report its level,",
-                "so that the level stays."
+                "or knows a lower one than another."
             })
     static final class Finish extends SessionsCommand.AdminCommand {
         @Override

@@ -51,8 +51,7 @@ record Reading(KeptState kept, Viewer viewer, Access access, PageBudget.Effort e
         return denial == null ? null : Reply.Refusal.of(denial, SystemPaths.ZOOKEEPER);
     }
 
-    @Nullable
-    Znode find(ZnodePath path) {
+    @Nullable Znode find(ZnodePath path) {
         return state().tree().find(path);
     }
 

@@ -21,8 +21,7 @@ final class PrincipalNames {
     /** Gives the short name for the realm and the components, or null if it does not apply. */
     @FunctionalInterface
     private interface Rule {
-        @Nullable
-        String apply(List<String> parts);
+        @Nullable String apply(List<String> parts);
     }
 
     /** {@code defaultRealm} is empty if it is not known. */

@@ -104,15 +104,13 @@ final class IssuerKeys implements AutoCloseable {
     }
 
     /** The same object until the keys change; null before the first are known. */
-    @Nullable
-    KeySet keys() {
+    @Nullable KeySet keys() {
         KeptKeys.Kept now = current;
         return now == null ? null : now.keys();
     }
 
     /** The value of {@code iss} in its tokens; null while it is not known. */
-    @Nullable
-    String claimedName() {
+    @Nullable String claimedName() {
         KeySet keys = keys();
         return keys == null ? issuer.source().issuer() : keys.issuer();
     }

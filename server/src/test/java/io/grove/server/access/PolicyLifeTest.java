@@ -319,4 +319,19 @@ class PolicyLifeTest {
                 "Create",
                 "{'path':'/b','acl':{'entries':[{'identity':" + identity + ",'permissions':['PERMISSION_READ']}]}}"));
     }
+
+    @Test
+    void aMemberThatMayBeBehindDoesNotJudgeAChangeOfMembers() throws Exception {
+        try (TestEnsemble ensemble = TestEnsemble.start(folder, 3, Visitor.SUPER, "--request.timeout=2s")) {
+            Visitor root = Visitor.root(ensemble);
+            Visitor ann = root.addUser("ann");
+            root.change(mode("/zookeeper", "CLOSED"));
+            assertThat(ann.call("RemoveMember", "{'id':'m3'}")).startsWith("NO_AUTH");
+
+            ensemble.stopMember("m2");
+            ensemble.stopMember("m3");
+
+            assertThat(ann.call("RemoveMember", "{'id':'m3'}")).matches("(?s)(NO_LEADER|REQUEST_TIMEOUT).*");
+        }
+    }
 }

@@ -52,6 +52,8 @@ import io.grove.server.read.Viewer;
 import io.grove.server.request.Operation;
 import io.grove.server.request.RefusalReason;
 import io.grove.server.request.Reply.Refusal;
+import io.grove.server.request.Request;
+import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
 import io.grove.tree.SystemPaths;
 import io.grpc.stub.StreamObserver;
@@ -111,7 +113,7 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                     FinishUpgradeResponse.Builder response = FinishUpgradeResponse.newBuilder()
                             .setHeader(headers.of(answer))
                             .setFeatureLevel(services.core().state().featureLevel())
-                            .setFinished(all > 0);
+                            .setFinished(all > 0 && known.values().stream().allMatch(level -> level == all));
                     known.forEach((member, level) -> response.addMembers(
                             KnownLevel.newBuilder().setMember(member.value()).setLevel(level)));
                     return response.build();
@@ -261,7 +263,7 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                 Operation.GET_LOAD,
                 observer,
                 () -> {
-                    require(Duty.OBSERVE, Operation.GET_LOAD, "seeing who causes load");
+                    require(Callers.current(), Duty.OBSERVE, Operation.GET_LOAD, "seeing who causes load");
                     return CompletableFuture.completedFuture(
                             services.meters().load().report(services.ticker().nanos()));
                 },
@@ -277,7 +279,7 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                 observer,
                 () -> {
                     AuditQuery query = AuditMapping.query(request);
-                    require(Duty.OBSERVE, Operation.LIST_AUDIT_RECORDS, "reading who did what");
+                    require(Callers.current(), Duty.OBSERVE, Operation.LIST_AUDIT_RECORDS, "reading who did what");
                     return searches.find(Callers.owner(), query);
                 },
                 this::message);
@@ -308,11 +310,9 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                         : failure);
     }
 
-    private void require(Duty duty, Operation operation, String what) {
-        services.core()
-                .grantReports()
-                .checkDuty(services.core().state(), Callers.current(), SessionId.NONE, duty, operation);
-        Viewer viewer = new Viewer(SessionId.NONE, Callers.current());
+    private void require(Caller caller, Duty duty, Operation operation, String what) {
+        services.core().grantReports().checkDuty(services.core().state(), caller, SessionId.NONE, duty, operation);
+        Viewer viewer = new Viewer(SessionId.NONE, caller);
         if (!viewer.has(duty, services.core().state())) {
             throw new RefusedException(Refusal.of(
                     RefusalReason.NO_AUTH,
@@ -330,14 +330,25 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                 observer,
                 () -> {
                     ChangeOrder asked = order.get();
-                    require(Duty.MEMBERS, operation, "changing members");
-                    return services.audit()
-                            .changing(
-                                    Callers.current(),
-                                    asked.change(),
-                                    services.members().submit(asked));
+                    Caller caller = Callers.current();
+                    return newestPolicy(caller).thenCompose(synced -> {
+                        require(caller, Duty.MEMBERS, operation, "changing members");
+                        return services.audit()
+                                .changing(
+                                        caller,
+                                        asked.change(),
+                                        services.members().submit(asked));
+                    });
                 },
                 translation);
+    }
+
+    /** A change of members is no command of the machine, so this member checks the duty, and must not be behind. */
+    private CompletableFuture<?> newestPolicy(Caller caller) {
+        return services.core().state().access().version() == 0
+                ? CompletableFuture.completedFuture(null)
+                : calls.step(
+                        timeoutMs -> services.core().pipeline().submitUnary(new Request.Sync(), caller, timeoutMs));
     }
 
     private ResponseHeader header() {

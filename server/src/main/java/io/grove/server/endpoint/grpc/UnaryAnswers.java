@@ -95,6 +95,19 @@ final class UnaryAnswers {
         }
     }
 
+    /** Submits the first step of a call. The future completes on the executor, or fails with RefusedException. */
+    CompletableFuture<Void> step(Submission submission) {
+        return submission
+                .submit(timeoutMs())
+                .thenAcceptAsync(
+                        answer -> {
+                            if (answer.reply() instanceof Refusal refusal) {
+                                throw new RefusedException(refusal);
+                            }
+                        },
+                        executor);
+    }
+
     /** Ends all waiting calls: the member is stopping, and will not know whether their writes are applied. */
     void giveUp() {
         Refusal refusal =
