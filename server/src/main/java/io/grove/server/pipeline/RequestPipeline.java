@@ -214,6 +214,16 @@ public final class RequestPipeline {
         return submitUnary(request, caller, Owner.ANY_CONNECTION, timeoutMs);
     }
 
+    /**
+     * Waits until this member has caught up, if there is a policy: answers {@link Reply.Synced}. Completes as above. A
+     * change of members is no command of the machine, so the member that receives it checks the caller's duty.
+     */
+    public CompletableFuture<Answer> awaitNewestPolicy(Caller caller, long timeoutMs) {
+        return state.current().access().version() == 0
+                ? CompletableFuture.completedFuture(Answer.at(state.current().zxid(), new Reply.Synced()))
+                : submitUnary(new Request.Sync(), caller, timeoutMs);
+    }
+
     /** Opens a session outside of session streams: answers {@link Reply.SessionOpened}. Completes as above. */
     public CompletableFuture<Answer> openSession(OpenSessionParams params, Caller caller, long timeoutMs) {
         return unaryCalls.openSession(params, new UnaryCalls.Client(caller), timeoutMs);

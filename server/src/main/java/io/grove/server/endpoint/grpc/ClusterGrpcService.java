@@ -52,7 +52,6 @@ import io.grove.server.read.Viewer;
 import io.grove.server.request.Operation;
 import io.grove.server.request.RefusalReason;
 import io.grove.server.request.Reply.Refusal;
-import io.grove.server.request.Request;
 import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
 import io.grove.tree.SystemPaths;
@@ -331,24 +330,17 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                 () -> {
                     ChangeOrder asked = order.get();
                     Caller caller = Callers.current();
-                    return newestPolicy(caller).thenCompose(synced -> {
-                        require(caller, Duty.MEMBERS, operation, "changing members");
-                        return services.audit()
-                                .changing(
-                                        caller,
-                                        asked.change(),
-                                        services.members().submit(asked));
-                    });
+                    return calls.step(timeoutMs -> services.core().pipeline().awaitNewestPolicy(caller, timeoutMs))
+                            .thenCompose(synced -> {
+                                require(caller, Duty.MEMBERS, operation, "changing members");
+                                return services.audit()
+                                        .changing(
+                                                caller,
+                                                asked.change(),
+                                                services.members().submit(asked));
+                            });
                 },
                 translation);
-    }
-
-    /** A change of members is no command of the machine, so this member checks the duty, and must not be behind. */
-    private CompletableFuture<?> newestPolicy(Caller caller) {
-        return services.core().state().access().version() == 0
-                ? CompletableFuture.completedFuture(null)
-                : calls.step(
-                        timeoutMs -> services.core().pipeline().submitUnary(new Request.Sync(), caller, timeoutMs));
     }
 
     private ResponseHeader header() {

@@ -6,6 +6,7 @@ import io.grove.machine.MachineState;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
 import io.grove.replication.Membership;
+import io.grove.server.config.Settings;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.members.ChangeOrder;
 import io.grove.server.members.ChangeRefusedException;
@@ -54,6 +55,17 @@ final class Reconfiguration {
 
     /** Begins; answers what is in {@code /zookeeper/config} afterwards. */
     CompletableFuture<Reply> start(ReconfigRequest request, Caller caller) {
+        return services.core()
+                .pipeline()
+                .awaitNewestPolicy(caller, services.config().get(Settings.REQUEST_TIMEOUT))
+                .thenComposeAsync(
+                        synced -> synced.isRefused()
+                                ? CompletableFuture.completedFuture(synced.reply())
+                                : change(request, caller),
+                        step -> services.scheduler().schedule(step, 0));
+    }
+
+    private CompletableFuture<Reply> change(ReconfigRequest request, Caller caller) {
         Znode config = config();
         if (request.getCurConfigId() != -1 && request.getCurConfigId() != config.mzxid()) {
             return refused(RefusalReason.BAD_VERSION, "the configuration has the version " + config.mzxid());
