@@ -1,11 +1,13 @@
 package io.grove.ratis;
 
 import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 import org.apache.ratis.server.RaftServer;
 
@@ -87,6 +89,14 @@ final class RatisGauges implements AutoCloseable {
                 "Time the last snapshot took to write",
                 snapshots,
                 s -> s.lastWriteMs() / 1_000.0);
+        registered.add(FunctionTimer.builder(
+                        "grove.raft.snapshot.duration",
+                        snapshots,
+                        RatisSnapshots::writtenCount,
+                        RatisSnapshots::writtenMs,
+                        TimeUnit.MILLISECONDS)
+                .description("Time to write snapshots")
+                .register(meters));
         gauge(
                 "grove.raft.snapshot.failures",
                 "Snapshots that could not be written, or were found damaged",

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -44,6 +45,8 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
             () -> CompletableFuture.failedFuture(new IOException("not started"));
     private volatile long lastBytes;
     private volatile long lastWriteMs;
+    private final LongAdder written = new LongAdder();
+    private final LongAdder writtenMs = new LongAdder();
 
     /** The snapshot in progress. The monitor of this object guards it and its content. */
     private @Nullable Job job;
@@ -79,6 +82,14 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
 
     long lastWriteMs() {
         return lastWriteMs;
+    }
+
+    long writtenCount() {
+        return written.sum();
+    }
+
+    long writtenMs() {
+        return writtenMs.sum();
     }
 
     long failures() {
@@ -257,6 +268,8 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
             SingleFileSnapshotInfo info = store.write(at, state, () -> mine.isCancelled);
             lastBytes = info.getFile().getFileSize();
             lastWriteMs = begun.elapsedTimeMs();
+            written.increment();
+            writtenMs.add(lastWriteMs);
             schedule.setFailed(false);
             LOG.info("event=snapshot_written index={} bytes={} ms={}", at.getIndex(), lastBytes, lastWriteMs);
             synchronized (this) {

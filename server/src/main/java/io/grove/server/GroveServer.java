@@ -9,6 +9,7 @@ import io.grove.server.config.GroveConfig;
 import io.grove.server.config.MemberAddress;
 import io.grove.server.config.OpenPort;
 import io.grove.server.config.Settings;
+import io.grove.server.config.ZooKeeperSettings;
 import io.grove.server.digest.DigestExchange;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.EndpointTls;
@@ -157,8 +158,8 @@ public final class GroveServer implements AutoCloseable {
                 self.peerPort(),
                 self.raftPort(),
                 adminPort(),
-                config.get(Settings.ZOOKEEPER_PORT),
-                config.get(Settings.ZOOKEEPER_SECURE_PORT));
+                config.get(ZooKeeperSettings.PORT),
+                config.get(ZooKeeperSettings.SECURE_PORT));
         reportOpenPorts();
     }
 

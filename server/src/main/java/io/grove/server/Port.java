@@ -2,6 +2,7 @@ package io.grove.server;
 
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
+import io.grove.server.config.ZooKeeperSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -15,8 +16,8 @@ enum Port {
     PEER(config -> config.ensemble().selfAddress().peerPort()),
     RAFT(config -> config.ensemble().selfAddress().raftPort()),
     ADMIN(config -> config.get(Settings.ADMIN_PORT)),
-    ZOOKEEPER(config -> config.get(Settings.ZOOKEEPER_PORT)),
-    SECURE_ZOOKEEPER(config -> config.get(Settings.ZOOKEEPER_SECURE_PORT)),
+    ZOOKEEPER(config -> config.get(ZooKeeperSettings.PORT)),
+    SECURE_ZOOKEEPER(config -> config.get(ZooKeeperSettings.SECURE_PORT)),
     CONSOLE(config -> config.get(Settings.CONSOLE_PORT));
 
     /** Starts the server of a port. */

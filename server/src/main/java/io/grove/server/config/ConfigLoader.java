@@ -128,7 +128,7 @@ public final class ConfigLoader {
     private static void checkPorts(MemberAddress self, GroveConfig config, Values values) {
         List<Integer> taken = new ArrayList<>(List.of(self.clientPort(), self.peerPort(), self.raftPort()));
         for (Setting<Integer> setting : List.of(
-                Settings.ADMIN_PORT, Settings.ZOOKEEPER_PORT, Settings.ZOOKEEPER_SECURE_PORT, Settings.CONSOLE_PORT)) {
+                Settings.ADMIN_PORT, ZooKeeperSettings.PORT, ZooKeeperSettings.SECURE_PORT, Settings.CONSOLE_PORT)) {
             int port = config.get(setting);
             if (port != 0 && taken.contains(port)) {
                 values.refuse(setting, "none of this member's other ports, in members and elsewhere");

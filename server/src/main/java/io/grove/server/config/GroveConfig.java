@@ -44,7 +44,7 @@ public final class GroveConfig {
 
     /** Whether there is a port for clients of ZooKeeper. */
     public boolean servesZooKeeper() {
-        return get(Settings.ZOOKEEPER_PORT) > 0 || get(Settings.ZOOKEEPER_SECURE_PORT) > 0;
+        return get(ZooKeeperSettings.PORT) > 0 || get(ZooKeeperSettings.SECURE_PORT) > 0;
     }
 
     /**

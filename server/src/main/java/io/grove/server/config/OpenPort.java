@@ -48,10 +48,10 @@ public record OpenPort(String name, int port, Protection protection) {
             open.add(new OpenPort("client", self.clientPort(), Protection.NONE));
         } else if (tls.clientAuth() != ClientAuth.REQUIRED) {
             open.add(new OpenPort("client", self.clientPort(), Protection.ENCRYPTION));
-            open.add(new OpenPort(
-                    "zookeeper.secure", config.get(Settings.ZOOKEEPER_SECURE_PORT), Protection.ENCRYPTION));
+            open.add(
+                    new OpenPort("zookeeper.secure", config.get(ZooKeeperSettings.SECURE_PORT), Protection.ENCRYPTION));
         }
-        open.add(new OpenPort("zookeeper", config.get(Settings.ZOOKEEPER_PORT), Protection.NONE));
+        open.add(new OpenPort("zookeeper", config.get(ZooKeeperSettings.PORT), Protection.NONE));
         // Browsers without a certificate can log in.
         open.add(new OpenPort(
                 "console", config.get(Settings.CONSOLE_PORT), tls == null ? Protection.NONE : Protection.ENCRYPTION));

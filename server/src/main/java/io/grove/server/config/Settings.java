@@ -11,7 +11,6 @@ import static io.grove.server.config.ValueForms.matching;
 import static io.grove.server.config.ValueForms.members;
 import static io.grove.server.config.ValueForms.optionalFolder;
 import static io.grove.server.config.ValueForms.optionalWords;
-import static io.grove.server.config.ValueForms.words;
 import static io.grove.server.config.ValueForms.yesOrNo;
 
 import java.net.URI;
@@ -112,36 +111,9 @@ public final class Settings {
                             + " in the file: others can see the flags of a process.")
             .secret());
 
-    public static final Setting<Integer> ZOOKEEPER_PORT = ROWS.add(count(
-            "zookeeper.port",
-            "0",
-            0,
-            65_535,
-            "Port for clients of ZooKeeper 3.4 to 3.9, usually 2181. 0: none."
-                    + " See [zookeeper.md](../start/zookeeper.md)."));
-
-    public static final Setting<Integer> ZOOKEEPER_SECURE_PORT = ROWS.add(count(
-            "zookeeper.secure.port", "0", 0, 65_535, "The same with TLS, with the files of `client.tls`. 0: none."));
-
-    public static final Setting<Integer> ZOOKEEPER_REQUEST_BYTES_MAX = ROWS.add(bytes(
-            "zookeeper.request.bytes.max",
-            "1048575",
-            1 << 10,
-            15 << 20,
-            "Largest request of a client of ZooKeeper. A client that sends a larger one is disconnected, as"
-                    + " its library expects."));
-
-    public static final Setting<List<String>> ZOOKEEPER_WORDS = ROWS.add(words(
-            "zookeeper.words",
-            "isro,mntr,ruok,srvr",
-            "\\*|[a-z]{4}",
-            "four letter words, separated by commas, or *",
-            "Monitoring commands that this port answers. `*`: all."));
-    public static final Setting<Boolean> ZOOKEEPER_QUOTA_ENFORCED = ROWS.add(yesOrNo(
-            "zookeeper.quota.enforced",
-            "true",
-            "Whether hard quotas that clients of ZooKeeper set refuse writes, with an error that clients before 3.7 do"
-                    + " not know. `false`: they only warn."));
+    static {
+        ROWS.add(ZooKeeperSettings.ROWS);
+    }
 
     public static final Setting<Integer> CONSOLE_PORT = ROWS.add(count(
             "console.port",

@@ -75,8 +75,8 @@ final class TlsSettings {
         boolean hasKey = clientKey(config) != null;
         boolean hasTrust = config.get(CLIENT_TLS_TRUST_FILE).isPresent();
         boolean asksClients = config.get(CLIENT_TLS_CLIENT_AUTH) != ClientAuth.NONE;
-        if (config.get(Settings.ZOOKEEPER_SECURE_PORT) != 0 && !hasCertificate) {
-            values.refuse(Settings.ZOOKEEPER_SECURE_PORT, "0, unless client.tls.certificate.file is given");
+        if (config.get(ZooKeeperSettings.SECURE_PORT) != 0 && !hasCertificate) {
+            values.refuse(ZooKeeperSettings.SECURE_PORT, "0, unless client.tls.certificate.file is given");
         }
         if (config.get(Settings.ADMIN_TLS) && !hasCertificate) {
             values.refuse(Settings.ADMIN_TLS, "false, unless client.tls.certificate.file is given");

@@ -3,6 +3,7 @@ package io.grove.server.endpoint;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.HeapShare;
 import io.grove.server.config.Settings;
+import io.grove.server.config.ZooKeeperSettings;
 import io.grove.server.metrics.ServerMeters;
 import io.grove.server.request.Overload;
 import io.grove.server.time.Ticker;
@@ -31,7 +32,7 @@ public record Transit(TransitBytes requests, TransitBytes answers, ServerMeters 
     public static Transit of(GroveConfig config, Ticker ticker, ServerMeters meters) {
         long heap = Runtime.getRuntime().maxMemory();
         long largest =
-                Math.max(config.get(Settings.REQUEST_BYTES_MAX), config.get(Settings.ZOOKEEPER_REQUEST_BYTES_MAX));
+                Math.max(config.get(Settings.REQUEST_BYTES_MAX), config.get(ZooKeeperSettings.REQUEST_BYTES_MAX));
         long least = Math.max(BYTES_MIN, LARGEST_REQUESTS * largest);
         long patienceMs = config.get(Settings.REQUEST_TIMEOUT);
         return new Transit(

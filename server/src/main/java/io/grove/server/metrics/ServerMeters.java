@@ -88,6 +88,11 @@ public final class ServerMeters implements AutoCloseable {
         return recent;
     }
 
+    /** What has happened since the start. */
+    public Totals totals() {
+        return new Totals(registry);
+    }
+
     /** Who causes the load. */
     public Load load() {
         return load;

@@ -74,7 +74,7 @@ class ConfigLoaderTest {
         assertThat(config.get(Settings.TICK)).isEqualTo(100);
         assertThat(config.get(Settings.DIGEST_ALGORITHM)).isEqualTo("SHA-256");
         assertThat(config.get(Settings.BOOTSTRAP)).isFalse();
-        assertThat(config.get(Settings.ZOOKEEPER_WORDS)).containsExactlyInAnyOrder("ruok", "mntr", "stat");
+        assertThat(config.get(ZooKeeperSettings.WORDS)).containsExactlyInAnyOrder("ruok", "mntr", "stat");
         assertThat(config.get(Settings.DATA_BYTES_MAX)).isEqualTo(2 << 20);
     }
 

@@ -16,6 +16,21 @@ final class Connections {
     private final Set<ZooKeeperConnection> open = ConcurrentHashMap.newKeySet();
     private final Map<String, Integer> countByAddress = new ConcurrentHashMap<>();
     private final Map<String, LongAdder> quotaRefusals = new ConcurrentHashMap<>();
+    private final LongAdder rejected = new LongAdder();
+    private final ReadOnlyTurns readOnlyTurns = new ReadOnlyTurns();
+
+    /** A connection was closed at once, because its address has too many. */
+    void rejected() {
+        rejected.increment();
+    }
+
+    long rejectedCount() {
+        return rejected.sum();
+    }
+
+    ReadOnlyTurns readOnlyTurns() {
+        return readOnlyTurns;
+    }
 
     /** One more comes from this address; returns how many there are now. */
     int enter(String address) {

@@ -3,7 +3,7 @@ package io.grove.server.endpoint.zookeeper;
 import static java.util.Map.entry;
 
 import io.grove.api.internal.text.Escapes;
-import io.grove.server.config.Settings;
+import io.grove.server.config.ZooKeeperSettings;
 import io.grove.server.endpoint.EndpointServices;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -34,7 +34,7 @@ final class FourLetterWords {
         ServerReport server = new ServerReport(services, connections);
         SessionReport sessions = new SessionReport(services.core(), connections);
         Supplier<Boolean> isServing = services.core()::isInContact;
-        allowed = Set.copyOf(services.config().get(Settings.ZOOKEEPER_WORDS));
+        allowed = Set.copyOf(services.config().get(ZooKeeperSettings.WORDS));
         answers = Map.ofEntries(
                 entry("ruok", () -> "imok"),
                 entry("envi", server::environment),
@@ -58,7 +58,8 @@ final class FourLetterWords {
     }
 
     /** The word that the first bytes of a connection spell; null if they say how long a frame is. */
-    @Nullable String word(int firstBytes) {
+    @Nullable
+    String word(int firstBytes) {
         String word =
                 new String(ByteBuffer.allocate(Integer.BYTES).putInt(firstBytes).array(), StandardCharsets.US_ASCII);
         return answers.containsKey(word) ? word : null;

@@ -8,6 +8,7 @@ import io.grove.replication.Member;
 import io.grove.replication.Membership;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
+import io.grove.server.config.ZooKeeperSettings;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.tree.SessionId;
 import java.util.LinkedHashMap;
@@ -130,8 +131,8 @@ final class HttpCommands {
     private Map<String, Object> configuration() {
         GroveConfig config = services.config();
         Map<String, Object> answer = new LinkedHashMap<>();
-        answer.put("client_port", config.get(Settings.ZOOKEEPER_PORT));
-        answer.put("secure_client_port", config.get(Settings.ZOOKEEPER_SECURE_PORT));
+        answer.put("client_port", config.get(ZooKeeperSettings.PORT));
+        answer.put("secure_client_port", config.get(ZooKeeperSettings.SECURE_PORT));
         answer.put("data_dir", config.get(Settings.DATA));
         answer.put("data_log_dir", config.get(Settings.DATA));
         answer.put("tick_time", config.get(Settings.TICK));

@@ -4,7 +4,6 @@ import io.grove.access.Access;
 import io.grove.access.Duty;
 import io.grove.machine.MachineState;
 import io.grove.replication.Member;
-import io.grove.replication.MemberId;
 import io.grove.replication.Membership;
 import io.grove.server.config.Settings;
 import io.grove.server.endpoint.EndpointServices;
@@ -134,6 +133,11 @@ final class Reconfiguration {
         Map<String, Integer> numbers = ServerNumbers.of(
                 known.stream().map(member -> member.id().value()).toList());
         List<String> all = list(request.getNewMembers());
+        if (!all.isEmpty()
+                && !(list(request.getJoiningServers()).isEmpty()
+                        && list(request.getLeavingServers()).isEmpty())) {
+            throw new RefusedException(Refusal.badArguments("give either all servers, or those that join and leave"));
+        }
         List<String> joining = all.isEmpty() ? list(request.getJoiningServers()) : all;
         List<MemberChange> changes = new ArrayList<>();
         List<Integer> staying = new ArrayList<>();
@@ -149,10 +153,16 @@ final class Reconfiguration {
                 changes.add(change);
             }
         }
-        List<String> leaving = list(request.getLeavingServers());
+        List<Integer> leaving = new ArrayList<>();
+        for (String number : list(request.getLeavingServers())) {
+            if (!number.matches("\\d{1,9}")) {
+                throw new RefusedException(Refusal.badArguments("'" + number + "' is not the number of a server"));
+            }
+            leaving.add(Integer.valueOf(number));
+        }
         for (Member member : known) {
             Integer number = numbers.get(member.id().value());
-            if (all.isEmpty() ? leaving.contains(String.valueOf(number)) : !staying.contains(number)) {
+            if (all.isEmpty() ? leaving.contains(number) : !staying.contains(number)) {
                 changes.add(new MemberChange.Remove(member.id()));
             }
         }
@@ -165,21 +175,34 @@ final class Reconfiguration {
                 .toList();
     }
 
-    /** What has to be done so that a server belongs; null if it does. */
+    /** What has to be done so that a server belongs; null if it does. Refuses what Grove cannot change in one. */
     private static @Nullable MemberChange joining(
-            Matcher parts, Membership members, List<Member> known, Map<String, Integer> numbers) {
+            Matcher parts, Membership members, List<Member> known, Map<String, Integer> numbers)
+            throws RefusedException {
         String raftAddress = parts.group(2) + ":" + parts.group(3);
         boolean asVoter = !"observer".equals(parts.group(5));
         for (Member member : known) {
-            boolean isSame = raftAddress.equals(member.raftAddress())
-                    || Integer.valueOf(parts.group(1))
-                            .equals(numbers.get(member.id().value()));
-            if (isSame) {
-                MemberId id = member.id();
-                return asVoter && members.listeners().contains(member) ? new MemberChange.Promote(id) : null;
+            boolean hasAddress = raftAddress.equals(member.raftAddress());
+            boolean hasNumber = Integer.valueOf(parts.group(1))
+                    .equals(numbers.get(member.id().value()));
+            if (!hasAddress && !hasNumber) {
+                continue;
             }
+            boolean isListener = members.listeners().contains(member);
+            if (!hasAddress || !hasNumber || !member.peerAddress().endsWith(":" + parts.group(4))) {
+                throw unchangeable(member, "another number or address");
+            }
+            if (!asVoter && !isListener) {
+                throw unchangeable(member, "the part of an observer");
+            }
+            return asVoter && isListener ? new MemberChange.Promote(member.id()) : null;
         }
         return new MemberChange.Add(
                 new MemberChange.Applicant("", raftAddress, parts.group(2) + ":" + parts.group(4), ""), asVoter);
+    }
+
+    private static RefusedException unchangeable(Member member, String what) {
+        return new RefusedException(Refusal.badArguments(
+                "reconfig cannot give member " + member.id() + " " + what + ": remove it, and add it again"));
     }
 }

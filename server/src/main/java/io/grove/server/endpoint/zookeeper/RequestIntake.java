@@ -2,7 +2,7 @@ package io.grove.server.endpoint.zookeeper;
 
 import io.grove.command.Command;
 import io.grove.command.StateFull;
-import io.grove.server.config.Settings;
+import io.grove.server.config.ZooKeeperSettings;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.StreamTimes;
 import io.grove.server.pipeline.SessionStream;
@@ -97,7 +97,7 @@ final class RequestIntake {
         this.mapping = new RequestMapping(new Versions(services.core()::state), Consistency.SESSION);
         this.reconfiguration = new Reconfiguration(services);
         this.ticker = services.ticker();
-        this.isQuotaEnforced = services.config().get(Settings.ZOOKEEPER_QUOTA_ENFORCED);
+        this.isQuotaEnforced = services.config().get(ZooKeeperSettings.QUOTA_ENFORCED);
         this.times = times;
         this.writer = writer;
     }
@@ -326,17 +326,20 @@ final class RequestIntake {
     }
 
     /** The request that has ended the session, if any has. */
-    @Nullable RequestInProgress closing() {
+    @Nullable
+    RequestInProgress closing() {
         return closing;
     }
 
     /** The oldest proof of an identity without an answer; it is what a refusal of the whole stream is about. */
-    @Nullable RequestInProgress authenticating() {
+    @Nullable
+    RequestInProgress authenticating() {
         return oldest(request -> request.opCode() == OpCode.AUTH);
     }
 
     /** The request whose answer the client expects next, if there is one. */
-    @Nullable RequestInProgress awaited() {
+    @Nullable
+    RequestInProgress awaited() {
         return oldest(request -> request.opCode() != OpCode.AUTH && !request.isOwn());
     }
 

@@ -7,8 +7,12 @@ import io.grove.replication.ReplicationStatus.Role;
 import io.grove.server.config.Settings;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.members.Description;
+import io.grove.server.metrics.Totals;
 import io.grove.server.pipeline.CoreCounts;
+import io.grove.server.request.Operation;
 import java.lang.management.ManagementFactory;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +69,7 @@ final class ServerFigures {
         figures.put("approximate_data_size", state.tree().root().descendantBytes());
         figures.put("global_sessions", state.sessions().clientCount());
         figures.put("uptime", uptimeMs());
+        addTotals(figures);
         addFiles(figures);
         addMembers(figures);
         connections
@@ -72,6 +77,27 @@ final class ServerFigures {
                 .forEach((namespace, count) ->
                         figures.put(namespace + "_quota_exceeded_error_per_namespace", count.sum()));
         return figures;
+    }
+
+    private void addTotals(Map<String, Object> figures) {
+        Totals totals = services.meters().totals();
+        addSummary(figures, "fsynctime", totals.logSyncs());
+        addSummary(figures, "snapshottime", totals.snapshots());
+        addSummary(figures, "election_time", totals.elections());
+        addSummary(figures, "updatelatency", totals.requests(Operation::isWrite));
+        addSummary(figures, "readlatency", totals.requests(Operation::isRead));
+        figures.put("looking_count", totals.elections().count());
+        figures.put("auth_failed_count", totals.wrongPasswords());
+        figures.put("connection_rejected", connections.rejectedCount());
+    }
+
+    /** Without minimum and maximum, which the meters do not keep. Scripts read no numbers with exponents. */
+    private static void addSummary(Map<String, Object> figures, String name, Totals.Timed timed) {
+        figures.put(
+                "avg_" + name,
+                BigDecimal.valueOf(timed.sumMs() / Math.max(1, timed.count())).setScale(4, RoundingMode.HALF_UP));
+        figures.put("cnt_" + name, timed.count());
+        figures.put("sum_" + name, Math.round(timed.sumMs()));
     }
 
     private static long ephemerals(MachineState state) {

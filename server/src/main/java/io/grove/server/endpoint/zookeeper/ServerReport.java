@@ -3,6 +3,7 @@ package io.grove.server.endpoint.zookeeper;
 import io.grove.machine.MachineState;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
+import io.grove.server.config.ZooKeeperSettings;
 import io.grove.server.endpoint.EndpointServices;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -56,7 +57,7 @@ final class ServerReport {
 
     String configuration() {
         GroveConfig config = services.config();
-        return "clientPort=" + config.get(Settings.ZOOKEEPER_PORT) + "\n"
+        return "clientPort=" + config.get(ZooKeeperSettings.PORT) + "\n"
                 + "dataDir=" + config.get(Settings.DATA) + "\n"
                 + "tickTime=" + config.get(Settings.TICK) + "\n"
                 + "maxClientCnxns=" + config.get(Settings.CONNECTIONS_PER_ADDRESS_MAX) + "\n"

@@ -59,7 +59,7 @@ final class SessionReport {
         text.append("Connections dump:\n");
         connections
                 .rows()
-                .forEach(row -> text.append("ip: ")
+                .forEach(row -> text.append("\tip: ")
                         .append(row.client())
                         .append(" sessionId: ")
                         .append(row.session())

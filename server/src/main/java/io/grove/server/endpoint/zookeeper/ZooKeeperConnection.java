@@ -1,6 +1,6 @@
 package io.grove.server.endpoint.zookeeper;
 
-import io.grove.server.config.Settings;
+import io.grove.server.config.ZooKeeperSettings;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.SerialDrain;
 import io.grove.server.endpoint.StreamTimes;
@@ -19,6 +19,7 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
@@ -73,7 +74,7 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
         this.traffic = new Traffic(endpoint.connections().traffic());
         this.sinceMs = services.ticker().wallMillis();
         frames = new Frames(
-                services.config().get(Settings.ZOOKEEPER_REQUEST_BYTES_MAX),
+                services.config().get(ZooKeeperSettings.REQUEST_BYTES_MAX),
                 endpoint.transit().requestsOf(channel));
         times = new StreamTimes(services.meters(), services.ticker(), services.audit(), caller);
         drain = new SerialDrain(channel.eventLoop(), this::drain);
@@ -246,7 +247,9 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
             answers.expire();
             return;
         }
-        if (handshake.allowsReadOnly() && beganReadOnly(handshake)) {
+        if (handshake.allowsReadOnly()
+                && endpoint.services().config().get(ZooKeeperSettings.READ_ONLY)
+                && beganReadOnly(handshake)) {
             return;
         }
         Credential session = handshake.session();
@@ -268,13 +271,19 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
         if (answers.session() != null || answers.isEnded()) {
             return false;
         }
+        ReadOnlyTurns turns = endpoint.connections().readOnlyTurns();
         if (endpoint.services().core().isInContact()) {
+            turns.reset();
             Future<?> unused = channel.eventLoop()
                     .schedule(() -> beganReadOnly(handshake), ReadOnlyService.LOOK_MS, TimeUnit.MILLISECONDS);
             return false;
         }
         if (handshake.isAheadOf(endpoint.services().core().state())) {
             refuse("it has seen zxid " + handshake.request().getLastZxidSeen() + ", which this member has not");
+            return true;
+        }
+        if (!turns.admits(((InetSocketAddress) channel.remoteAddress()).getHostString())) {
+            refuse("this member has no leader, and serves reads only to a client that comes back");
             return true;
         }
         stream.disconnected();

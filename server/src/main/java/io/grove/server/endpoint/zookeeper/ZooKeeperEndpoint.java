@@ -1,6 +1,7 @@
 package io.grove.server.endpoint.zookeeper;
 
 import io.grove.server.config.Settings;
+import io.grove.server.config.ZooKeeperSettings;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.EndpointTls;
 import io.grove.server.endpoint.EventLoops;
@@ -69,7 +70,7 @@ public final class ZooKeeperEndpoint implements AutoCloseable {
      * @throws IOException when it can't be bound
      */
     public void start() throws IOException {
-        listen(services.config().get(Settings.ZOOKEEPER_PORT), channel -> {
+        listen(services.config().get(ZooKeeperSettings.PORT), channel -> {
             // Who asks a question of monitoring often closes his end at once.
             channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
             channel.pipeline().addLast(new ZooKeeperConnection(endpoint, channel, Callers.of(channel, null)));
@@ -92,7 +93,7 @@ public final class ZooKeeperEndpoint implements AutoCloseable {
             throw new IllegalStateException("this Java has no TLS", e);
         }
         listen(
-                services.config().get(Settings.ZOOKEEPER_SECURE_PORT),
+                services.config().get(ZooKeeperSettings.SECURE_PORT),
                 channel ->
                         channel.pipeline().addLast(context.newHandler(channel.alloc()), new AfterHandshake(endpoint)));
     }
@@ -131,6 +132,7 @@ public final class ZooKeeperEndpoint implements AutoCloseable {
         Future<?> unused = channel.closeFuture().addListener(closed -> connections.leave(address));
         boolean isWelcome = max == 0 || count <= max;
         if (!isWelcome) {
+            connections.rejected();
             LOG.info(
                     "event=zookeeper_client_refused client={} reason=\"its address has {} connections already,"
                             + " see connections.per.address.max\"",

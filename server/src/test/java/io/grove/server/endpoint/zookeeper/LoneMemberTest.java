@@ -3,6 +3,7 @@ package io.grove.server.endpoint.zookeeper;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.grove.differential.WireConnection;
 import io.grove.server.testing.TestEnsemble;
@@ -14,8 +15,10 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.jute.Record;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.Code;
@@ -51,7 +54,8 @@ final class LoneMemberTest {
 
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
-        ensemble = TestEnsemble.start(folder, 1, "--watches.max=" + WATCHES_MAX, "--zookeeper.words=mntr,conf");
+        ensemble = TestEnsemble.start(
+                folder, 1, "--watches.max=" + WATCHES_MAX, "--zookeeper.words=mntr,conf,dump", "--snapshot.entries=10");
         ensemble.awaitConfig();
         client = connect();
     }
@@ -170,6 +174,40 @@ final class LoneMemberTest {
         }
     }
 
+    private long figure(String name) throws IOException {
+        String key = "zk_" + name + "\t";
+        return Long.parseLong(word("mntr")
+                .lines()
+                .filter(line -> line.startsWith(key))
+                .findFirst()
+                .orElseThrow()
+                .substring(key.length()));
+    }
+
+    @Test
+    void theFiguresOfDashboardsCountWhatHappens() throws IOException {
+        long syncs = figure("cnt_fsynctime");
+        long updates = figure("cnt_updatelatency");
+        long snapshots = figure("cnt_snapshottime");
+        AtomicInteger writes = new AtomicInteger();
+
+        await().atMost(TestEnsemble.LONG).pollInterval(Duration.ofMillis(10)).until(() -> {
+            assertThat(create("/counted" + writes.incrementAndGet(), "", Ids.OPEN_ACL_UNSAFE))
+                    .isZero();
+            return figure("cnt_snapshottime") > snapshots;
+        });
+
+        assertThat(figure("cnt_fsynctime")).isGreaterThan(syncs);
+        await().atMost(TestEnsemble.LONG).until(() -> figure("cnt_updatelatency") == updates + writes.get());
+        assertThat(word("mntr")).containsPattern("\nzk_avg_fsynctime\t\\d+\\.\\d{4}\n");
+    }
+
+    /** Tools find the owner of an ephemeral by this form. */
+    @Test
+    void theConnectionsOfADumpAreIndented() throws IOException {
+        assertThat(word("dump")).contains("Connections dump:\n\tip: /127.0.0.1:");
+    }
+
     /** Programs that monitor ZooKeeper read it as a number. */
     @Test
     void theConfigurationHasTheNumberOfTheServer() throws IOException {
@@ -198,7 +236,9 @@ final class LoneMemberTest {
         assertThat(command("stat")).contains("\"connections\" : [ {\n    \"remote_socket_address\" : \"127.0.0.1:");
         assertThat(command("connections"))
                 .contains("\"session_id\" : " + client.sessionId(), "\"secure_connections\" : [ ]");
-        assertThat(command("mntr")).contains("\"znode_count\" : ", "\"command\" : \"monitor\"");
+        assertThat(command("mntr"))
+                .contains("\"znode_count\" : ", "\"command\" : \"monitor\"")
+                .containsPattern("\"avg_fsynctime\" : \\d");
         assertThat(command("configuration"))
                 .contains("\"client_port\" : " + ensemble.zookeeperPort("m1"), "\"server_id\" : 1");
     }

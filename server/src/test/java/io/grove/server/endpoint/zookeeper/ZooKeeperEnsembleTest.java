@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.jute.BinaryOutputArchive;
@@ -72,6 +73,19 @@ final class ZooKeeperEnsembleTest {
             assertThatThrownBy(() -> reconfigure(admin, fourth, null))
                     .isInstanceOf(KeeperException.NoAuthException.class);
             admin.addAuthInfo("digest", EmbeddedZooKeeper.SUPER_CREDENTIAL.getBytes(UTF_8));
+
+            int raft = ensemble.raftPort("m3");
+            int peer = ensemble.peerPort("m3");
+            assertThat(reconfigure(admin, "server.3=127.0.0.1:%d:%d".formatted(raft, peer), null))
+                    .contains("server.3=");
+            for (String other :
+                    List.of("3=127.0.0.1:%d:%d:observer", "3=127.0.0.1:%d:1", "3=127.0.0.1:1:1", "7=127.0.0.1:%d:%d")) {
+                assertThatThrownBy(() -> reconfigure(admin, "server." + other.formatted(raft, peer), null))
+                        .as(other)
+                        .isInstanceOf(KeeperException.BadArgumentsException.class);
+            }
+            assertThatThrownBy(() -> reconfigure(admin, null, "m3"))
+                    .isInstanceOf(KeeperException.BadArgumentsException.class);
 
             assertThat(reconfigure(admin, fourth + ";0.0.0.0:2181", null)).contains(fourth);
             assertThat(reconfigure(admin, null, "4")).contains("server.3=").doesNotContain("server.4=");
@@ -135,6 +149,9 @@ final class ZooKeeperEnsembleTest {
         assertThat(answer(new ConnectRequest(0, 1_000_000, TIMEOUT_MS, 0, new byte[16], true)))
                 .as("a client that has seen something newer would go back in time")
                 .isEmpty();
+        assertThat(answer(new ConnectRequest(0, 0, TIMEOUT_MS, 0, new byte[16], true)))
+                .as("a client that also writes has to try the other members first")
+                .isEmpty();
         ZooKeeper client = new ZooKeeper(address("m1"), TIMEOUT_MS, event -> states.add(event.getState()), true);
         try {
             awaitState(KeeperState.ConnectedReadOnly);
@@ -149,6 +166,19 @@ final class ZooKeeperEnsembleTest {
             client.create("/a", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         } finally {
             client.close();
+        }
+    }
+
+    @Test
+    void readsWithoutALeaderCanBeTurnedOff() throws Exception {
+        ensemble = TestEnsemble.start(folder, 3, "--zookeeper.read.only=false");
+        ensemble.stopMember("m2");
+        ensemble.stopMember("m3");
+        await().atMost(TestEnsemble.LONG).until(() -> !ensemble.server("m1").isReady());
+
+        for (int attempt = 0; attempt < 3; attempt++) {
+            assertThat(answer(new ConnectRequest(0, 0, TIMEOUT_MS, 0, new byte[16], true)))
+                    .isEmpty();
         }
     }
 }

@@ -1,0 +1,63 @@
+package io.grove.server.metrics;
+
+import io.grove.server.request.Operation;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.FunctionTimer;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Reads what the meters have counted since the start of the member. Thread-safe. */
+public final class Totals {
+    private final MeterRegistry meters;
+
+    /**
+     * Events that take time.
+     *
+     * @param count their number
+     * @param sumMs the sum of their times
+     */
+    public record Timed(long count, double sumMs) {}
+
+    Totals(MeterRegistry meters) {
+        this.meters = meters;
+    }
+
+    /** Times that the log was forced to disk. */
+    public Timed logSyncs() {
+        return sum(meters.find("grove.raft.log.fsync").timers().stream());
+    }
+
+    /** Elections in which this member stood. */
+    public Timed elections() {
+        return sum(meters.find("grove.raft.election.duration").timers().stream());
+    }
+
+    /** Snapshots that this member has written. */
+    public Timed snapshots() {
+        FunctionTimer timer = meters.find("grove.raft.snapshot.duration").functionTimer();
+        return timer == null
+                ? new Timed(0, 0)
+                : new Timed((long) timer.count(), timer.totalTime(TimeUnit.MILLISECONDS));
+    }
+
+    /** Answered requests of some operations, at all ports. */
+    public Timed requests(Predicate<Operation> which) {
+        return sum(meters.find(ServerMeter.REQUESTS.meterName()).timers().stream()
+                .filter(timer -> which.test(Operation.ofLabel(timer.getId().getTag("operation")))));
+    }
+
+    /** Wrong passwords at all ports. */
+    public long wrongPasswords() {
+        FunctionCounter counter =
+                meters.find(ServerMeter.WRONG_PASSWORDS.meterName()).functionCounter();
+        return counter == null ? 0 : (long) counter.count();
+    }
+
+    private static Timed sum(Stream<Timer> timers) {
+        return timers.map(timer -> new Timed(timer.count(), timer.totalTime(TimeUnit.MILLISECONDS)))
+                .reduce(new Timed(0, 0), (a, b) -> new Timed(a.count() + b.count(), a.sumMs() + b.sumMs()));
+    }
+}
