@@ -7,7 +7,8 @@ from kazoo.exceptions import AuthFailedError
 from kazoo.security import CREATOR_ALL_ACL
 
 
-def identity(**sasl_options):
+def identity(**sasl_options: str) -> str:
+    """Give the identity that these options prove, or the name of the error."""
     client = KazooClient(sys.argv[1], timeout=30, sasl_options=sasl_options)
     try:
         client.start(timeout=60)

@@ -6,6 +6,7 @@ import io.grove.server.request.PageToken;
 import io.grove.server.request.Query;
 import io.grove.server.request.Reply;
 import io.grove.server.request.ReplyWeight;
+import io.grove.tree.ChildFilter;
 import io.grove.tree.Permission;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
@@ -31,10 +32,14 @@ final class ChildrenReader {
         return reading.ifReadable(query.path(), znode -> new ChildrenReader(reading, query).page(znode));
     }
 
-    /** Names of all children. */
-    static List<String> names(Znode znode) {
+    /** Names of all children that a filter accepts. */
+    static List<String> names(Znode znode, ChildFilter filter) {
         List<String> names = new ArrayList<>(znode.children().size());
-        znode.children().forEach((name, child) -> names.add(name));
+        znode.children().forEach((name, child) -> {
+            if (filter.accepts(child)) {
+                names.add(name);
+            }
+        });
         return names;
     }
 

@@ -54,7 +54,8 @@ public final class QueryReader {
         if (query instanceof Query.ChildNames names) {
             return reading.ifReadable(
                     names.path(),
-                    znode -> new Reply.Children(ChildrenReader.names(znode), List.of(), "", znode.stat()));
+                    znode -> new Reply.Children(
+                            ChildrenReader.names(znode, names.filter()), List.of(), "", znode.stat()));
         }
         if (query instanceof Query.EphemeralPaths paths) {
             return EphemeralsReader.own(reading, paths.prefix());

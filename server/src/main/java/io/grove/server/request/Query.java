@@ -69,8 +69,13 @@ public sealed interface Query {
     /** Returns the number of descendants, and the bytes of their data. */
     record CountDescendants(ZnodePath path) implements OfPath {}
 
-    /** Returns the names of all children at once, for clients without paging. */
-    record ChildNames(ZnodePath path) implements OfPath {}
+    /** Returns the names of the children of some kinds at once, for clients without paging. */
+    record ChildNames(ZnodePath path, ChildFilter filter) implements OfPath {
+        /** Of all kinds. */
+        public ChildNames(ZnodePath path) {
+            this(path, ChildFilter.ALL);
+        }
+    }
 
     /**
      * Returns the paths of all ephemerals of the caller's session at once, for clients without paging.

@@ -53,7 +53,7 @@ final class DataView {
         }
         return reply instanceof Reply.Node node && path.equals(ConfigData.PATH) && node.data() != null
                 ? with(ConfigData.forClients(node.data(), node.stat().mzxid()), node)
-                : reply;
+                : KeeperZnodes.seen(path, reply);
     }
 
     private static Reply with(byte[] data, Reply.Node node) {

@@ -41,6 +41,11 @@ enum OpCode {
     SET_WATCHES_2(105, Operation.ADD_WATCH),
     ADD_WATCH(106, Operation.ADD_WATCH),
     WHO_AM_I(107, Operation.WHO_AM_I),
+    /** Of ClickHouse Keeper, as the next three: {@link #GET_CHILDREN_2} for some kinds of children. */
+    FILTERED_LIST(500, Operation.LIST_CHILDREN),
+    CHECK_NOT_EXISTS(501, Operation.COMMIT),
+    CREATE_IF_NOT_EXISTS(502, Operation.CREATE),
+    REMOVE_RECURSIVE(503, Operation.DELETE_TREE),
     CLOSE_SESSION(-11, Operation.CLOSE_SESSION),
     /** Not of ZooKeeper: an operation whose fields can't be read. No client can send its number. */
     UNREADABLE(Integer.MIN_VALUE + 1, Operation.UNKNOWN),
@@ -85,6 +90,9 @@ enum OpCode {
                     SET_DATA,
                     SET_ACL,
                     CHECK,
+                    CHECK_NOT_EXISTS,
+                    CREATE_IF_NOT_EXISTS,
+                    REMOVE_RECURSIVE,
                     MULTI,
                     FOLLOW_UP -> true;
             default -> false;

@@ -20,6 +20,7 @@ import io.grove.tree.Identity;
 import io.grove.tree.SessionId;
 import io.grpc.netty.shaded.io.netty.channel.EventLoop;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -192,9 +193,10 @@ final class ReadOnlyService {
     }
 
     private void read(int xid, OpCode opCode, InputArchive in, int bytes) {
+        List<OpCode> operations = new ArrayList<>();
         Request request;
         try {
-            request = mapping.request(opCode, in);
+            request = mapping.request(opCode, in, operations);
         } catch (RefusedException e) {
             write(xid, ErrorCodes.of(e.refusal().reason()));
             log(opCode.operation(), "", e.refusal());
@@ -221,7 +223,7 @@ final class ReadOnlyService {
                         xid,
                         opCode,
                         RequestMapping.dataPaths(opCode, request),
-                        List.of(),
+                        operations,
                         List.of(),
                         bytes,
                         receivedNanos),

@@ -1,6 +1,7 @@
 package io.grove.server.endpoint.zookeeper;
 
 import io.grove.command.Result;
+import io.grove.server.request.RefusalReason;
 import io.grove.server.request.Reply;
 import io.grove.tree.Identity;
 import io.grove.tree.Stat;
@@ -51,7 +52,9 @@ final class ReplyMapping {
             return ErrorCodes.MARSHALLING_ERROR;
         }
         if (reply instanceof Reply.Refusal refusal) {
-            return isOfOperations(request, refusal) ? ErrorCodes.OK : ErrorCodes.of(refusal.reason());
+            // For ClickHouse Keeper a tree that does not exist is deleted.
+            boolean isGone = request.opCode() == OpCode.REMOVE_RECURSIVE && refusal.reason() == RefusalReason.NO_NODE;
+            return isGone || isOfOperations(request, refusal) ? ErrorCodes.OK : ErrorCodes.of(refusal.reason());
         }
         return reply instanceof Reply.Existence existence && existence.stat() == null
                 ? ErrorCodes.NO_NODE
@@ -71,12 +74,13 @@ final class ReplyMapping {
             return written(request, written.result());
         }
         if (reply instanceof Reply.Batch batch) {
-            return batch(batch);
+            return request.operations().isEmpty() ? batch(batch) : batchOfKeeper(request, batch);
         }
-        return read(request, reply);
+        return read(request.opCode(), request, reply);
     }
 
-    private static List<Record> read(RequestInProgress request, Reply reply) {
+    /** The answer to a read, which is the request or one of its operations. */
+    private static List<Record> read(OpCode opCode, RequestInProgress request, Reply reply) {
         if (reply instanceof Reply.Existence existence) {
             Stat stat = existence.stat();
             return stat == null ? List.of() : List.of(new ExistsResponse(stat(stat)));
@@ -86,7 +90,7 @@ final class ReplyMapping {
         }
         if (reply instanceof Reply.Children children) {
             return List.of(
-                    request.opCode() == OpCode.GET_CHILDREN
+                    opCode == OpCode.GET_CHILDREN
                             ? new GetChildrenResponse(children.names())
                             : new GetChildren2Response(children.names(), stat(children.stat())));
         }
@@ -102,7 +106,7 @@ final class ReplyMapping {
         }
         if (reply instanceof Reply.CallerKnown known) {
             // An address needs no proof: a client that sends one gets the same answer as for other identities.
-            if (request.opCode() == OpCode.AUTH) {
+            if (opCode == OpCode.AUTH) {
                 return List.of();
             }
             return List.of(new WhoAmIResponse(
@@ -111,7 +115,7 @@ final class ReplyMapping {
         if (reply instanceof Reply.Synced) {
             return List.of(new SyncResponse(request.path()));
         }
-        return request.opCode() == OpCode.ADD_WATCH ? List.of(new ErrorResponse(ErrorCodes.OK)) : List.of();
+        return opCode == OpCode.ADD_WATCH ? List.of(new ErrorResponse(ErrorCodes.OK)) : List.of();
     }
 
     /** A user without the digest of the password. */
@@ -149,7 +153,7 @@ final class ReplyMapping {
     private static List<Record> one(OpCode opCode, Result result) {
         if (result instanceof Result.Created created) {
             return List.of(
-                    opCode == OpCode.CREATE
+                    opCode == OpCode.CREATE || opCode == OpCode.CREATE_IF_NOT_EXISTS
                             ? new CreateResponse(created.path())
                             : new Create2Response(created.path(), stat(created.stat())));
         }
@@ -191,6 +195,20 @@ final class ReplyMapping {
             } else {
                 addError(records, ErrorCodes.of(((Reply.Refusal) reply).reason()));
             }
+        }
+        records.add(END);
+        return records;
+    }
+
+    /** In Keeper's form a read that has failed keeps its type, and has no body. ClickHouse cannot read the other one. */
+    private static List<Record> batchOfKeeper(RequestInProgress request, Reply.Batch batch) {
+        List<Record> records = new ArrayList<>();
+        for (int i = 0; i < batch.replies().size(); i++) {
+            OpCode opCode = request.operations().get(i);
+            Reply reply = batch.replies().get(i);
+            int error = error(request, reply);
+            records.add(new MultiHeader(opCode.number(), false, error));
+            records.addAll(error == ErrorCodes.OK ? read(opCode, request, reply) : List.of());
         }
         records.add(END);
         return records;

@@ -10,7 +10,7 @@ import java.util.List;
  * @param opCode what was asked for
  * @param paths of a sync, which is repeated in the answer, or of the data that each read asks for or each write has;
  *     empty for all others
- * @param operations for a multi what each of its operations is; empty for all others
+ * @param operations what each operation of a multi is, also of a multi of reads from ClickHouse; empty for all others
  * @param followUps writes to submit once it has succeeded, see {@link QuotaZnodes}
  * @param bytes size of the request
  * @param startNanos when it came, by the member's ticker

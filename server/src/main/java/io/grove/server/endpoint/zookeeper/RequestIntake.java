@@ -207,7 +207,7 @@ final class RequestIntake {
                         Texts.orEmpty(Records.read(in, new SyncRequest()).getPath()));
                 request = new Request.Sync();
             } else {
-                request = opCode == OpCode.MULTI ? mapping.multi(in, operations) : mapping.request(opCode, in);
+                request = mapping.request(opCode, in, operations);
                 paths = RequestMapping.dataPaths(opCode, request);
             }
         } catch (RefusedException e) {

@@ -5,17 +5,18 @@ import static io.grove.server.endpoint.zookeeper.Records.read;
 import io.grove.server.request.Consistency;
 import io.grove.server.request.Query;
 import io.grove.server.request.ReadOptions;
+import io.grove.server.request.Reply.Refusal;
 import io.grove.server.request.Request;
+import io.grove.tree.ChildFilter;
+import io.grove.tree.ZnodePath;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.apache.jute.InputArchive;
 import org.apache.zookeeper.proto.ExistsRequest;
 import org.apache.zookeeper.proto.GetACLRequest;
 import org.apache.zookeeper.proto.GetAllChildrenNumberRequest;
-import org.apache.zookeeper.proto.GetChildren2Request;
-import org.apache.zookeeper.proto.GetChildrenRequest;
-import org.apache.zookeeper.proto.GetDataRequest;
 import org.apache.zookeeper.proto.GetEphemeralsRequest;
 import org.apache.zookeeper.proto.MultiHeader;
 
@@ -27,8 +28,18 @@ final class RequestMapping {
     /** Any number but 0: the pipeline finds one, see {@link Request.Read}. */
     private static final long WATCHING = 1;
 
+    /** By the numbers of ClickHouse Keeper. */
+    private static final List<ChildFilter> FILTERS =
+            List.of(ChildFilter.ALL, ChildFilter.PERSISTENT, ChildFilter.EPHEMERAL);
+
+    private static final Set<OpCode> READS_OF_ZOOKEEPER = Set.of(OpCode.GET_DATA, OpCode.GET_CHILDREN);
+    private static final Set<OpCode> READS_OF_KEEPER =
+            Set.of(OpCode.GET_DATA, OpCode.GET_CHILDREN, OpCode.EXISTS, OpCode.GET_CHILDREN_2, OpCode.FILTERED_LIST);
+
     private final WriteMapping writes;
     private final ReadOptions options;
+    /** Whether the client has asked for Keeper's features. Large requests are decoded on other threads. */
+    private volatile boolean isKeeperClient;
 
     /** With reads as fresh as that. */
     RequestMapping(Versions versions, Consistency consistency) {
@@ -50,26 +61,32 @@ final class RequestMapping {
         return queries.stream().map(DataView::path).toList();
     }
 
-    Request request(OpCode opCode, InputArchive in) throws IOException, RefusedException {
+    /**
+     * Any request of the pipeline.
+     *
+     * @param operations is given the operations of a multi, and of ClickHouse's multi of reads: the answer names each
+     */
+    Request request(OpCode opCode, InputArchive in, List<OpCode> operations) throws IOException, RefusedException {
         return switch (opCode) {
-            case CREATE, CREATE_2, CREATE_CONTAINER, CREATE_TTL, DELETE, DELETE_CONTAINER, SET_DATA, CHECK ->
-                new Request.Write(writes.operation(opCode, in), null);
+            case CREATE,
+                    CREATE_2,
+                    CREATE_CONTAINER,
+                    CREATE_TTL,
+                    DELETE,
+                    DELETE_CONTAINER,
+                    SET_DATA,
+                    CHECK,
+                    CHECK_NOT_EXISTS,
+                    CREATE_IF_NOT_EXISTS,
+                    REMOVE_RECURSIVE -> new Request.Write(writes.operation(opCode, in), null);
+            case MULTI -> new Request.Write(writes.multi(in, operations), null);
             case SET_ACL -> new Request.Write(writes.setAcl(in), null);
-            case EXISTS -> {
-                ExistsRequest body = read(in, new ExistsRequest());
-                yield body(new Query.Exists(Texts.path(body.getPath())), body.getWatch());
-            }
-            case GET_DATA -> {
-                GetDataRequest body = read(in, new GetDataRequest());
-                yield body(DataView.query(Texts.path(body.getPath())), body.getWatch());
-            }
-            case GET_CHILDREN -> {
-                GetChildrenRequest body = read(in, new GetChildrenRequest());
-                yield body(new Query.ChildNames(Texts.path(body.getPath())), body.getWatch());
-            }
-            case GET_CHILDREN_2 -> {
-                GetChildren2Request body = read(in, new GetChildren2Request());
-                yield body(new Query.ChildNames(Texts.path(body.getPath())), body.getWatch());
+            case EXISTS, GET_DATA, GET_CHILDREN, GET_CHILDREN_2, FILTERED_LIST -> {
+                Lookup lookup = lookup(opCode, in);
+                if (DataView.path(lookup.query()).equals(KeeperZnodes.FEATURE_FLAGS)) {
+                    isKeeperClient = true;
+                }
+                yield body(lookup.query(), lookup.isWatching());
             }
             case GET_ACL ->
                 body(new Query.GetAcl(Texts.path(read(in, new GetACLRequest()).getPath())), false);
@@ -79,18 +96,13 @@ final class RequestMapping {
                                 read(in, new GetAllChildrenNumberRequest()).getPath())),
                         false);
             case GET_EPHEMERALS -> body(new Query.EphemeralPaths(prefix(read(in, new GetEphemeralsRequest()))), false);
-            case MULTI_READ -> body(new Query.Batch(queries(in), false), false);
+            case MULTI_READ -> body(new Query.Batch(queries(in, operations), false), false);
             case WHO_AM_I -> new Request.WhoAmI();
             case ADD_WATCH, SET_WATCHES, SET_WATCHES_2, CHECK_WATCHES, REMOVE_WATCHES ->
                 WatchMapping.request(opCode, in);
-            case MULTI, SYNC, PING, AUTH, SASL, RECONFIG, CLOSE_SESSION, FOLLOW_UP, UNREADABLE ->
+            case SYNC, PING, AUTH, SASL, RECONFIG, CLOSE_SESSION, FOLLOW_UP, UNREADABLE ->
                 throw new IllegalArgumentException(opCode + " is not a request of this kind");
         };
-    }
-
-    /** A multi, of which the operations have to be remembered for its answer. */
-    Request multi(InputArchive in, List<OpCode> operations) throws IOException, RefusedException {
-        return new Request.Write(writes.multi(in, operations), null);
     }
 
     private Request body(Query query, boolean isWatching) {
@@ -102,17 +114,37 @@ final class RequestMapping {
         return prefix.equals("/") ? "" : prefix;
     }
 
-    private static List<Query> queries(InputArchive in) throws IOException, RefusedException {
+    /** A read that may set a watch. */
+    private record Lookup(Query query, boolean isWatching) {}
+
+    /** All these requests begin with a path and the flag for a watch. */
+    private static Lookup lookup(OpCode opCode, InputArchive in) throws IOException, RefusedException {
+        ExistsRequest body = read(in, new ExistsRequest());
+        int filter = opCode == OpCode.FILTERED_LIST ? in.readByte("filter") : 0;
+        if (filter < 0 || filter >= FILTERS.size()) {
+            throw new RefusedException(Refusal.badArguments("there is no filter " + filter + " of children"));
+        }
+        ZnodePath path = Texts.path(body.getPath());
+        Query query = switch (opCode) {
+            case EXISTS -> new Query.Exists(path);
+            case GET_DATA -> DataView.query(path);
+            default -> new Query.ChildNames(path, FILTERS.get(filter));
+        };
+        return new Lookup(query, body.getWatch());
+    }
+
+    /** Reads in a multi set no watches, as in ZooKeeper. */
+    private List<Query> queries(InputArchive in, List<OpCode> operations) throws IOException, RefusedException {
+        boolean isOfKeeper = isKeeperClient;
         List<Query> queries = new ArrayList<>();
         for (MultiHeader next = read(in, new MultiHeader()); !next.getDone(); next = read(in, new MultiHeader())) {
-            if (next.getType() == OpCode.GET_DATA.number()) {
-                queries.add(
-                        DataView.query(Texts.path(read(in, new GetDataRequest()).getPath())));
-            } else if (next.getType() == OpCode.GET_CHILDREN.number()) {
-                queries.add(new Query.ChildNames(
-                        Texts.path(read(in, new GetChildrenRequest()).getPath())));
-            } else {
+            OpCode opCode = OpCode.of(next.getType());
+            if (opCode == null || !(isOfKeeper ? READS_OF_KEEPER : READS_OF_ZOOKEEPER).contains(opCode)) {
                 throw new MalformedException("a multi of reads with an operation " + next.getType());
+            }
+            queries.add(lookup(opCode, in).query());
+            if (isOfKeeper) {
+                operations.add(opCode);
             }
         }
         return queries;

@@ -6,6 +6,7 @@ import io.grove.command.Command;
 import io.grove.command.Command.CreateParents;
 import io.grove.command.Command.IfExists;
 import io.grove.command.Expected;
+import io.grove.server.pipeline.RequestPipeline;
 import io.grove.server.request.Reply.Refusal;
 import io.grove.tree.CreateMode;
 import io.grove.tree.SessionId;
@@ -41,6 +42,8 @@ final class WriteMapping {
     /** As ZooKeeper's client writes it. */
     private static final long NO_TTL = -1;
 
+    private static final int ANY_VERSION = -1;
+
     private final Versions versions;
 
     WriteMapping(Versions versions) {
@@ -64,13 +67,13 @@ final class WriteMapping {
 
     Command.Operation operation(OpCode opCode, InputArchive in) throws IOException, RefusedException {
         return switch (opCode) {
-            case CREATE, CREATE_2, CREATE_CONTAINER -> {
+            case CREATE, CREATE_2, CREATE_CONTAINER, CREATE_IF_NOT_EXISTS -> {
                 CreateRequest body = read(in, new CreateRequest());
-                yield create(body.getPath(), body.getData(), body.getAcl(), body.getFlags(), NO_TTL);
+                yield create(opCode, body.getPath(), body.getData(), body.getAcl(), body.getFlags(), NO_TTL);
             }
             case CREATE_TTL -> {
                 CreateTTLRequest body = read(in, new CreateTTLRequest());
-                yield create(body.getPath(), body.getData(), body.getAcl(), body.getFlags(), body.getTtl());
+                yield create(opCode, body.getPath(), body.getData(), body.getAcl(), body.getFlags(), body.getTtl());
             }
             case DELETE -> {
                 DeleteRequest body = read(in, new DeleteRequest());
@@ -89,6 +92,23 @@ final class WriteMapping {
                 CheckVersionRequest body = read(in, new CheckVersionRequest());
                 ZnodePath path = Texts.path(body.getPath());
                 yield new Command.Check(path, Expected.version(versions.expected(path, body.getVersion())));
+            }
+            case CHECK_NOT_EXISTS -> {
+                CheckVersionRequest body = read(in, new CheckVersionRequest());
+                if (body.getVersion() != ANY_VERSION) {
+                    throw new RefusedException(
+                            Refusal.badArguments("the check that a znode is absent takes no version"));
+                }
+                yield new Command.CheckNotExists(Texts.path(body.getPath()));
+            }
+            case REMOVE_RECURSIVE -> {
+                String path = in.readString("path");
+                long limit = Integer.toUnsignedLong(in.readInt("limit"));
+                if (limit == 0) {
+                    throw new RefusedException(Refusal.badArguments("the limit of znodes to delete is 0"));
+                }
+                yield new Command.DeleteTree(
+                        Texts.path(path), Expected.ANY, (int) Math.min(limit, RequestPipeline.DELETE_TREE_MAX));
             }
             default -> throw new MalformedException(opCode + " is not an operation of a multi");
         };
@@ -130,7 +150,12 @@ final class WriteMapping {
     }
 
     private static Command.Create create(
-            @Nullable String path, byte @Nullable [] data, @Nullable List<ACL> acl, int flags, long ttlMs)
+            OpCode opCode,
+            @Nullable String path,
+            byte @Nullable [] data,
+            @Nullable List<ACL> acl,
+            int flags,
+            long ttlMs)
             throws RefusedException {
         if (flags < 0 || flags >= MODES.size()) {
             throw new RefusedException(Refusal.badArguments("flags " + flags + " stand for no kind of znode"));
@@ -147,7 +172,7 @@ final class WriteMapping {
                 SessionId.NONE,
                 Math.max(0, ttlMs),
                 AclMapping.acl(acl),
-                IfExists.FAIL,
+                opCode == OpCode.CREATE_IF_NOT_EXISTS && !mode.isSequential() ? IfExists.KEEP : IfExists.FAIL,
                 CreateParents.NO);
     }
 }

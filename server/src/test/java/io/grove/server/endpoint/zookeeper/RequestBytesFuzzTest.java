@@ -41,6 +41,13 @@ class RequestBytesFuzzTest {
                         header(OpCode.SET_DATA),
                         new SetDataRequest(
                                 "/zookeeper/quota/a/zookeeper_limits", "count=3,bytes=-1".getBytes(UTF_8), 1)),
+                frame(header(OpCode.GET_DATA), new GetDataRequest(KeeperZnodes.FEATURE_FLAGS, false)),
+                frame(header(OpCode.REMOVE_RECURSIVE), new DeleteRequest("/a", 100)),
+                frame(
+                        header(OpCode.MULTI_READ),
+                        new MultiHeader(500, false, -1),
+                        new GetDataRequest("/a", false),
+                        new MultiHeader(-1, true, -1)),
                 frame(header(OpCode.SET_ACL), new SetACLRequest("/a", Ids.READ_ACL_UNSAFE, 1)),
                 frame(header(OpCode.SET_WATCHES_2), new SetWatches2(7, paths, paths, paths, paths, paths)),
                 frame(
@@ -82,10 +89,8 @@ class RequestBytesFuzzTest {
         try {
             InputArchive in = Records.in(frame);
             OpCode opCode = OpCode.of(Records.read(in, new RequestHeader()).getType());
-            if (opCode == OpCode.MULTI) {
-                QuotaZnodes.implied(mapping.multi(in, new ArrayList<>()), false);
-            } else if (opCode != null && isOfPipeline(opCode)) {
-                QuotaZnodes.implied(mapping.request(opCode, in), false);
+            if (opCode != null && isOfPipeline(opCode)) {
+                QuotaZnodes.implied(mapping.request(opCode, in, new ArrayList<>()), false);
             }
         } catch (RefusedException refused) {
             assertThat(refused.refusal().message()).isNotBlank();
@@ -96,7 +101,7 @@ class RequestBytesFuzzTest {
 
     private static boolean isOfPipeline(OpCode opCode) {
         return switch (opCode) {
-            case MULTI, SYNC, PING, AUTH, SASL, RECONFIG, CLOSE_SESSION, FOLLOW_UP, UNREADABLE -> false;
+            case SYNC, PING, AUTH, SASL, RECONFIG, CLOSE_SESSION, FOLLOW_UP, UNREADABLE -> false;
             default -> true;
         };
     }

@@ -1,0 +1,37 @@
+package io.grove.server.endpoint.zookeeper;
+
+import io.grove.server.request.RefusalReason;
+import io.grove.server.request.Reply;
+import io.grove.tree.NodeKind;
+import io.grove.tree.SessionId;
+import io.grove.tree.Stat;
+
+/**
+ * The znodes of ClickHouse Keeper that ClickHouse reads when it connects. They are in no tree. ClickHouse gives up at any
+ * error but NONODE, so a caller without rights there gets the same answers.
+ */
+final class KeeperZnodes {
+    static final String FEATURE_FLAGS = "/keeper/feature_flags";
+    private static final String AVAILABILITY_ZONE = "/keeper/availability_zone";
+
+    /** From the highest bit: filtered list, multi-read, check-not-exists, create-if-not-exists, remove-recursive. */
+    private static final byte FEATURES = (byte) 0b1111_1000;
+
+    private KeeperZnodes() {}
+
+    /** The answer to a read of data, as the client sees it. A real znode that the client may read comes first. */
+    static Reply seen(String path, Reply reply) {
+        if (!(reply instanceof Reply.Refusal refusal)
+                || (refusal.reason() != RefusalReason.NO_NODE && refusal.reason() != RefusalReason.NO_AUTH)) {
+            return reply;
+        }
+        return switch (path) {
+            case FEATURE_FLAGS ->
+                new Reply.Node(
+                        new byte[] {FEATURES},
+                        new Stat(0, 0, 0, 0, 0, 0, 0, 0, SessionId.NONE, 1, 0, NodeKind.PERSISTENT, 0));
+            case AVAILABILITY_ZONE -> Reply.Refusal.of(RefusalReason.NO_NODE, "members have no zone");
+            default -> reply;
+        };
+    }
+}
