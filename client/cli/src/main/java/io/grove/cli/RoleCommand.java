@@ -9,6 +9,7 @@ import io.grove.client.Identity;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -128,12 +129,8 @@ final class RoleCommand {
         }
     }
 
-    /** Adds members to a role. */
-    @Command(
-            name = "bind",
-            mixinStandardHelpOptions = true,
-            description = "Adds members to a role. 'grant' or 'duties' must have added the role.")
-    static final class Bind extends OfRole {
+    /** A command that makes one edit for each of some members. */
+    abstract static class OfMembers extends OfRole {
         @Parameters(
                 index = "1..*",
                 arity = "1..*",
@@ -143,17 +140,28 @@ final class RoleCommand {
                         + " digest:USER:HASH, ip:NETWORK or world:anyone.")
         private List<Identity> members = List.of();
 
-        @Override
-        int run(GroveAdmin admin) {
+        int changeEach(GroveAdmin admin, BiFunction<String, Identity, AccessEdit> edit, String done) {
             List<String> names = texts(members);
             return change(
                     admin,
                     members.stream()
                             .distinct()
-                            .map(member -> new AccessEdit.Bind(role(), member))
+                            .map(member -> edit.apply(role(), member))
                             .toList(),
                     fields().texts("members", names),
-                    "added to " + role() + ": " + cell(names));
+                    done + " " + role() + ": " + cell(names));
+        }
+    }
+
+    /** Adds members to a role. */
+    @Command(
+            name = "bind",
+            mixinStandardHelpOptions = true,
+            description = "Adds members to a role. 'grant' or 'duties' must have added the role.")
+    static final class Bind extends OfMembers {
+        @Override
+        int run(GroveAdmin admin) {
+            return changeEach(admin, AccessEdit.Bind::new, "added to");
         }
     }
 
@@ -162,27 +170,10 @@ final class RoleCommand {
             name = "unbind",
             mixinStandardHelpOptions = true,
             description = "Removes members from a role. Their streams end, and their sessions continue on new ones.")
-    static final class Unbind extends OfRole {
-        @Parameters(
-                index = "1..*",
-                arity = "1..*",
-                paramLabel = "MEMBER",
-                converter = Texts.IdentityText.class,
-                description = "user:NAME, x509:SUBJECT, jwt:ISSUER/SUBJECT, group:ISSUER/GROUP, sasl:NAME,"
-                        + " digest:USER:HASH, ip:NETWORK or world:anyone.")
-        private List<Identity> members = List.of();
-
+    static final class Unbind extends OfMembers {
         @Override
         int run(GroveAdmin admin) {
-            List<String> names = texts(members);
-            return change(
-                    admin,
-                    members.stream()
-                            .distinct()
-                            .map(member -> new AccessEdit.Unbind(role(), member))
-                            .toList(),
-                    fields().texts("members", names),
-                    "removed from " + role() + ": " + cell(names));
+            return changeEach(admin, AccessEdit.Unbind::new, "removed from");
         }
     }
 

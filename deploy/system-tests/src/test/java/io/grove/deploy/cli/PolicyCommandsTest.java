@@ -259,8 +259,13 @@ class PolicyCommandsTest {
     void applyMakesThePolicyAsTheFileSaysAndShowPrintsSuchAFile() throws Exception {
         String yaml = root.ok("access", "show", "-o", "yaml");
         String json = root.ok("access", "show", "--json");
-        String more = file("\uFEFFaccess:\r\n  users: [dee]\r\n  reported: /d\r\n  roles:\r\n"
-                + "    d: {members: ['user:dee'], grants: {/d: rw}, duties: backup}\r\n");
+        String more = file("\uFEFF" + """
+                access:
+                  users: [dee]
+                  reported: /d
+                  roles:
+                    d: {members: ['user:dee'], grants: {/d: rw}, duties: backup}
+                """.replace("\n", "\r\n"));
         List<String> changes = List.of(
                 "+ user dee",
                 "+ role d",

@@ -58,8 +58,7 @@ final class FourLetterWords {
     }
 
     /** The word that the first bytes of a connection spell; null if they say how long a frame is. */
-    @Nullable
-    String word(int firstBytes) {
+    @Nullable String word(int firstBytes) {
         String word =
                 new String(ByteBuffer.allocate(Integer.BYTES).putInt(firstBytes).array(), StandardCharsets.US_ASCII);
         return answers.containsKey(word) ? word : null;
