@@ -7,8 +7,8 @@ import io.grove.tree.SessionId;
 import io.grove.tree.Stat;
 
 /**
- * The znodes of ClickHouse Keeper that ClickHouse reads when it connects. They are in no tree. ClickHouse gives up at any
- * error but NONODE, so a caller without rights there gets the same answers.
+ * The znodes of ClickHouse Keeper that ClickHouse reads when it connects. They are in no tree. ClickHouse gives up at
+ * any error but NONODE, so a caller without rights there gets the same answers.
  */
 final class KeeperZnodes {
     static final String FEATURE_FLAGS = "/keeper/feature_flags";

@@ -200,7 +200,7 @@ final class ReplyMapping {
         return records;
     }
 
-    /** In Keeper's form a read that has failed keeps its type, and has no body. ClickHouse cannot read the other one. */
+    /** In Keeper's form a read that has failed keeps its type, and has no body. ClickHouse reads no other. */
     private static List<Record> batchOfKeeper(RequestInProgress request, Reply.Batch batch) {
         List<Record> records = new ArrayList<>();
         for (int i = 0; i < batch.replies().size(); i++) {
