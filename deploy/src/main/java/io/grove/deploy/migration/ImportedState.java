@@ -99,7 +99,7 @@ final class ImportedState {
                 kind == NodeKind.TTL ? Owners.ttlMs(owner) : 0);
     }
 
-    private static Acl acl(List<ACL> entries) {
+    static Acl acl(List<ACL> entries) {
         return new Acl(entries.stream()
                         .map(entry -> new AclEntry(
                                 new Identity(

@@ -29,7 +29,9 @@ record Remarks(List<String> lines) {
     /** About a tree with which Grove begins at this time. */
     static Remarks about(ForeignTree tree, long nowMs) {
         long[] counts = new long[3];
+        BeyondLimits large = new BeyondLimits();
         tree.walk((path, znode) -> {
+            large.check(path.isEmpty() ? "/" : path, znode);
             counts[0] += Owners.isSession(znode.stat.getEphemeralOwner()) ? 1 : 0;
             counts[1] += znode.acl.stream()
                             .anyMatch(entry -> SASL.equals(entry.getId().getScheme()))
@@ -50,6 +52,7 @@ record Remarks(List<String> lines) {
             lines.add("znodes with times in the future, which become " + Instant.ofEpochMilli(nowMs) + ", the time of"
                     + " this machine: " + counts[2]);
         }
+        lines.addAll(large.lines());
         return new Remarks(lines);
     }
 

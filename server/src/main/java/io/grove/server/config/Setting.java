@@ -29,8 +29,8 @@ public record Setting<T>(
         this(key, byDefault, allowed, parser, meaning, false);
     }
 
-    /** Its value when it is not given. */
-    T defaultValue() {
+    /** Its value if none is given; the setting must have one. */
+    public T defaultValue() {
         return parser.apply(Objects.requireNonNull(byDefault, key));
     }
 
