@@ -52,7 +52,8 @@ class RatisSnapshotsTest {
             TestMember second = group.start("n1", false);
 
             assertThat(index).isPositive();
-            assertThat(second.state.zxid()).as("restored before start returned").isEqualTo(2);
+            // A lone member elects itself at once, and may have applied the entry behind the snapshot, too.
+            assertThat(second.state.zxid()).as("restored before start returned").isIn(2L, 3L);
             group.awaitEqual(3);
             assertThat(second.created).as("what the log had behind it").containsExactly("/c");
             assertThat(second.state.digest()).isEqualTo(digest);
