@@ -26,6 +26,7 @@ class SaslFuzzTest {
         return Stream.of(
                         JAAS,
                         "RULE:[2:$1@$0](.*@A)s/@.*//g DEFAULT",
+                        "RULE:[1:$1]([)",
                         "username=\"a\",realm=\"zk-sasl-md5\",nonce=\"n\",nc=00000001,cnonce=\"c\",response=0,qop=auth")
                 .map(text -> text.getBytes(UTF_8));
     }
