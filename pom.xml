@@ -598,8 +598,6 @@
                   <jazzer.instrument>io.grove.**</jazzer.instrument>
                   <!-- Generated code would take half a minute to instrument, and halve the inputs per second. -->
                   <jazzer.instrumentation_excludes>io.grove.api.v1.**:io.grove.log.v1.**:io.grove.peer.v1.**</jazzer.instrumentation_excludes>
-                  <!-- The rules for principals are regular expressions of the operator, which is no injection. -->
-                  <jazzer.custom_hook_excludes>io.grove.server.sasl.PrincipalNames</jazzer.custom_hook_excludes>
                   <!-- For libFuzzer: an input that takes longer than so many seconds is a finding. -->
                   <jazzer.internal.arg.0>grove</jazzer.internal.arg.0>
                   <jazzer.internal.arg.1>-timeout=30</jazzer.internal.arg.1>

@@ -3,6 +3,7 @@ package io.grove.server.sasl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,5 +61,29 @@ final class PrincipalNamesTest {
                 .isInstanceOf(SaslSetupException.class)
                 .hasMessageStartingWith("rule 2 of sasl.kerberos.rules")
                 .hasMessageNotContaining("\n");
+    }
+
+    /** Not with Jazzer, which takes each malformed regular expression for an injection. */
+    @Test
+    void mutatedRulesAreRefusedOrUsed() {
+        String signs = "[]()$/\\*?+{}|:@.12sg \n";
+        Random random = new Random(1);
+        int refusals = 0;
+        for (int i = 0; i < 20_000; i++) {
+            StringBuilder rules = new StringBuilder("RULE:[2:$1@$0](.*@A)s/@.*//g DEFAULT");
+            for (int edits = 1 + random.nextInt(3); edits > 0; edits--) {
+                int at = random.nextInt(rules.length());
+                rules.replace(at, at + random.nextInt(2), String.valueOf(signs.charAt(random.nextInt(signs.length()))));
+            }
+            try {
+                assertThat(new PrincipalNames(rules.toString(), "A", true, true).of("a/h@A"))
+                        .as("%s", rules)
+                        .isNotEmpty();
+            } catch (SaslSetupException refused) {
+                assertThat(refused.getMessage()).as("%s", rules).doesNotContain("\n");
+                refusals++;
+            }
+        }
+        assertThat(refusals).isBetween(1_000, 19_500);
     }
 }

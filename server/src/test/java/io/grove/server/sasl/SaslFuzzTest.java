@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Any bytes as a JAAS file, as rules for names, and as a client's token. */
+/** Any bytes as a JAAS file, and as a client's token. */
 class SaslFuzzTest {
     private static final String JAAS =
             "Server { a.B required user_a=\"b${/}\"; /**/ KRB5 keyTab=\"KEYTAB\" principal=\"*\"; };";
@@ -25,8 +25,6 @@ class SaslFuzzTest {
     static Stream<byte[]> seeds() {
         return Stream.of(
                         JAAS,
-                        "RULE:[2:$1@$0](.*@A)s/@.*//g DEFAULT",
-                        "RULE:[1:$1]([)",
                         "username=\"a\",realm=\"zk-sasl-md5\",nonce=\"n\",nc=00000001,cnonce=\"c\",response=0,qop=auth")
                 .map(text -> text.getBytes(UTF_8));
     }
@@ -37,11 +35,6 @@ class SaslFuzzTest {
         String text = new String(bytes, UTF_8);
         try {
             assertThat(JaasFile.section(text, "Server", name -> "")).isNotNull();
-        } catch (SaslSetupException refused) {
-            assertThat(refused.getMessage()).doesNotContain("\n");
-        }
-        try {
-            assertThat(new PrincipalNames(text, "A", true, true).of("a/h@A")).isNotEmpty();
         } catch (SaslSetupException refused) {
             assertThat(refused.getMessage()).doesNotContain("\n");
         }
