@@ -64,7 +64,7 @@ visit("a znode is created, limited and deleted without its neighbour", async (ta
   await tab.role("textbox", "Name").fill("made");
   await tab.confirm("Create");
   await tab.see("grove get /made");
-  await tab.role("link", "Access").click();
+  await tab.role("region", "Znode /made").getByRole("link", { name: "Access" }).click();
   await tab.press("Set a quota here …");
   await tab.role("textbox", "Largest number of znodes").fill("77");
   await tab.confirm("Save");
