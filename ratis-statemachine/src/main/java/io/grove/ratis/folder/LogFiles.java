@@ -133,12 +133,12 @@ public final class LogFiles {
     }
 
     /** The wanted index, or a later one if more than the given number of bytes would stay. */
-    private static long purgeable(List<LogFile> files, long snapshotIndex, long wantedIndex, long bytesMax)
-            throws IOException {
+    private static long purgeable(List<LogFile> files, long snapshotIndex, long wantedIndex, long bytesMax) {
         long bytes = 0;
         for (int i = files.size() - 1; i >= 0; i--) {
             LogFile file = files.get(i);
-            bytes += Files.size(file.path());
+            // Ratis may have purged or renamed the file by now. It then counts as empty, so that more stays.
+            bytes += file.path().toFile().length();
             if (bytes > bytesMax) {
                 return Math.max(wantedIndex, Math.min(file.last().orElse(-1L), snapshotIndex));
             }

@@ -1,0 +1,24 @@
+package io.grove.ratis.folder;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grove.ratis.RatisSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The files of a log that Ratis is working on. */
+class LogFilesTest {
+    /** After an exception, Ratis leaves the request for a snapshot unanswered until its time limit. */
+    @Test
+    void aFileThatVanishesAfterTheListingCountsAsEmpty(@TempDir Path log) throws IOException {
+        Files.createSymbolicLink(log.resolve("log_0-9"), log.resolve("purged"));
+        Files.write(log.resolve("log_inprogress_10"), new byte[100]);
+
+        assertThat(LogFiles.purgeable(
+                        log, 20, Long.MAX_VALUE, new RatisSettings.Log(1 << 20, 1 << 20, 64 << 10, 5, 1 << 20)))
+                .isEqualTo(15);
+    }
+}
