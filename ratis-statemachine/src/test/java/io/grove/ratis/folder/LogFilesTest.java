@@ -2,7 +2,6 @@ package io.grove.ratis.folder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grove.ratis.RatisSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
