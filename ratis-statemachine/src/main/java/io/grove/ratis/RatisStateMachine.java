@@ -65,6 +65,9 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
     private final AtomicBoolean isLeaderMissed = new AtomicBoolean();
     private final HeapRoom room = new HeapRoom();
 
+    /** The largest footprint that the log could lead to when the heap became tight; 0 before. For the apply thread. */
+    private long stateBytesMax;
+
     private volatile MachineState state = MachineState.EMPTY;
     private volatile @Nullable RaftStorage storage;
     private volatile Runnable beforeFlush = () -> {};
@@ -214,12 +217,22 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
     /** The log may have been written with more memory, or under a leader that knew no limit of this member. */
     private void requireRoom(long index) throws IOException {
         long bytes = state.footprint().bytes();
-        if (!room.fits(bytes)) {
+        // The log is measured before the heap is full, because the reading of its entries needs memory, too.
+        boolean fits = room.fits(bytes);
+        if (stateBytesMax == 0 && (room.isTight(bytes) || !fits)) {
             Path log = Objects.requireNonNull(storage, "not initialized")
                     .getStorageDir()
                     .getCurrentDir()
                     .toPath();
-            String advice = HeapNeed.advice(bytes, index, log);
+            try {
+                stateBytesMax = HeapNeed.stateBytesMax(bytes, index, log);
+            } catch (IOException changed) {
+                // Ratis renames and cuts the files of a running log. The next entry measures again.
+                LOG.debug("event=log_not_measured", changed);
+            }
+        }
+        if (!fits) {
+            String advice = room.advice(Math.max(bytes, stateBytesMax));
             failStop.stopQuietly(advice);
             throw new IOException(advice);
         }

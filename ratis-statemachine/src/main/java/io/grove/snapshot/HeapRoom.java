@@ -33,6 +33,11 @@ public final class HeapRoom {
         return usedBytes() <= usedMax;
     }
 
+    /** Whether a state of this footprint leaves less of the heap than a member wants beside it. It may still fit. */
+    public boolean isTight(long stateBytes) {
+        return stateBytes + MEMBER_BYTES > usedMax;
+    }
+
     private static long usedBytes() {
         return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
     }

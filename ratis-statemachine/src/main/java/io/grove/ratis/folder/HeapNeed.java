@@ -2,7 +2,6 @@ package io.grove.ratis.folder;
 
 import io.grove.machine.HeapBytes;
 import io.grove.ratis.folder.LogFiles.LogFile;
-import io.grove.snapshot.HeapRoom;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -18,15 +17,15 @@ public final class HeapNeed {
         this.appliedIndex = appliedIndex;
     }
 
-    /** One line that names a heap for the state at an index, and for the most that the later entries can add. */
-    public static String advice(long stateBytes, long index, Path logFolder) throws IOException {
+    /** The footprint of the state at an index, with the most that the later entries can add. */
+    public static long stateBytesMax(long stateBytes, long index, Path logFolder) throws IOException {
         HeapNeed need = new HeapNeed(stateBytes, index);
         for (LogFile file : LogFiles.list(logFolder)) {
             if (file.last().orElse(Long.MAX_VALUE) > index) {
                 LogRecords.read(file.path(), file.first(), need::add);
             }
         }
-        return new HeapRoom().advice(need.stateBytes);
+        return need.stateBytes;
     }
 
     private void add(long index, byte[] bytes, int from, int length) throws IOException {
