@@ -15,7 +15,7 @@ RUN mvn -B -q -Dgrove.commit="$COMMIT" -DskipTests -Denforcer.skip -P '!buf' -pl
  && cp -r deploy/target/grove-*/. /opt/grove
 # A Java of just what is used: half the size of a whole one.
 RUN jlink --no-header-files --no-man-pages --strip-debug --output /opt/java \
-  --add-modules java.base,java.compiler,java.desktop,java.logging,java.management,java.naming,java.net.http,java.security.jgss,java.security.sasl,java.sql,java.xml,jdk.crypto.ec,jdk.httpserver,jdk.management,jdk.naming.dns,jdk.net,jdk.security.jgss,jdk.unsupported,jdk.zipfs \
+  --add-modules java.base,java.compiler,java.desktop,java.logging,java.management,java.naming,java.net.http,java.security.jgss,java.security.sasl,java.sql,java.xml,jdk.crypto.ec,jdk.httpserver,jdk.management,jdk.naming.dns,jdk.net,jdk.security.auth,jdk.security.jgss,jdk.unsupported,jdk.zipfs \
  && /opt/java/bin/java -Xshare:dump
 # What client commands and members load, so that they start fast also where the image is read-only. Without it they work
 # as well.

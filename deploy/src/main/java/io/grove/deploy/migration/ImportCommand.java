@@ -78,6 +78,12 @@ public final class ImportCommand implements Callable<Integer> {
     @Option(names = "--snapshot-only", description = "Leaves out what is in the logs, if there are any.")
     private boolean isSnapshotOnly;
 
+    @Option(
+            names = "--config",
+            paramLabel = "ZOO.CFG",
+            description = "The configuration of a server, for servers that want TLS or SASL of each other.")
+    private @Nullable Path config;
+
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
@@ -150,16 +156,17 @@ public final class ImportCommand implements Callable<Integer> {
             }
             servers.add(new InetSocketAddress(server.substring(0, colon), port));
         }
-        return RunningEnsemble.read(servers, this::progress);
+        return RunningEnsemble.read(
+                servers, config == null ? QuorumAccess.PLAIN : QuorumAccess.of(ZooCfg.read(config)), this::progress);
     }
 
     private ForeignTree ofFolder() throws IOException {
         Path folder = UserPath.of(from);
         Path logFolder = logs == null ? folder : logs;
         if (Files.isRegularFile(folder)) {
-            ServerConfig config = ServerConfig.read(folder);
-            folder = config.snapshots();
-            logFolder = logs == null ? config.logs() : logs;
+            ServerConfig server = ServerConfig.read(folder);
+            folder = server.snapshots();
+            logFolder = logs == null ? server.logs() : logs;
         }
         for (Path needed : new Path[] {folder, logFolder}) {
             if (!Files.isDirectory(needed)) {

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
-import java.net.Proxy;
 import java.net.Socket;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
@@ -75,17 +74,16 @@ final class RunningEnsemble {
      * @param progress receives a line for each step
      * @throws IOException if no server leads, or the connection breaks
      */
-    static ForeignTree read(List<InetSocketAddress> servers, Consumer<String> progress) throws IOException {
+    static ForeignTree read(List<InetSocketAddress> servers, QuorumAccess access, Consumer<String> progress)
+            throws IOException {
         IOException problem = new IOException("no server leads there. Name the first port of each server.N, 2888 by"
                 + " convention; a server that stands alone has none: import a copy of its dataDir");
         for (InetSocketAddress server : servers) {
-            try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-                if (server.isUnresolved()) {
-                    throw new UnknownHostException(server.getHostString());
-                }
-                socket.connect(server, TIMEOUT_MS);
-                socket.setSoTimeout(TIMEOUT_MS);
+            try (Socket socket = access.connect(server, TIMEOUT_MS)) {
+                access.authenticate(socket, server.getHostString());
                 return new RunningEnsemble(socket, progress).read(server);
+            } catch (AccessRefused refused) {
+                problem = refused;
             } catch (IOException failed) {
                 problem.addSuppressed(failed);
                 progress.accept(server + " is not the leader: " + reason(failed));

@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
  * Reads one section of a JAAS file, with the grammar of the JDK. The JDK's own reader fails at a byte order mark, and
  * its errors quote the file, which has passwords.
  */
-final class JaasFile {
+public final class JaasFile {
     private static final Set<String> FLAGS = Set.of("required", "requisite", "sufficient", "optional");
 
     private final StreamTokenizer tokens;
     private final Function<String, @Nullable String> properties;
 
     /** One login module of a section. */
-    record Entry(String module, Map<String, String> options) {
+    public record Entry(String module, Map<String, String> options) {
         @Override
         public String toString() {
             return module;
@@ -44,7 +44,7 @@ final class JaasFile {
      *
      * @param properties the values of the properties that options name
      */
-    static List<Entry> section(String text, String name, Function<String, @Nullable String> properties)
+    public static List<Entry> section(String text, String name, Function<String, @Nullable String> properties)
             throws SaslSetupException {
         return new JaasFile(text, properties).find(name);
     }

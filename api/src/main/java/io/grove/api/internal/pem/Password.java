@@ -29,7 +29,13 @@ public final class Password {
                 : new Password(file, Content.read(file).text(), remedy);
     }
 
-    @Nullable Path file() {
+    /** A password that stands among other settings in a file, which messages name. */
+    public static Password of(String text, Path origin) {
+        return new Password(origin, text, "");
+    }
+
+    @Nullable
+    Path file() {
         return file;
     }
 

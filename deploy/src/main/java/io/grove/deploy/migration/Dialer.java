@@ -1,0 +1,198 @@
+package io.grove.deploy.migration;
+
+import io.grove.api.internal.pem.Identity;
+import io.grove.api.internal.pem.Password;
+import io.grove.api.internal.pem.PemException;
+import io.grove.api.internal.pem.PemFiles;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.net.SocketException;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
+
+/** Opens connections to servers of ZooKeeper, with TLS as ZooKeeper's own settings describe it. Thread-safe. */
+final class Dialer {
+    /** Without TLS. */
+    static final Dialer PLAIN = new Dialer(null, new SSLParameters(), false, false);
+
+    private final @Nullable SSLContext context;
+    private final SSLParameters parameters;
+    private final boolean verifiesHost;
+    private final boolean asksReverseDns;
+
+    private Dialer(
+            @Nullable SSLContext context, SSLParameters parameters, boolean verifiesHost, boolean asksReverseDns) {
+        this.context = context;
+        this.parameters = parameters;
+        this.verifiesHost = verifiesHost;
+        this.asksReverseDns = asksReverseDns;
+    }
+
+    /** With the settings ssl.quorum.* of a server. */
+    static Dialer ofQuorum(ZooCfg config) throws IOException {
+        // With TLS 1.2, which is ZooKeeper's default, a server refuses a certificate within the handshake.
+        return of(new Keys(config, "ssl.quorum."), "TLSv1.2", true);
+    }
+
+    /** With the settings ssl.* of a client. */
+    static Dialer ofClient(ZooCfg config) throws IOException {
+        return of(new Keys(config, "ssl."), "TLS", false);
+    }
+
+    private static Dialer of(Keys keys, String protocol, boolean asksReverseDns) throws IOException {
+        try {
+            SSLContext context = SSLContext.getInstance(keys.get("protocol", protocol));
+            context.init(own(keys).getKeyManagers(), trusted(keys).getTrustManagers(), null);
+            SSLParameters known = context.getSupportedSSLParameters();
+            SSLParameters chosen = context.getDefaultSSLParameters();
+            chosen.setProtocols(keys.among("enabledProtocols", known.getProtocols(), chosen.getProtocols()));
+            chosen.setCipherSuites(keys.among("ciphersuites", known.getCipherSuites(), chosen.getCipherSuites()));
+            return new Dialer(
+                    context,
+                    chosen,
+                    !keys.get("hostnameVerification", "").equalsIgnoreCase("false"),
+                    Boolean.parseBoolean(keys.get("allowReverseDnsLookup", String.valueOf(asksReverseDns))));
+        } catch (PemException | GeneralSecurityException e) {
+            throw new IOException(
+                    "the settings " + keys.prefix + "* of " + keys.config.file() + " can't be used: " + e.getMessage(),
+                    e);
+        }
+    }
+
+    private static KeyManagerFactory own(Keys keys) throws IOException, GeneralSecurityException, PemException {
+        KeyStore store = emptyStore();
+        char[] unused = "grove".toCharArray();
+        Path file = keys.file("keyStore.location");
+        if (file != null) {
+            Identity own = PemFiles.identity(file, file, keys.password("keyStore"));
+            store.setKeyEntry("own", own.key(), unused, own.chain().toArray(X509Certificate[]::new));
+        }
+        KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        factory.init(store, unused);
+        return factory;
+    }
+
+    /** Without a trust store, those authorities are trusted that Java trusts. */
+    private static TrustManagerFactory trusted(Keys keys) throws IOException, GeneralSecurityException, PemException {
+        KeyStore store = null;
+        Path file = keys.file("trustStore.location");
+        if (file != null) {
+            store = emptyStore();
+            for (X509Certificate certificate : PemFiles.certificates(file, keys.password("trustStore"))) {
+                store.setCertificateEntry("trusted-" + store.size(), certificate);
+            }
+        }
+        TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+        factory.init(store);
+        return factory;
+    }
+
+    private static KeyStore emptyStore() throws IOException, GeneralSecurityException {
+        KeyStore store = KeyStore.getInstance("JKS");
+        store.load(null, null);
+        return store;
+    }
+
+    boolean hasTls() {
+        return context != null;
+    }
+
+    /** Connects without a proxy. Reads have the same timeout. Throws {@link AccessRefused} if TLS fails. */
+    Socket connect(InetSocketAddress address, int timeoutMs) throws IOException {
+        if (address.isUnresolved()) {
+            throw new UnknownHostException(address.getHostString());
+        }
+        Socket socket = new Socket(Proxy.NO_PROXY);
+        try {
+            socket.setTcpNoDelay(true);
+            socket.connect(address, timeoutMs);
+            socket.setSoTimeout(timeoutMs);
+            return context == null ? socket : secure(context, socket, address);
+        } catch (IOException | RuntimeException e) {
+            socket.close();
+            throw e;
+        }
+    }
+
+    private Socket secure(SSLContext tls, Socket plain, InetSocketAddress address) throws IOException {
+        String host = address.getHostString();
+        String server = host + ":" + address.getPort();
+        SSLSocket socket = (SSLSocket) tls.getSocketFactory().createSocket(plain, host, address.getPort(), true);
+        socket.setEnabledProtocols(parameters.getProtocols());
+        socket.setEnabledCipherSuites(parameters.getCipherSuites());
+        try {
+            socket.startHandshake();
+        } catch (SSLException | SocketException e) {
+            throw new AccessRefused(
+                    e.getCause() instanceof CertificateException
+                            ? "the trust store does not vouch for the certificate of " + server + ": "
+                                    + AccessRefused.reason(e)
+                            : "TLS with " + server + " has failed (" + e.getMessage() + "): the server does not accept"
+                                    + " the certificate of the key store, or has no TLS at this port",
+                    e);
+        }
+        X509Certificate shown = (X509Certificate) socket.getSession().getPeerCertificates()[0];
+        if (verifiesHost && !HostNames.fit(shown, host, address.getAddress(), asksReverseDns)) {
+            throw new AccessRefused(
+                    "the certificate of " + server + " is not for that host: name the server as its"
+                            + " certificate does",
+                    null);
+        }
+        return socket;
+    }
+
+    /** The settings with a prefix. Those of the file come before system properties, as in ZooKeeper. */
+    private record Keys(ZooCfg config, String prefix) {
+        String get(String name, String otherwise) {
+            String property = "zookeeper." + prefix + name;
+            return Stream.of(config.get(prefix + name), config.get(property), System.getProperty(property, ""))
+                    .map(String::strip)
+                    .filter(value -> !value.isEmpty())
+                    .findFirst()
+                    .orElse(otherwise);
+        }
+
+        @Nullable
+        Path file(String name) throws IOException {
+            return get(name, "").isEmpty() ? null : config.find(get(name, ""));
+        }
+
+        Password password(String store) throws IOException, PemException {
+            String text = get(store + ".password", "");
+            Path file = file(store + ".passwordPath");
+            return file == null && !text.isEmpty()
+                    ? Password.of(text, config.file())
+                    : Password.read(file, "set " + prefix + store + ".password or .passwordPath");
+        }
+
+        /** Those of a list that this Java has. The servers' Java may have others. */
+        String[] among(String name, String[] known, String[] otherwise) throws GeneralSecurityException {
+            if (get(name, "").isEmpty()) {
+                return otherwise;
+            }
+            String[] usable = Stream.of(get(name, "").split(",", -1))
+                    .map(String::strip)
+                    .filter(List.of(known)::contains)
+                    .toArray(String[]::new);
+            if (usable.length == 0) {
+                throw new GeneralSecurityException("this Java has none of the " + name);
+            }
+            return usable;
+        }
+    }
+}
