@@ -32,7 +32,7 @@ final class DataFolder {
         if (newest == null && (logs == null || !beginAtFirst(snapshots, logs))) {
             throw new IOException(
                     files(snapshots, SNAPSHOT).isEmpty()
-                            ? "there is no snapshot of ZooKeeper in " + snapshots + hint(snapshots)
+                            ? "there is no snapshot of ZooKeeper in " + snapshots
                             : "no snapshot in " + snapshots + " is whole");
         }
         ForeignTree tree = newest == null ? ForeignTree.initial() : newest;
@@ -88,15 +88,6 @@ final class DataFolder {
         return null;
     }
 
-    private static String hint(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(inner(folder))) {
-            return files.anyMatch(file -> file.toString().endsWith(".snappy"))
-                    ? ": those that are packed with Snappy can't be read, those with gzip can"
-                            + " (snapshot.compression.method)"
-                    : "";
-        }
-    }
-
     private static Path inner(Path folder) {
         Path inner = folder.resolve(INNER);
         return Files.isDirectory(inner) ? inner : folder;
@@ -105,7 +96,8 @@ final class DataFolder {
     /** Sorted by their zxids. */
     private static List<Path> files(Path folder, String prefix) throws IOException {
         try (Stream<Path> files = Files.list(inner(folder))) {
-            return files.filter(file -> file.getFileName().toString().matches("\\Q" + prefix + "\\E[0-9a-f]+(\\.gz)?"))
+            return files.filter(file ->
+                            file.getFileName().toString().matches("\\Q" + prefix + "\\E[0-9a-f]+(\\.gz|\\.snappy)?"))
                     .sorted(Comparator.comparingLong(file -> zxid(file, prefix)))
                     .toList();
         }
@@ -113,7 +105,7 @@ final class DataFolder {
 
     private static long zxid(Path file, String prefix) {
         String name = file.getFileName().toString();
-        int end = name.endsWith(".gz") ? name.length() - 3 : name.length();
-        return Long.parseLong(name.substring(prefix.length(), end), 16);
+        int dot = name.indexOf('.', prefix.length());
+        return Long.parseLong(name.substring(prefix.length(), dot < 0 ? name.length() : dot), 16);
     }
 }

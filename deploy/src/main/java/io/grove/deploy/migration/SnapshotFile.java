@@ -1,5 +1,6 @@
 package io.grove.deploy.migration;
 
+import io.grove.server.endpoint.zookeeper.SnappyStream;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -27,7 +28,7 @@ import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.StatPersisted;
 import org.apache.zookeeper.server.persistence.FileHeader;
 
-/** A snapshot of ZooKeeper 3.4 to 3.9, plain or compressed with gzip, in the format of its {@code FileSnap}. */
+/** A snapshot of ZooKeeper 3.4 to 3.9, plain or packed with gzip or Snappy, in the format of its {@code FileSnap}. */
 final class SnapshotFile {
     private static final int MAGIC = 0x5a4b_534e; // "ZKSN"
 
@@ -49,8 +50,7 @@ final class SnapshotFile {
      */
     static ForeignTree read(Path file) throws IOException {
         try (InputStream bytes = new BufferedInputStream(Files.newInputStream(file), 1 << 16);
-                CheckedInputStream checked = new CheckedInputStream(
-                        file.toString().endsWith(".gz") ? new GZIPInputStream(bytes, 1 << 16) : bytes, new Adler32())) {
+                CheckedInputStream checked = new CheckedInputStream(unpacked(file, bytes), new Adler32())) {
             InputArchive in = new BinaryInputArchive(new DataInputStream(checked), LENGTH_MAX, 0);
             FileHeader header = new FileHeader();
             header.deserialize(in, "");
@@ -68,6 +68,13 @@ final class SnapshotFile {
         } catch (RuntimeException e) {
             throw new IOException(file + " is damaged: " + e, e);
         }
+    }
+
+    private static InputStream unpacked(Path file, InputStream bytes) throws IOException {
+        if (file.toString().endsWith(".snappy")) {
+            return new SnappyStream(bytes);
+        }
+        return file.toString().endsWith(".gz") ? new GZIPInputStream(bytes, 1 << 16) : bytes;
     }
 
     /** Reads the part between the header and the checksum. A leader sends the same to new followers. */

@@ -303,7 +303,7 @@ final class MigrationTest {
         for (Path snapshot : files("snapshot.")) {
             Files.move(snapshot, inner.resolve(snapshot.getFileName() + ".snappy"));
         }
-        refused("Snappy", data.toString());
+        refused("it is not packed with Snappy", data.toString());
     }
 
     private void refused(String reason, String from) {
