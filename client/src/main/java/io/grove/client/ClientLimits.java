@@ -10,8 +10,8 @@ package io.grove.client;
  * @param requestBytesMax size of one request; a larger one fails with TOO_LARGE
  */
 public record ClientLimits(int requestsPendingMax, long bytesPendingMax, int requestBytesMax) {
-    /** 10,000 requests, 64 MiB in total, 4 MiB for one. */
-    public static final ClientLimits DEFAULT = new ClientLimits(10_000, 64L << 20, 4 << 20);
+    /** 10,000 requests, 64 MiB in total, 17 MiB for one, which is the most that a member can allow. */
+    public static final ClientLimits DEFAULT = new ClientLimits(10_000, 64L << 20, 17 << 20);
 
     /** Throws {@link IllegalArgumentException} for values out of range. */
     public ClientLimits {

@@ -10,7 +10,7 @@ public final class FeatureLevel {
     /** The level of an empty log, and of the first releases. */
     public static final int FIRST = 1;
 
-    /** Adds the access policy, and the schemes {@code user}, {@code sasl} and {@code jwt}. */
+    /** Adds the access policy, the schemes {@code user}, {@code sasl} and {@code jwt}, long lists and large znodes. */
     public static final int ACCESS = 2;
 
     /** The highest level that this program knows. */

@@ -66,10 +66,11 @@ record Refusal(ErrorCode code, Explanation explanation) {
     static Refusal invalidAcl(Acl acl, Draft draft) {
         Caller caller = draft.access().caller();
         int size = acl.entries().size();
-        if (size == 0 || size > AclSchemes.ENTRIES_MAX) {
+        int sizeMax = AclSchemes.entriesMax(draft.hasAccessLevel());
+        if (size == 0 || size > sizeMax) {
             return of(
                     ErrorCode.INVALID_ACL,
-                    "the access control list has " + size + " entries, allowed are 1 to " + AclSchemes.ENTRIES_MAX);
+                    "the access control list has " + size + " entries, allowed are 1 to " + sizeMax);
         }
         for (AclEntry entry : acl.entries()) {
             Acl single = new Acl(List.of(entry));

@@ -26,6 +26,7 @@ import io.grove.replication.ReplicationStatus;
 import io.grove.replication.Succession;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -193,11 +194,12 @@ public final class RatisNode implements ReplicatedLog, MembershipLog, Succession
             Quarantine.check(settings.storage().folder());
             StartFailure.requireFreePort(settings);
             preparation.prepare(entered);
-            long last = StorageCheck.run(entered.groupFolder(), entered.memory());
+            IntSummaryStatistics entryBytes = new IntSummaryStatistics();
+            long last = StorageCheck.run(entered.groupFolder(), entered.memory(), entryBytes);
             if (entered.outdated(last, acknowledged.getAsLong())) {
                 return;
             }
-            RunningLog running = new RunningLog(settings, entered, collaborators);
+            RunningLog running = new RunningLog(settings.withRoomFor(entryBytes.getMax()), entered, collaborators);
             made = running;
             running.start(streams);
             entered.standing().started();

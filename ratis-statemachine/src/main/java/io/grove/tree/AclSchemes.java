@@ -8,17 +8,26 @@ import org.jspecify.annotations.Nullable;
 /** Which lists a caller may set: the schemes, and the form of the identities of each. */
 public final class AclSchemes {
     /** Largest number of entries of a list. */
-    public static final int ENTRIES_MAX = 100;
+    public static final int ENTRIES_MAX = 1_000;
+
+    /** The same at feature level 1. */
+    public static final int FIRST_ENTRIES_MAX = 100;
 
     private static final List<String> NEVER_LISTED = List.of(Identity.SUPER, Identity.SECRET, Identity.GROUP);
 
     private AclSchemes() {}
 
+    /** Largest number of entries of a list; {@code hasUsers} is as for {@link #stored}. */
+    public static int entriesMax(boolean hasUsers) {
+        return hasUsers ? ENTRIES_MAX : FIRST_ENTRIES_MAX;
+    }
+
     /**
      * The list that is stored when a caller sets this one: {@code auth} is replaced by the caller's proven identities,
      * and duplicates are left out.
      *
-     * @param hasUsers whether the feature level allows the schemes {@code user}, {@code sasl} and {@code jwt}
+     * @param hasUsers whether the feature level allows the schemes {@code user}, {@code sasl} and {@code jwt}, and
+     *     long lists
      * @return null if the list is not valid: empty, too long, an unknown scheme, a malformed id, or {@code auth} from a
      *     caller without a proven identity
      */
@@ -26,7 +35,7 @@ public final class AclSchemes {
         if (acl.isOpen()) {
             return Acl.OPEN;
         }
-        if (acl.entries().isEmpty() || acl.entries().size() > ENTRIES_MAX) {
+        if (acl.entries().isEmpty() || acl.entries().size() > entriesMax(hasUsers)) {
             return null;
         }
         Set<AclEntry> stored = new LinkedHashSet<>();

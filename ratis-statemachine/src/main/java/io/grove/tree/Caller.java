@@ -3,6 +3,7 @@ package io.grove.tree;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The caller of an operation, with all known identities. Immutable. It is part of the command in the log, so that every
@@ -51,6 +52,9 @@ public record Caller(List<Identity> identities) {
 
     /** Whether a list gives this permission to the caller. Only {@code Access} calls it. */
     public boolean may(Permission permission, Acl acl) {
+        if (acl.entries().size() > AclSchemes.FIRST_ENTRIES_MAX) {
+            return isSuper() || isInLongList(permission, acl);
+        }
         for (AclEntry entry : acl.entries()) {
             if (entry.allows(permission) && is(entry.identity())) {
                 return true;
@@ -69,6 +73,23 @@ public record Caller(List<Identity> identities) {
             if (isNetwork
                     ? own.scheme().equals(Identity.IP) && IpRange.contains(listed.id(), own.id())
                     : own.equals(listed)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Takes time for each entry and for each identity, not for each pair of them. */
+    private boolean isInLongList(Permission permission, Acl acl) {
+        Set<Identity> own = new LinkedHashSet<>(identities);
+        own.add(Identity.ANYONE);
+        Caller addresses = new Caller(identities.stream()
+                .filter(identity -> identity.scheme().equals(Identity.IP))
+                .toList());
+        for (AclEntry entry : acl.entries()) {
+            Identity listed = entry.identity();
+            if (entry.allows(permission)
+                    && (listed.scheme().equals(Identity.IP) ? addresses.is(listed) : own.contains(listed))) {
                 return true;
             }
         }

@@ -61,7 +61,7 @@ class AclSchemesTest {
     @Test
     void soManyEntriesAndNoMore() {
         List<AclEntry> entries = new ArrayList<>();
-        for (int i = 0; i < AclSchemes.ENTRIES_MAX; i++) {
+        for (int i = 0; i < AclSchemes.FIRST_ENTRIES_MAX; i++) {
             entries.add(new AclEntry(new Identity(Identity.DIGEST, "user" + i + ":hash"), Permission.ALL));
         }
         assertThat(AclSchemes.stored(new Acl(entries), Caller.ANONYMOUS, false)).isEqualTo(new Acl(entries));
@@ -105,5 +105,29 @@ class AclSchemesTest {
         return new Acl(Arrays.stream(identities)
                 .map(identity -> new AclEntry(identity, Permission.ALL))
                 .toList());
+    }
+
+    @Test
+    void aLongListNeedsTheSecondLevelAndIsCheckedLikeAShortOne() {
+        List<AclEntry> entries = new ArrayList<>(List.of(
+                new AclEntry(ANN, Permission.WRITE.bit()), new AclEntry(Identity.ANYONE, Permission.CREATE.bit())));
+        while (entries.size() < AclSchemes.ENTRIES_MAX) {
+            entries.add(new AclEntry(
+                    new Identity(Identity.IP, "10." + entries.size() / 256 + "." + entries.size() % 256 + ".0/24"),
+                    Permission.READ.bit()));
+        }
+        Acl longest = new Acl(entries);
+        Caller ann = Caller.ANONYMOUS.with(ANN).with(new Identity(Identity.IP, "10.3.7.9"));
+
+        assertThat(AclSchemes.stored(longest, ann, false)).isNull();
+        assertThat(AclSchemes.stored(longest, ann, true)).isEqualTo(longest);
+        assertThat(Permission.values())
+                .filteredOn(permission -> ann.may(permission, longest))
+                .containsExactlyInAnyOrder(Permission.READ, Permission.WRITE, Permission.CREATE);
+        assertThat(Caller.ANONYMOUS.with(new Identity(Identity.IP, "10.4.7.9")).may(Permission.READ, longest))
+                .isFalse();
+        assertThat(Caller.ENSEMBLE.may(Permission.ADMIN, longest)).isTrue();
+        entries.add(new AclEntry(CERTIFICATE, Permission.ALL));
+        assertThat(AclSchemes.stored(new Acl(entries), ann, true)).isNull();
     }
 }

@@ -60,15 +60,22 @@ final class CoreSettings {
                 && GROUP_SIZES.contains(config.ensemble().members().size());
     }
 
+    /** The largest request for which the log of this member has room. */
+    static int loggedRequestBytesMax(GroveConfig config) {
+        return Math.max(
+                config.get(Settings.REQUEST_BYTES_MAX),
+                RatisSettings.Log.DEFAULT.batchBytesMax() - RequestPipeline.ENVELOPE_BYTES_MAX);
+    }
+
     private static RatisSettings.Storage storage(GroveConfig config, long startMs) {
         RatisSettings.Log log = RatisSettings.Log.DEFAULT;
-        int entryBytesMax = config.get(Settings.REQUEST_BYTES_MAX) + RequestPipeline.ENVELOPE_BYTES_MAX;
+
         int snapshotEntries = config.get(Settings.SNAPSHOT_ENTRIES);
         return new RatisSettings.Storage(
                 config.get(Settings.DATA),
                 beginsEnsemble(config),
                 new RatisSettings.Disk(config.get(Settings.DISK_FREE_MIN), config.get(Settings.DISK_STALL_MAX)),
-                log.withBatchBytesMax(Math.max(log.batchBytesMax(), entryBytesMax))
+                log.withBatchBytesMax(loggedRequestBytesMax(config) + RequestPipeline.ENVELOPE_BYTES_MAX)
                         .keeping(
                                 Math.min(config.get(Settings.LOG_ENTRIES_KEPT), snapshotEntries),
                                 config.get(Settings.LOG_BYTES_KEPT)),

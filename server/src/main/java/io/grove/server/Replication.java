@@ -65,8 +65,13 @@ final class Replication implements AutoCloseable {
         digests = new DigestExchange(
                 self, marks, peerDigests, () -> Divergence.ensemble(log, log), knownFeatureLevel, log::quarantine);
         core.stateLimit().follow(digests::smallestStateLimit);
+        core.pipeline().followRequestLimit(digests::smallestRequestLimit);
         digestService = new DigestGrpcService(
-                () -> log.groupId().toString(), marks, knownFeatureLevel, config.get(Settings.STATE_BYTES_MAX));
+                () -> log.groupId().toString(),
+                marks,
+                knownFeatureLevel,
+                config.get(Settings.STATE_BYTES_MAX),
+                CoreSettings.loggedRequestBytesMax(config));
         membership = new MembershipParts(
                 config, log, peers.calls(), ticker, scheduler, failed, () -> failStop.accept(MemberEnd.removed(self)));
         core.beginAt(membership.newcomer()::foundersLevel);

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.IntConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,10 +59,16 @@ public final class LogCheck {
      * @return index of the last entry in log and snapshot; -1 when there is none
      */
     static long run(Path logFolder, long snapshotIndex, long committedIndex) throws IOException, StartRefusedException {
-        return new LogCheck(logFolder, snapshotIndex, committedIndex).run();
+        return run(logFolder, snapshotIndex, committedIndex, bytes -> {});
     }
 
-    private long run() throws IOException, StartRefusedException {
+    /** The same, and reports the size of each entry. */
+    static long run(Path logFolder, long snapshotIndex, long committedIndex, IntConsumer entryBytes)
+            throws IOException, StartRefusedException {
+        return new LogCheck(logFolder, snapshotIndex, committedIndex).run(entryBytes);
+    }
+
+    private long run(IntConsumer entryBytes) throws IOException, StartRefusedException {
         OptionalLong cut = LogCut.interrupted(logFolder);
         if (cut.isPresent()) {
             LOG.warn("event=interrupted_cut_completed from={}", cut.getAsLong());
@@ -72,7 +79,7 @@ public final class LogCheck {
         LogFiles.checkReaches(logFolder, snapshotIndex);
         long end = -1;
         for (LogFile file : files) {
-            Checked checked = check(file, (index, bytes, from, length) -> {});
+            Checked checked = check(file, (index, bytes, from, length) -> entryBytes.accept(length));
             end = checked.sound().lastIndex();
             if (checked.rest() == Rest.DAMAGED) {
                 throw damaged(file, checked.sound().end());

@@ -62,6 +62,21 @@ public record RatisSettings(
         require(ids.contains(self), "member '" + self + "' is not in the list of members");
     }
 
+    /** These settings with a log that can read and send an entry which was written under a higher limit. */
+    public RatisSettings withRoomFor(int entryBytes) {
+        Log log = storage.log()
+                .withBatchBytesMax(Math.max(storage.log().batchBytesMax(), Math.min(entryBytes, Log.BATCH_BYTES_MAX)));
+        Storage roomy = new Storage(
+                storage.folder(),
+                storage.bootstrap(),
+                storage.disk(),
+                log,
+                storage.snapshots(),
+                storage.restoreFrom(),
+                storage.startMs());
+        return new RatisSettings(cluster, self, members, listenHost, roomy, timing, security, route);
+    }
+
     /** This member's entry in the list. */
     public Member selfMember() {
         return members.stream()
@@ -134,7 +149,7 @@ public record RatisSettings(
     /**
      * The log.
      *
-     * @param batchBytesMax largest encoded batch in bytes, 64 KiB to 16 MiB
+     * @param batchBytesMax largest encoded batch in bytes, 64 KiB to 18 MiB
      * @param segmentBytes size of one log file in bytes, 1 MiB to 1 GiB
      * @param preallocatedBytes how far ahead a log file is filled with zeros, so that an fsync has no metadata to
      *     write; at most {@code segmentBytes}
@@ -144,14 +159,16 @@ public record RatisSettings(
      *     while a follower receives a snapshot. Entries that are in no snapshot yet are always kept
      */
     public record Log(int batchBytesMax, long segmentBytes, long preallocatedBytes, long entriesKept, long bytesKept) {
+        private static final int BATCH_BYTES_MAX = 18 << 20;
+
         /** 4 MiB batches, 8 MiB files, 1,000 entries kept unless they are more than 256 MiB. */
         public static final Log DEFAULT = new Log(4 << 20, 8L << 20, 4L << 20, 1_000, 256L << 20);
 
         /** Checks the sizes. */
         public Log {
             require(
-                    batchBytesMax >= 64 << 10 && batchBytesMax <= 16 << 20,
-                    "batchBytesMax " + batchBytesMax + " is not within 64 KiB and 16 MiB");
+                    batchBytesMax >= 64 << 10 && batchBytesMax <= BATCH_BYTES_MAX,
+                    "batchBytesMax " + batchBytesMax + " is not within 64 KiB and 18 MiB");
             require(
                     segmentBytes >= 1 << 20 && segmentBytes <= 1 << 30,
                     "segmentBytes " + segmentBytes + " is not within 1 MiB and 1 GiB");

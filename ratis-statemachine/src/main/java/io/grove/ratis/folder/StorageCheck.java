@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Properties;
+import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -45,14 +46,20 @@ public final class StorageCheck {
      * @return index of the last entry in log and snapshot; -1 when there is none
      */
     public static long run(Path groupFolder, MemberMemory memory) throws IOException, StartRefusedException {
-        CachedFiles.force(groupFolder);
-        return new StorageCheck(groupFolder, memory).run();
+        return run(groupFolder, memory, bytes -> {});
     }
 
-    private long run() throws IOException, StartRefusedException {
+    /** The same, and reports the size of each entry. */
+    public static long run(Path groupFolder, MemberMemory memory, IntConsumer entryBytes)
+            throws IOException, StartRefusedException {
+        CachedFiles.force(groupFolder);
+        return new StorageCheck(groupFolder, memory).run(entryBytes);
+    }
+
+    private long run(IntConsumer entryBytes) throws IOException, StartRefusedException {
         checkVote();
         checkConfiguration();
-        return LogCheck.run(current, SnapshotFiles.newestSound(snapshots), memory.committedIndex());
+        return LogCheck.run(current, SnapshotFiles.newestSound(snapshots), memory.committedIndex(), entryBytes);
     }
 
     /** A member that returns to an earlier term, or changes its vote within a term, can elect a second leader. */

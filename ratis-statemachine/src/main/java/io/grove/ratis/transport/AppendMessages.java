@@ -16,6 +16,8 @@ import org.slf4j.LoggerFactory;
 
 /** Makes the requests that bring entries to one follower, and enters its answers into the leader's state. */
 final class AppendMessages {
+    private static final int ENTRIES_BYTES_MAX = 15 << 20;
+
     private static final Logger LOG = LoggerFactory.getLogger(AppendMessages.class);
 
     private final LogAppender appender;
@@ -49,11 +51,13 @@ final class AppendMessages {
      * first entry as committed without saying which entry that is, and the follower would commit an entry of another
      * leader.
      */
-    @Nullable AppendEntriesRequestProto newRequest(boolean isHeartbeat) throws RaftLogIOException {
+    @Nullable
+    AppendEntriesRequestProto newRequest(boolean isHeartbeat) throws RaftLogIOException {
         AppendEntriesRequestProto request = appender.newAppendEntriesRequest(callId.getAndIncrement(), isHeartbeat);
         if (request == null) {
             return null;
         }
+        request = shortened(request);
         RaftRpcRequestProto head = Admissions.addressed(appender.getServer(), request.getServerRequest());
         long commit = Math.min(request.getLeaderCommit(), proven(request));
         return head.getUnknownFields().asMap().isEmpty() && commit == request.getLeaderCommit()
@@ -62,6 +66,21 @@ final class AppendMessages {
                         .setServerRequest(head)
                         .setLeaderCommit(commit)
                         .build();
+    }
+
+    /** Leaves the entries to the next request that a member with default settings could not receive together. */
+    static AppendEntriesRequestProto shortened(AppendEntriesRequestProto request) {
+        long bytes = 0;
+        for (int i = 0; i < request.getEntriesCount(); i++) {
+            bytes += request.getEntries(i).getSerializedSize();
+            if (bytes > ENTRIES_BYTES_MAX && i > 0) {
+                return request.toBuilder()
+                        .clearEntries()
+                        .addAllEntries(request.getEntriesList().subList(0, i))
+                        .build();
+            }
+        }
+        return request;
     }
 
     /** A follower applies the commit index only up to the last entry that the request proves it has. */

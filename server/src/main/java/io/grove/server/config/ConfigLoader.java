@@ -39,6 +39,12 @@ public final class ConfigLoader {
 
     /** The same with another environment, such as the one that a deployment would set. */
     public static Loaded load(List<String> arguments, Map<String, String> environment) throws ConfigException {
+        return load(arguments, environment, Runtime.getRuntime().maxMemory());
+    }
+
+    /** The same for a member whose large requests have to fit into this heap. */
+    public static Loaded load(List<String> arguments, Map<String, String> environment, long heapBytes)
+            throws ConfigException {
         Values values = new Values();
         Sources sources = new Sources(values);
         sources.readFlags(arguments);
@@ -58,7 +64,7 @@ public final class ConfigLoader {
         HeapShare.makeRoom(Settings.BYTES_IN_FLIGHT_MAX, Settings.REQUEST_BYTES_MAX, values, read);
         HeapShare.makeRoom(Settings.OUTBOXES_BYTES_MAX, Settings.OUTBOX_BYTES_MAX, values, read);
         GroveConfig config = new GroveConfig(read);
-        checkTogether(config, values);
+        checkTogether(config, values, heapBytes);
         refuseIfAny(values);
         return new Loaded(config, effective(values));
     }
@@ -70,7 +76,7 @@ public final class ConfigLoader {
     }
 
     /** What no single value can violate. */
-    private static void checkTogether(GroveConfig config, Values values) {
+    private static void checkTogether(GroveConfig config, Values values, long heapBytes) {
         List<MemberAddress> members = config.get(Settings.MEMBERS);
         List<String> ids = members.stream().map(member -> member.id().value()).toList();
         // By default a member begins an ensemble only if there is none, so the list may be that of an existing one.
@@ -108,18 +114,7 @@ public final class ConfigLoader {
         if (config.get(Settings.TICK) * 4 > config.get(Settings.SESSION_TIMEOUT_MIN)) {
             values.refuse(Settings.TICK, "at most a quarter of session.timeout.min");
         }
-        if (config.get(Settings.DATA_BYTES_MAX) > config.get(Settings.REQUEST_BYTES_MAX) / 2) {
-            values.refuse(Settings.REQUEST_BYTES_MAX, "at least twice data.bytes.max");
-        }
-        if (config.get(Settings.REQUEST_BYTES_MAX) > config.get(Settings.OUTBOX_BYTES_MAX)) {
-            values.refuse(Settings.OUTBOX_BYTES_MAX, "at least request.bytes.max");
-        }
-        if (config.get(Settings.BYTES_IN_FLIGHT_MAX) / 2 < config.get(Settings.REQUEST_BYTES_MAX)) {
-            values.refuse(Settings.BYTES_IN_FLIGHT_MAX, "at least twice request.bytes.max");
-        }
-        if (config.get(Settings.OUTBOXES_BYTES_MAX) / 2 < config.get(Settings.OUTBOX_BYTES_MAX)) {
-            values.refuse(Settings.OUTBOXES_BYTES_MAX, "at least twice outbox.bytes.max");
-        }
+        RequestSizes.check(config, values, heapBytes);
         TlsSettings.check(config, values);
         TokenSettings.check(config, values);
         TracingEndpoint.check(config, values);

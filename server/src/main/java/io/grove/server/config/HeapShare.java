@@ -62,10 +62,14 @@ public enum HeapShare {
 
     /** Raises a total that is {@code auto} to twice the limit for one, because a client may use half of a total. */
     static void makeRoom(Setting<Integer> total, Setting<Integer> one, Values values, Map<String, Object> read) {
-        Values.Given given = values.given(total);
-        if (given != null && given.text().equalsIgnoreCase(AUTO)) {
+        if (isAuto(total, values)) {
             GroveConfig config = new GroveConfig(read);
             read.put(total.key(), Math.max(config.get(total), 2 * config.get(one)));
         }
+    }
+
+    static boolean isAuto(Setting<Integer> total, Values values) {
+        Values.Given given = values.given(total);
+        return given != null && given.text().equalsIgnoreCase(AUTO);
     }
 }

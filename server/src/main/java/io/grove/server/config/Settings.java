@@ -221,10 +221,14 @@ public final class Settings {
             "state.bytes.max",
             "Memory for znodes and sessions. Writes that grow them beyond the smallest value of any member are refused"
                     + " with QUOTA_EXCEEDED."));
-    public static final Setting<Integer> DATA_BYTES_MAX =
-            ROWS.add(bytes("data.bytes.max", "1MiB", 1 << 10, 7 << 20, "Largest data of a znode."));
+    public static final Setting<Integer> DATA_BYTES_MAX = ROWS.add(bytes(
+            "data.bytes.max",
+            "1MiB",
+            1 << 10,
+            RequestSizes.DATA_BYTES_MAX,
+            "Largest data of a znode. See [large znodes](../operate/memory.md#large-znodes)."));
     public static final Setting<Integer> REQUEST_BYTES_MAX =
-            ROWS.add(bytes("request.bytes.max", "4MiB", 64 << 10, 15 << 20, "Largest request of a client."));
+            ROWS.add(bytes("request.bytes.max", "4MiB", 64 << 10, 17 << 20, "Largest request of a client."));
     public static final Setting<Integer> REQUESTS_IN_FLIGHT_MAX = ROWS.add(count(
             "requests.in.flight.max",
             "20000",

@@ -21,7 +21,7 @@ public final class ZooKeeperSettings {
             "zookeeper.request.bytes.max",
             "1048575",
             1 << 10,
-            15 << 20,
+            17 << 20,
             "Largest request of a client of ZooKeeper. A client that sends a larger one is disconnected, as"
                     + " its library expects."));
 

@@ -53,7 +53,7 @@ final class HistoryPage implements Page {
         long bytes = 0;
         for (Past value : values) {
             bytes += value.znode() == null ? 0 : value.znode().dataLength();
-            if (bytes > DATA_BYTES_MAX) {
+            if (bytes > DATA_BYTES_MAX && !all.isEmpty()) {
                 break;
             }
             all.add(json(value));

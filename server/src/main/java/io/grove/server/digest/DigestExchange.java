@@ -46,10 +46,9 @@ public final class DigestExchange {
     private final int ownFeatureLevel;
     private Map<MemberId, Integer> knownLevels = Map.of();
 
-    /** The last limit of each other member. It also counts while the member is down, because the member will return. */
-    private final Map<MemberId, Long> stateLimits = new TreeMap<>(BY_ID);
+    private final SmallestLimit stateLimit = new SmallestLimit();
+    private final SmallestLimit requestLimit = new SmallestLimit();
 
-    private volatile long smallestStateLimit = Long.MAX_VALUE;
     private Set<MemberId> differing = Set.of();
     private String doubt = "";
     private long agreedZxid;
@@ -74,11 +73,12 @@ public final class DigestExchange {
      * @param digests its digests by zxid, as far as it has them
      * @param knownFeatureLevel the highest feature level that its program knows
      * @param stateBytesMax its limit of the state, 0 if it reports none
+     * @param requestBytesMax the largest request for which its log has room, 0 if it reports none
      */
-    public record Answer(Map<Long, Long> digests, int knownFeatureLevel, long stateBytesMax) {
+    public record Answer(Map<Long, Long> digests, int knownFeatureLevel, long stateBytesMax, int requestBytesMax) {
         /** Without a limit. */
         public Answer(Map<Long, Long> digests, int knownFeatureLevel) {
-            this(digests, knownFeatureLevel, 0);
+            this(digests, knownFeatureLevel, 0, 0);
         }
     }
 
@@ -159,7 +159,8 @@ public final class DigestExchange {
         synchronized (this) {
             isAsking = false;
             knownLevels = levels(now, answers);
-            noteStateLimits(now, answers);
+            stateLimit.note(now.members(), answers, Answer::stateBytesMax);
+            requestLimit.note(now.members(), answers, Answer::requestBytesMax);
             if (isWrong || !marks.isOf(shown)) {
                 return;
             }
@@ -192,18 +193,14 @@ public final class DigestExchange {
         return Collections.unmodifiableMap(levels);
     }
 
-    private void noteStateLimits(Ensemble now, Map<MemberId, Answer> answers) {
-        answers.forEach((member, answer) -> stateLimits.put(member, answer.stateBytesMax()));
-        stateLimits.keySet().retainAll(now.members());
-        smallestStateLimit = stateLimits.values().stream()
-                .filter(bytes -> bytes > 0)
-                .min(Comparator.naturalOrder())
-                .orElse(Long.MAX_VALUE);
-    }
-
     /** The smallest limit of the state that another member has reported; {@link Long#MAX_VALUE} if none has. */
     public long smallestStateLimit() {
-        return smallestStateLimit;
+        return stateLimit.get();
+    }
+
+    /** The same for the size of a request. */
+    public long smallestRequestLimit() {
+        return requestLimit.get();
     }
 
     /** Why this member has to stop; empty when it need not. */

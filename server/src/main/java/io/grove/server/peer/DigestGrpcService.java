@@ -15,9 +15,12 @@ public final class DigestGrpcService extends DigestServiceGrpc.DigestServiceImpl
     private final DigestMarks marks;
     private final int knownFeatureLevel;
     private final long stateBytesMax;
+    private final int requestBytesMax;
 
     /** Creates the service. Each call reads the group, because it is known only once the log runs. */
-    public DigestGrpcService(Supplier<String> group, DigestMarks marks, int knownFeatureLevel, long stateBytesMax) {
+    public DigestGrpcService(
+            Supplier<String> group, DigestMarks marks, int knownFeatureLevel, long stateBytesMax, int requestBytesMax) {
+        this.requestBytesMax = requestBytesMax;
         this.stateBytesMax = stateBytesMax;
         this.knownFeatureLevel = knownFeatureLevel;
         this.group = group;
@@ -30,7 +33,8 @@ public final class DigestGrpcService extends DigestServiceGrpc.DigestServiceImpl
                 .setGroup(group.get())
                 .setDigestVersion(StateDigest.VERSION)
                 .setKnownFeatureLevel(knownFeatureLevel)
-                .setStateBytesMax(stateBytesMax);
+                .setStateBytesMax(stateBytesMax)
+                .setRequestBytesMax(requestBytesMax);
         if (request.getGroup().equals(response.getGroup())
                 && request.getDigestVersion() == response.getDigestVersion()) {
             marks.at(request.getZxidsList())

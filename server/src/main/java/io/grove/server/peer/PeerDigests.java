@@ -95,7 +95,8 @@ public final class PeerDigests implements DigestExchange.Peers, AutoCloseable {
         if (response.getDigestVersion() == StateDigest.VERSION) {
             response.getMarksList().forEach(mark -> digests.put(mark.getZxid(), mark.getDigest()));
         }
-        return new DigestExchange.Answer(digests, response.getKnownFeatureLevel(), response.getStateBytesMax());
+        return new DigestExchange.Answer(
+                digests, response.getKnownFeatureLevel(), response.getStateBytesMax(), response.getRequestBytesMax());
     }
 
     private synchronized @Nullable ManagedChannel channelTo(MemberId member) {

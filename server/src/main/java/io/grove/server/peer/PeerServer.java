@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /** The port for other members. */
 public final class PeerServer implements AutoCloseable {
     /** The largest command that any setting allows, and those before it in its frame. */
-    private static final int MESSAGE_BYTES_MAX = 16 << 20;
+    private static final int MESSAGE_BYTES_MAX = 18 << 20;
 
     private static final long HELD_BYTES_MIN = 32 << 20;
 

@@ -36,6 +36,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * The single entry point of all requests, from every client endpoint.
@@ -119,13 +120,21 @@ public final class RequestPipeline {
         this.heartbeats = heartbeats;
         this.config = config;
         this.ports = ports;
-        rules = new RequestRules(config, ports.authenticator().extensions());
+        rules = new RequestRules(
+                config,
+                ports.authenticator().extensions(),
+                new OtherMembers(() -> state.current().featureLevel()));
         reports = new GrantReports(ports.ticker());
         admission = new AdmissionController(
                 config.get(Settings.REQUESTS_IN_FLIGHT_MAX), config.get(Settings.BYTES_IN_FLIGHT_MAX));
         credentials = new Credentials(state, reads.gate(), admission, config, ports);
         outboxes = new OutboxRoom(config.get(Settings.OUTBOXES_BYTES_MAX));
         unaryCalls = new UnaryCalls(state, rules, admission, writes, reads, sessions, heartbeats, ports.scheduler());
+    }
+
+    /** Sets the source of the largest request for which the logs of all other members have room. */
+    public void followRequestLimit(LongSupplier smallestOfOthers) {
+        rules.others().follow(smallestOfOthers);
     }
 
     Credentials credentials() {

@@ -2,7 +2,9 @@ package io.grove.server.pipeline;
 
 import io.grove.access.Secret;
 import io.grove.command.Command;
+import io.grove.command.FeatureLevel;
 import io.grove.server.config.GroveConfig;
+import io.grove.server.config.RequestSizes;
 import io.grove.server.config.Settings;
 import io.grove.server.request.ClientKind;
 import io.grove.server.request.Credential;
@@ -25,24 +27,13 @@ import org.jspecify.annotations.Nullable;
  * machine checks whether a request fits the state. Null means that the request is valid.
  */
 final class RequestRules {
-    /**
-     * Largest number of names in a path: as many as fit into the longest one. Operations on the tree go down level by
-     * level.
-     */
-    private static final int PATH_NAMES_MAX = Request.PATH_CHARS_MAX / 2;
-
-    /**
-     * Largest product of the names and the characters of a new path. Each walk of the tree, as for a snapshot, holds
-     * the paths of all ancestors of a znode.
-     */
-    private static final int ANCESTOR_CHARS_MAX = 16 << 20;
-
     /** Represents the number of a sequential znode; none is longer. */
     private static final String SEQUENCE = Long.toString(Long.MAX_VALUE);
 
     private final int dataBytesMax;
     private final int requestBytesMax;
     private final Set<String> extensions;
+    private final OtherMembers others;
     private final ClientKind kind;
 
     /**
@@ -50,20 +41,31 @@ final class RequestRules {
      *
      * @param extensions schemes of the plug-ins of this member
      */
-    RequestRules(GroveConfig config, Set<String> extensions) {
-        this(config.get(Settings.DATA_BYTES_MAX), config.get(Settings.REQUEST_BYTES_MAX), extensions, ClientKind.GROVE);
+    RequestRules(GroveConfig config, Set<String> extensions, OtherMembers others) {
+        this(
+                config.get(Settings.DATA_BYTES_MAX),
+                config.get(Settings.REQUEST_BYTES_MAX),
+                extensions,
+                others,
+                ClientKind.GROVE);
     }
 
-    private RequestRules(int dataBytesMax, int requestBytesMax, Set<String> extensions, ClientKind kind) {
+    private RequestRules(
+            int dataBytesMax, int requestBytesMax, Set<String> extensions, OtherMembers others, ClientKind kind) {
+        this.others = others;
         this.dataBytesMax = dataBytesMax;
         this.requestBytesMax = requestBytesMax;
         this.extensions = extensions;
         this.kind = kind;
     }
 
+    OtherMembers others() {
+        return others;
+    }
+
     /** The rules for clients of this kind. */
     RequestRules of(ClientKind other) {
-        return new RequestRules(dataBytesMax, requestBytesMax, extensions, other);
+        return new RequestRules(dataBytesMax, requestBytesMax, extensions, others, other);
     }
 
     Reply.@Nullable Refusal checkUnary(Request request) {
@@ -129,9 +131,25 @@ final class RequestRules {
     /** Rejects commands larger than a log entry; they would be retried forever. */
     Reply.@Nullable Refusal checkSize(Command command) {
         long bytes = command.encodedBytesMax();
-        return bytes > requestBytesMax
-                ? Reply.Refusal.tooLarge(
-                        command instanceof Command.Multi ? "the commit" : "the request", bytes, requestBytesMax)
+        String what = command instanceof Command.Multi ? "the commit" : "the request";
+        long othersMax = others.requestBytesMax();
+        if (bytes > othersMax && bytes <= requestBytesMax) {
+            return Reply.Refusal.tooLarge("by request.bytes.max of another member, " + what, bytes, othersMax);
+        }
+        return checkBytes(what, bytes, requestBytesMax, RequestSizes.FIRST_REQUEST_BYTES_MAX);
+    }
+
+    /** While members of the first level may run, no request is larger than their settings can allow. */
+    private Reply.@Nullable Refusal checkBytes(String what, long bytes, int bytesMax, int firstBytesMax) {
+        if (bytes > bytesMax) {
+            return Reply.Refusal.tooLarge(what, bytes, bytesMax);
+        }
+        return bytes > firstBytesMax && others.featureLevel() < FeatureLevel.ACCESS
+                ? Reply.Refusal.of(
+                        RefusalReason.TOO_LARGE,
+                        FeatureLevel.notReached(
+                                what + " of " + bytes + " bytes, more than " + firstBytesMax + ",",
+                                FeatureLevel.ACCESS))
                 : null;
     }
 
@@ -151,6 +169,11 @@ final class RequestRules {
         if (acl.entries().size() > AclSchemes.ENTRIES_MAX) {
             return invalidAcl("the access control list has " + acl.entries().size() + " entries, allowed are "
                     + AclSchemes.ENTRIES_MAX);
+        }
+        if (acl.entries().size() > AclSchemes.FIRST_ENTRIES_MAX && others.featureLevel() < FeatureLevel.ACCESS) {
+            return invalidAcl(FeatureLevel.notReached(
+                    "an access control list of more than " + AclSchemes.FIRST_ENTRIES_MAX + " entries",
+                    FeatureLevel.ACCESS));
         }
         for (AclEntry entry : acl.entries()) {
             String scheme = entry.identity().scheme();
@@ -180,16 +203,16 @@ final class RequestRules {
         String path = create.mode().isSequential() ? create.path() + SEQUENCE : create.path();
         Reply.Refusal refusal = checkPathAndData(path, create.data());
         if (refusal == null && path.length() > Request.PATH_CHARS_MAX) {
-            refusal = checkNames(path, ANCESTOR_CHARS_MAX / path.length());
+            refusal = checkNames(path, Request.ANCESTOR_CHARS_MAX / path.length());
         }
         return refusal == null ? checkAcl(create.acl()) : refusal;
     }
 
     private Reply.@Nullable Refusal checkPathAndData(String path, byte @Nullable [] data) {
-        if (data != null && data.length > dataBytesMax) {
-            return Reply.Refusal.tooLarge("the data", data.length, dataBytesMax);
-        }
-        return checkPath(path);
+        Reply.Refusal refusal = data == null
+                ? null
+                : checkBytes("the data", data.length, dataBytesMax, RequestSizes.FIRST_DATA_BYTES_MAX);
+        return refusal == null ? checkPath(path) : refusal;
     }
 
     /** Checks the length of a path. */
@@ -200,7 +223,7 @@ final class RequestRules {
         if (kind.hasCountLimits()) {
             return Reply.Refusal.tooLarge("the path", path.length(), Request.PATH_CHARS_MAX);
         }
-        return checkNames(path, PATH_NAMES_MAX);
+        return checkNames(path, Request.PATH_NAMES_MAX);
     }
 
     private static Reply.@Nullable Refusal checkNames(String path, int namesMax) {

@@ -17,8 +17,11 @@ public final class QueryReader {
     /** Largest size of the answer to a batch: 4 MiB, less some space for the message around it. */
     private static final long BATCH_BYTES_MAX = (4L << 20) - (64 << 10);
 
-    /** The same where the protocol sets no limit: a short request can ask for the same large answer many times. */
-    private static final long ANY_BATCH_BYTES_MAX = 16L << 20;
+    /**
+     * The same where the protocol sets no limit: a short request can ask for the same large answer many times. The
+     * largest znode fits.
+     */
+    private static final long ANY_BATCH_BYTES_MAX = 17L << 20;
 
     /** Size of the shortest answer to a query of a batch. */
     private static final long ANSWER_BYTES_MIN = 64;

@@ -16,6 +16,18 @@ public sealed interface Request {
     /** Longest path, in UTF-16 units. */
     int PATH_CHARS_MAX = 4096;
 
+    /**
+     * Largest number of names in a path: as many as fit into the longest one. Operations on the tree go down level by
+     * level.
+     */
+    int PATH_NAMES_MAX = PATH_CHARS_MAX / 2;
+
+    /**
+     * Largest product of the names and the characters of a new path. Each walk of the tree, as for a snapshot, holds
+     * the paths of all ancestors of a znode.
+     */
+    int ANCESTOR_CHARS_MAX = 16 << 20;
+
     /** The path that it names, as it was sent; empty if it names none. */
     default String target() {
         return "";

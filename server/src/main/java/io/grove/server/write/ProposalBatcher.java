@@ -50,6 +50,9 @@ public final class ProposalBatcher {
     /** The queue has room for the large requests of this number of members. A refusal makes a member send all again. */
     private static final int MEMBERS_WAITING = 3;
 
+    /** Only a single command makes a larger entry, so members with default settings can store all others. */
+    private static final int GROUP_BYTES_MAX = 4 << 20;
+
     private static final Logger LOG = LoggerFactory.getLogger(ProposalBatcher.class);
 
     /**
@@ -265,7 +268,8 @@ public final class ProposalBatcher {
             if (target == null || !isDue() || (onlyIfSmall && !isSmall())) {
                 return;
             }
-            group = queue.take(commandsMax, Math.min(target.batchBytesMax(), bytesInFlightMax / 2));
+            group = queue.take(
+                    commandsMax, Math.min(GROUP_BYTES_MAX, Math.min(target.batchBytesMax(), bytesInFlightMax / 2)));
             bytesInFlight += bytes(group);
             inFlight++;
             commandsInFlight += group.size();

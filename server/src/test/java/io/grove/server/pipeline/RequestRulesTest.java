@@ -7,6 +7,7 @@ import io.grove.command.Batch;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
 import io.grove.command.Expected;
+import io.grove.command.FeatureLevel;
 import io.grove.server.config.Settings;
 import io.grove.server.config.TestConfig;
 import io.grove.server.request.ClientKind;
@@ -25,7 +26,9 @@ import io.grove.tree.SessionId;
 import io.grove.tree.ZnodePath;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RequestRulesTest {
@@ -37,7 +40,8 @@ class RequestRulesTest {
                     .with(Settings.DATA_BYTES_MAX, DATA_MAX)
                     .with(Settings.REQUEST_BYTES_MAX, REQUEST_MAX)
                     .build(),
-            Set.of());
+            Set.of(),
+            new OtherMembers(() -> FeatureLevel.KNOWN));
 
     @Test
     void theNumberOfASequentialZnodeHasRoomInItsPath() {
@@ -53,7 +57,9 @@ class RequestRulesTest {
     /** A walk of the tree, as for each snapshot, holds the paths of all ancestors of a znode. */
     @Test
     void aVeryLongPathIsCreatedOnlyWithFewNames() {
-        RequestRules zooKeeper = new RequestRules(new TestConfig().build(), Set.of()).of(ClientKind.ZOOKEEPER);
+        RequestRules zooKeeper = new RequestRules(
+                        new TestConfig().build(), Set.of(), new OtherMembers(() -> FeatureLevel.KNOWN))
+                .of(ClientKind.ZOOKEEPER);
         String top = "/" + "n".repeat(500_000);
         Command shallow = create(top + "/n".repeat(30), CreateMode.PERSISTENT, Acl.OPEN);
         Command deep = create(top + "/n".repeat(40), CreateMode.PERSISTENT, Acl.OPEN);
@@ -67,11 +73,40 @@ class RequestRulesTest {
     }
 
     @Test
+    void whatMembersOfTheFirstLevelCannotStoreWaitsForTheSecond() {
+        AtomicInteger level = new AtomicInteger(FeatureLevel.FIRST);
+        RequestRules large = new RequestRules(
+                new TestConfig()
+                        .with(Settings.DATA_BYTES_MAX, 16 << 20)
+                        .with(Settings.REQUEST_BYTES_MAX, 17 << 20)
+                        .build(),
+                Set.of(),
+                new OtherMembers(level::get));
+        Command.SetData seven = new Command.SetData(new ZnodePath("/a"), new byte[7 << 20], Expected.ANY);
+        List<Request> later = Stream.of(
+                        new Command.SetData(new ZnodePath("/a"), new byte[(7 << 20) + 1], Expected.ANY),
+                        new Command.Multi(List.of(
+                                seven,
+                                seven,
+                                new Command.SetData(new ZnodePath("/a"), new byte[1 << 20], Expected.ANY))),
+                        create("/a", CreateMode.PERSISTENT, acl(AclSchemes.FIRST_ENTRIES_MAX + 1)))
+                .<Request>map(command -> new Request.Write(command, null))
+                .toList();
+
+        assertThat(large.check(new Request.Write(seven, null))).isNull();
+        assertThat(later)
+                .allSatisfy(
+                        request -> assertThat(large.check(request).message()).contains("needs feature level 2"));
+        level.set(FeatureLevel.ACCESS);
+        assertThat(later).allSatisfy(request -> assertThat(large.check(request)).isNull());
+    }
+
+    @Test
     void noWriteIsLargerThanARequestMayBe() {
         Command.Create small = create("/a", CreateMode.PERSISTENT, acl(1));
         assertThat(check(small)).isNull();
 
-        assertThat(check(create("/a", CreateMode.PERSISTENT, acl(AclSchemes.ENTRIES_MAX))))
+        assertThat(check(create("/a", CreateMode.PERSISTENT, acl(AclSchemes.FIRST_ENTRIES_MAX))))
                 .isEqualTo(RefusalReason.TOO_LARGE);
         assertThat(check(new Command.Multi(List.of(small, small)))).isEqualTo(RefusalReason.TOO_LARGE);
     }

@@ -37,22 +37,23 @@ final class ImportedStateTest {
 
     @Test
     void znodesThatCannotBeWrittenAgainAreNamed() throws IOException {
-        List<ACL> hosts = IntStream.rangeClosed(1, 120)
-                .mapToObj(i -> new ACL(1, new Id("ip", "127.0.0." + i)))
+        List<ACL> hosts = IntStream.rangeClosed(1, 1_001)
+                .mapToObj(i -> new ACL(1, new Id("ip", "127.0." + i / 256 + "." + i % 256)))
                 .toList();
-        load("/fits", 1_000_000, hosts.subList(0, 100));
+        load("/fits", 1_000_000, hosts.subList(0, 1_000));
         load("/hosts", 0, hosts);
-        load("/nine", 9_000_000, ForeignTree.OPEN);
+        load("/huge", 17_000_000, ForeignTree.OPEN);
         load("/plugin", 0, List.of(new ACL(1, new Id("key", "a")), new ACL(1, new Id("key", "b"))));
-        load("/three", 3_000_000, ForeignTree.OPEN);
+        load("/ten", 10_000_000, ForeignTree.OPEN);
 
         assertThat(Remarks.about(tree, NOW_MS).lines())
                 .containsExactly(
-                        "/hosts has a list of 120 entries; a client can set at most 100",
-                        "/nine has 9000000 bytes of data, more than any setting lets a client write",
+                        "/hosts has a list of 1001 entries; a client can set at most 1000",
+                        "/huge has 17000000 bytes of data, more than any setting lets a client write",
                         "/plugin has a list with an entry of the scheme key that no client can set",
-                        "/three has 3000000 bytes of data, too many for the default settings",
-                        "give the members data.bytes.max=3MiB request.bytes.max=6MiB zookeeper.request.bytes.max=4MiB");
+                        "/ten has 10000000 bytes of data, too many for the default settings",
+                        "give the members data.bytes.max=10MiB request.bytes.max=11MiB"
+                                + " zookeeper.request.bytes.max=11MiB, and GROVE_HEAP=528m or more");
     }
 
     private void load(String path, int bytes, List<ACL> acl) throws IOException {
@@ -63,5 +64,26 @@ final class ImportedStateTest {
         int version = ctimeMs == mtimeMs ? 0 : 1;
         StatPersisted stat = new StatPersisted(1, 1 + version, ctimeMs, mtimeMs, version, 0, 0, 0, 1);
         tree.load(path, new ForeignZnode(null, ForeignTree.OPEN, stat));
+    }
+
+    @Test
+    void pathsThatClientsCannotWriteAreNamed() {
+        BeyondLimits limits = new BeyondLimits();
+        ForeignZnode znode = new ForeignZnode(null, ForeignTree.OPEN, new StatPersisted());
+        limits.check("/n".repeat(2_048), znode);
+        limits.check("/" + "n".repeat(5_000), znode);
+        assertThat(limits.lines()).isEmpty();
+
+        limits.check("/n".repeat(2_049), znode);
+        limits.check("/" + "n".repeat(500_000) + "/n".repeat(40), znode);
+        limits.check("/a\u0001", znode);
+
+        assertThat(limits.decisions())
+                .satisfiesExactly(
+                        line -> assertThat(line)
+                                .contains("2049 names", "at most 2048")
+                                .hasSizeLessThan(400),
+                        line -> assertThat(line).contains("41 names", "at most 33"),
+                        line -> assertThat(line).contains("U+0001"));
     }
 }
