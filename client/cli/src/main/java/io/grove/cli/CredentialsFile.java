@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** A file with one credential in each line that is neither empty nor a comment. No message quotes its content. */
-final class CredentialsFile {
+public final class CredentialsFile {
     private static final int BYTES_MAX = 1 << 20;
 
     private CredentialsFile() {}
@@ -25,7 +25,7 @@ final class CredentialsFile {
      *
      * @throws IllegalArgumentException with the file, and the line if there is one
      */
-    static List<Credential> read(Path file, Consumer<String> warnings) {
+    public static List<Credential> read(Path file, Consumer<String> warnings) {
         List<String> lines = text(file).lines().toList();
         List<Credential> credentials = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {

@@ -45,61 +45,55 @@ final class Dialer {
 
     /** With the settings ssl.quorum.* of a server. */
     static Dialer ofQuorum(ZooCfg config) throws IOException {
-        // With TLS 1.2, which is ZooKeeper's default, a server refuses a certificate within the handshake.
-        return of(new Keys(config, "ssl.quorum."), "TLSv1.2", true);
-    }
-
-    /** With the settings ssl.* of a client. */
-    static Dialer ofClient(ZooCfg config) throws IOException {
-        return of(new Keys(config, "ssl."), "TLS", false);
-    }
-
-    private static Dialer of(Keys keys, String protocol, boolean asksReverseDns) throws IOException {
+        Keys keys = new Keys(config);
+        Path own = keys.file("keyStore.location");
+        Path trust = keys.file("trustStore.location");
         try {
-            SSLContext context = SSLContext.getInstance(keys.get("protocol", protocol));
-            context.init(own(keys).getKeyManagers(), trusted(keys).getTrustManagers(), null);
+            // With TLS 1.2, which is ZooKeeper's default, a server refuses a certificate within the handshake.
+            SSLContext context = context(
+                    keys.get("protocol", "TLSv1.2"),
+                    own == null ? null : PemFiles.identity(own, own, keys.password("keyStore")),
+                    trust == null ? List.of() : PemFiles.certificates(trust, keys.password("trustStore")));
             SSLParameters known = context.getSupportedSSLParameters();
             SSLParameters chosen = context.getDefaultSSLParameters();
             chosen.setProtocols(keys.among("enabledProtocols", known.getProtocols(), chosen.getProtocols()));
             chosen.setCipherSuites(keys.among("ciphersuites", known.getCipherSuites(), chosen.getCipherSuites()));
-            return new Dialer(
-                    context,
-                    chosen,
-                    !keys.get("hostnameVerification", "").equalsIgnoreCase("false"),
-                    Boolean.parseBoolean(keys.get("allowReverseDnsLookup", String.valueOf(asksReverseDns))));
+            return new Dialer(context, chosen, keys.isOn("hostnameVerification"), keys.isOn("allowReverseDnsLookup"));
         } catch (PemException | GeneralSecurityException e) {
             throw new IOException(
-                    "the settings " + keys.prefix + "* of " + keys.config.file() + " can't be used: " + e.getMessage(),
-                    e);
+                    "the settings ssl.quorum.* of " + config.file() + " can't be used: " + e.getMessage(), e);
         }
     }
 
-    private static KeyManagerFactory own(Keys keys) throws IOException, GeneralSecurityException, PemException {
-        KeyStore store = emptyStore();
-        char[] unused = "grove".toCharArray();
-        Path file = keys.file("keyStore.location");
-        if (file != null) {
-            Identity own = PemFiles.identity(file, file, keys.password("keyStore"));
-            store.setKeyEntry("own", own.key(), unused, own.chain().toArray(X509Certificate[]::new));
+    /** For a client port. */
+    static Dialer ofClient(@Nullable Identity own, List<X509Certificate> trusted) throws IOException {
+        try {
+            SSLContext context = context("TLS", own, trusted);
+            return new Dialer(context, context.getDefaultSSLParameters(), true, false);
+        } catch (GeneralSecurityException e) {
+            throw new IOException("the files for TLS can't be used: " + e.getMessage(), e);
         }
-        KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        factory.init(store, unused);
-        return factory;
     }
 
-    /** Without a trust store, those authorities are trusted that Java trusts. */
-    private static TrustManagerFactory trusted(Keys keys) throws IOException, GeneralSecurityException, PemException {
-        KeyStore store = null;
-        Path file = keys.file("trustStore.location");
-        if (file != null) {
-            store = emptyStore();
-            for (X509Certificate certificate : PemFiles.certificates(file, keys.password("trustStore"))) {
-                store.setCertificateEntry("trusted-" + store.size(), certificate);
-            }
+    /** Without trusted certificates, those authorities are trusted that Java trusts. */
+    private static SSLContext context(String protocol, @Nullable Identity own, List<X509Certificate> trusted)
+            throws IOException, GeneralSecurityException {
+        KeyStore keyStore = emptyStore();
+        char[] password = "only in memory".toCharArray();
+        if (own != null) {
+            keyStore.setKeyEntry("own", own.key(), password, own.chain().toArray(X509Certificate[]::new));
         }
-        TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
-        factory.init(store);
-        return factory;
+        KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        keys.init(keyStore, password);
+        KeyStore trustStore = emptyStore();
+        for (X509Certificate certificate : trusted) {
+            trustStore.setCertificateEntry("trusted-" + trustStore.size(), certificate);
+        }
+        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+        trust.init(trusted.isEmpty() ? null : trustStore);
+        SSLContext context = SSLContext.getInstance(protocol);
+        context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+        return context;
     }
 
     private static KeyStore emptyStore() throws IOException, GeneralSecurityException {
@@ -140,10 +134,9 @@ final class Dialer {
         } catch (SSLException | SocketException e) {
             throw new AccessRefused(
                     e.getCause() instanceof CertificateException
-                            ? "the trust store does not vouch for the certificate of " + server + ": "
-                                    + AccessRefused.reason(e)
+                            ? "the certificate of " + server + " is not trusted: " + AccessRefused.reason(e)
                             : "TLS with " + server + " has failed (" + e.getMessage() + "): the server does not accept"
-                                    + " the certificate of the key store, or has no TLS at this port",
+                                    + " this side's certificate, or has no TLS at this port",
                     e);
         }
         X509Certificate shown = (X509Certificate) socket.getSession().getPeerCertificates()[0];
@@ -156,11 +149,17 @@ final class Dialer {
         return socket;
     }
 
-    /** The settings with a prefix. Those of the file come before system properties, as in ZooKeeper. */
-    private record Keys(ZooCfg config, String prefix) {
+    /** The settings ssl.quorum.*. Those of the file come before system properties, as in ZooKeeper. */
+    private record Keys(ZooCfg config) {
+        private static final String PREFIX = "ssl.quorum.";
+
+        boolean isOn(String name) {
+            return !get(name, "").equalsIgnoreCase("false");
+        }
+
         String get(String name, String otherwise) {
-            String property = "zookeeper." + prefix + name;
-            return Stream.of(config.get(prefix + name), config.get(property), System.getProperty(property, ""))
+            String property = "zookeeper." + PREFIX + name;
+            return Stream.of(config.get(PREFIX + name), System.getProperty(property, ""))
                     .map(String::strip)
                     .filter(value -> !value.isEmpty())
                     .findFirst()
@@ -177,7 +176,7 @@ final class Dialer {
             Path file = file(store + ".passwordPath");
             return file == null && !text.isEmpty()
                     ? Password.of(text, config.file())
-                    : Password.read(file, "set " + prefix + store + ".password or .passwordPath");
+                    : Password.read(file, "set " + PREFIX + store + ".password or .passwordPath");
         }
 
         /** Those of a list that this Java has. The servers' Java may have others. */

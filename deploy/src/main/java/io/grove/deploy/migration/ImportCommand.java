@@ -10,12 +10,15 @@ import io.grove.machine.MachineState;
 import io.grove.server.time.SystemTicker;
 import io.grove.snapshot.SnapshotSummary;
 import io.grove.snapshot.SnapshotWriter;
+import io.grove.tree.ZnodePath;
 import java.io.BufferedOutputStream;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
@@ -28,6 +31,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -85,6 +89,9 @@ public final class ImportCommand implements Callable<Integer> {
     private @Nullable Path config;
 
     @Mixin
+    private final ClientPortOptions clientPort = new ClientPortOptions();
+
+    @Mixin
     private final OutputOptions output = new OutputOptions();
 
     @Spec
@@ -96,9 +103,16 @@ public final class ImportCommand implements Callable<Integer> {
         if (Files.exists(file)) {
             throw wrongUsage(file + " exists");
         }
+        String conflict = clientPort.conflict();
+        if (conflict != null) {
+            throw wrongUsage(conflict);
+        }
+        if (config != null && (clientPort.isChosen() || !SERVERS.matcher(from).matches())) {
+            throw wrongUsage("--config is for the ports at which servers listen for each other");
+        }
         try {
             List<String> remarks = new ArrayList<>();
-            MachineState state = isExport() ? ofExport(remarks) : ofZooKeeper(remarks);
+            MachineState state = !clientPort.isChosen() && isExport() ? ofExport(remarks) : ofZooKeeper(remarks);
             write(state);
             remarks.forEach(this::progress);
             say(SnapshotSummary.of(state));
@@ -133,7 +147,12 @@ public final class ImportCommand implements Callable<Integer> {
     }
 
     private MachineState ofZooKeeper(List<String> remarks) throws IOException {
-        ForeignTree tree = SERVERS.matcher(from).matches() ? ofServers() : ofFolder();
+        ForeignTree tree;
+        if (clientPort.isChosen()) {
+            tree = ofClientPort(remarks);
+        } else {
+            tree = SERVERS.matcher(from).matches() ? ofServers() : ofFolder();
+        }
         long nowMs = new SystemTicker().wallMillis();
         remarks.addAll(Remarks.about(tree, nowMs).lines());
         return ImportedState.of(tree, nowMs);
@@ -145,10 +164,45 @@ public final class ImportCommand implements Callable<Integer> {
         }
     }
 
+    private ForeignTree ofClientPort(List<String> remarks) throws IOException {
+        refuseOptionsOfFolders();
+        int slash = from.indexOf('/');
+        String servers = slash < 0 ? from : from.substring(0, slash);
+        if (!SERVERS.matcher(servers).matches()) {
+            throw wrongUsage("with --client-port, FROM is HOST:PORT,...[/chroot]");
+        }
+        ZnodePath top = slash < 0 ? ZnodePath.ROOT : new ZnodePath(from.substring(slash));
+        return clientPort.read(addresses(servers), top, this::progress, remarks::add);
+    }
+
     private ForeignTree ofServers() throws IOException {
         refuseOptionsOfFolders();
+        List<InetSocketAddress> servers = addresses(from);
+        QuorumAccess access = config == null ? QuorumAccess.PLAIN : QuorumAccess.of(readConfig(config));
+        try {
+            return RunningEnsemble.read(servers, access, this::progress);
+        } catch (IOException e) {
+
+            boolean hasAnswered = Stream.of(e.getSuppressed())
+                    .anyMatch(one -> !(one instanceof ConnectException || one instanceof UnknownHostException));
+            if (config == null && hasAnswered) {
+                progress(
+                        "servers that want TLS or SASL of each other need --config, and a port for clients needs --client-port");
+            }
+            throw e;
+        }
+    }
+
+    private ZooCfg readConfig(Path named) throws IOException {
+        if (!Files.exists(named) || Files.isDirectory(named)) {
+            throw wrongUsage("there is no file " + named);
+        }
+        return ZooCfg.read(named);
+    }
+
+    private List<InetSocketAddress> addresses(String list) {
         List<InetSocketAddress> servers = new ArrayList<>();
-        for (String server : from.split(",", -1)) {
+        for (String server : list.split(",", -1)) {
             int colon = server.lastIndexOf(':');
             int port = Integer.parseInt(server.substring(colon + 1));
             if (port > 65_535) {
@@ -156,8 +210,7 @@ public final class ImportCommand implements Callable<Integer> {
             }
             servers.add(new InetSocketAddress(server.substring(0, colon), port));
         }
-        return RunningEnsemble.read(
-                servers, config == null ? QuorumAccess.PLAIN : QuorumAccess.of(ZooCfg.read(config)), this::progress);
+        return servers;
     }
 
     private ForeignTree ofFolder() throws IOException {
