@@ -156,16 +156,24 @@ final class ClientSession {
         BinaryOutputArchive archive = BinaryOutputArchive.getArchive(bytes);
         archive.writeRecord(new RequestHeader(id, type), "");
         archive.writeRecord(request, "");
-        while (isWaiting()
-                && (pending.size() >= REQUESTS_MAX
-                        || requestBytes + bytes.size() > REQUEST_BYTES_MAX
-                        || answerBytes + expectedBytes > ANSWER_BYTES_MAX)) {
-            receive();
+        if (isOver(1, bytes.size(), expectedBytes)) {
+            // Room for half a window, so that requests leave in batches.
+            while (isOver(2, bytes.size(), expectedBytes)) {
+                receive();
+            }
         }
         write(bytes.toByteArray());
         pending.add(new Pending(id, bytes.size(), expectedBytes, handler));
         requestBytes += bytes.size();
         answerBytes += expectedBytes;
+    }
+
+    /** Whether one more request would exceed this fraction of the window. A lone request never does. */
+    private boolean isOver(int divisor, int bytes, long expectedBytes) {
+        return isWaiting()
+                && (pending.size() >= REQUESTS_MAX / divisor
+                        || requestBytes + bytes > REQUEST_BYTES_MAX / divisor
+                        || answerBytes + expectedBytes > ANSWER_BYTES_MAX / divisor);
     }
 
     boolean isWaiting() {
@@ -212,9 +220,7 @@ final class ClientSession {
     }
 
     private byte[] frame(int bytesMax) throws IOException {
-        if (in.available() < 4) {
-            out.flush();
-        }
+        out.flush();
         int length = in.readInt();
         if (length < 16 || length > bytesMax) {
             throw new ProtocolException("it does not speak the protocol of ZooKeeper's clients");

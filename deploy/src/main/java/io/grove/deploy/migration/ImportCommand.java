@@ -186,8 +186,8 @@ public final class ImportCommand implements Callable<Integer> {
             boolean hasAnswered = Stream.of(e.getSuppressed())
                     .anyMatch(one -> !(one instanceof ConnectException || one instanceof UnknownHostException));
             if (config == null && hasAnswered) {
-                progress(
-                        "servers that want TLS or SASL of each other need --config, and a port for clients needs --client-port");
+                progress("servers that want TLS or SASL of each other need --config,"
+                        + " and a port for clients needs --client-port");
             }
             throw e;
         }

@@ -143,13 +143,15 @@ final class SecuredImportTest {
     @Test
     void theElectionPortTakesTheSameLogin() throws IOException {
         QuorumAccess access = QuorumAccess.of(ZooCfg.read(folder.resolve("zoo.cfg")));
-        try (Socket socket = access.connect(new InetSocketAddress("127.0.0.1", server.electionPort), 20_000)) {
+        try (Socket socket =
+                access.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), server.electionPort), 20_000)) {
             new DataOutputStream(socket.getOutputStream()).writeLong(77);
             access.authenticate(socket, "127.0.0.1");
             assertThat(socket.getSoTimeout()).isEqualTo(20_000);
             assertThat(socket.getTcpNoDelay()).isTrue();
         }
-        assertThatThrownBy(() -> access.connect(new InetSocketAddress("127.0.0.1", FreePorts.next()), 20_000))
+        assertThatThrownBy(() -> access.connect(
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.next()), 20_000))
                 .isInstanceOf(ConnectException.class);
         assertThatThrownBy(() -> access.connect(InetSocketAddress.createUnresolved("zk1", 1), 20_000))
                 .isInstanceOf(UnknownHostException.class);
@@ -160,7 +162,7 @@ final class SecuredImportTest {
         InetAddress other = InetAddress.getByAddress("zk1.test", new byte[] {127, 0, 0, 2});
         assertThat(HostNames.fit(server.own.getCertificate(), "zk1.test", other, true))
                 .isFalse();
-        assertThat(HostNames.fit(server.own.getCertificate(), "zk1.test", InetAddress.getByName("127.0.0.1"), false))
+        assertThat(HostNames.fit(server.own.getCertificate(), "zk1.test", InetAddress.getLoopbackAddress(), false))
                 .isTrue();
         assertThat(HostNames.fit(server.authority.getCertificate(), "Authority", other, false))
                 .isTrue();
