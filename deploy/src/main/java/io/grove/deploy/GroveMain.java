@@ -9,6 +9,7 @@ import io.grove.deploy.ensemble.Launcher;
 import io.grove.deploy.kubernetes.PodCertificateCommand;
 import io.grove.deploy.migration.ExportCommand;
 import io.grove.deploy.migration.ImportCommand;
+import io.grove.deploy.migration.MoveCheckCommand;
 import io.grove.deploy.rehearsal.PrepareCommand;
 import io.grove.deploy.snapshot.ServerFolders;
 import io.grove.deploy.snapshot.SnapshotCommand;
@@ -76,6 +77,7 @@ public final class GroveMain {
             WorkerCommand.class,
             PodCertificateCommand.class,
             SnapshotCommand.class,
+            MoveCheckCommand.class,
             ImportCommand.class,
             ExportCommand.class
         };

@@ -35,8 +35,13 @@ public enum HeapShare {
     }
 
     /** The share of a heap of this size, in whole MiB. */
-    long of(long heapBytes) {
+    public long of(long heapBytes) {
         return Math.min(bytesMax, heapBytes / 100 * percent) >> 20 << 20;
+    }
+
+    /** The heap of which this share is the given size, if the share has no upper limit. */
+    public long heapFor(long shareBytes) {
+        return shareBytes * 100 / percent;
     }
 
     /** A limit of up to 1 GiB whose default is this share. */

@@ -14,29 +14,29 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The keys of TLS, and what they mean together. */
-final class TlsSettings {
+public final class TlsSettings {
     static final SettingRows ROWS = new SettingRows();
 
-    static final Setting<Optional<Path>> CLIENT_TLS_CERTIFICATE_FILE = ROWS.add(file(
+    public static final Setting<Optional<Path>> CLIENT_TLS_CERTIFICATE_FILE = ROWS.add(file(
             "client.tls.certificate.file",
             "File with the certificate that this member shows to clients and the intermediate ones, in"
                     + " [any form](../operate/tls.md#forms-of-files). If given, the client port speaks TLS only."));
-    static final Setting<Optional<Path>> CLIENT_TLS_KEY_FILE = ROWS.add(
+    public static final Setting<Optional<Path>> CLIENT_TLS_KEY_FILE = ROWS.add(
             file("client.tls.key.file", "File with the private key of that certificate. It may be the same file."));
-    static final Setting<Optional<Path>> CLIENT_TLS_KEY_PASSWORD_FILE = ROWS.add(file(
+    public static final Setting<Optional<Path>> CLIENT_TLS_KEY_PASSWORD_FILE = ROWS.add(file(
             "client.tls.key.password.file",
             "File with the password of that key, if it is encrypted or in a key store."));
-    static final Setting<Optional<Path>> CLIENT_TLS_TRUST_FILE = ROWS.add(file(
+    public static final Setting<Optional<Path>> CLIENT_TLS_TRUST_FILE = ROWS.add(file(
             "client.tls.trust.file", "File with the certificates of the authorities that sign clients' certificates."));
-    static final Setting<Optional<Path>> CLIENT_TLS_TRUST_PASSWORD_FILE = ROWS.add(file(
+    public static final Setting<Optional<Path>> CLIENT_TLS_TRUST_PASSWORD_FILE = ROWS.add(file(
             "client.tls.trust.password.file",
             "File with the password of that file, if it is a trust store that needs one."));
-    static final Setting<ClientAuth> CLIENT_TLS_CLIENT_AUTH = ROWS.add(choice(
+    public static final Setting<ClientAuth> CLIENT_TLS_CLIENT_AUTH = ROWS.add(choice(
             "client.tls.client.auth",
             ClientAuth.NONE,
             "Whether clients present a certificate, which becomes one of their identities. `required` refuses clients"
                     + " without one."));
-    static final Setting<Long> CLIENT_TLS_RELOAD_INTERVAL = ROWS.add(duration(
+    public static final Setting<Long> CLIENT_TLS_RELOAD_INTERVAL = ROWS.add(duration(
             "client.tls.reload.interval",
             "10s",
             100,
@@ -44,26 +44,26 @@ final class TlsSettings {
             "How often the member checks whether these files were renewed; SIGHUP checks at once. New connections"
                     + " use the new ones."));
 
-    static final Setting<PeerTls.Mode> PEER_TLS_MODE = ROWS.add(choice(
+    public static final Setting<PeerTls.Mode> PEER_TLS_MODE = ROWS.add(choice(
             "peer.tls.mode",
             PeerTls.Mode.OFF,
             "Whether members speak TLS with each other, on the peer and the Raft port. `accept`: with those that do,"
                     + " and plain text with others. `required`: TLS only. A running ensemble"
                     + " [goes through `accept`](../operate/tls.md#tls-between-members)."));
-    static final Setting<Optional<Path>> PEER_TLS_CERTIFICATE_FILE = ROWS.add(file(
+    public static final Setting<Optional<Path>> PEER_TLS_CERTIFICATE_FILE = ROWS.add(file(
             "peer.tls.certificate.file",
             "File with the certificate that this member shows to others and the intermediate ones. It has"
                     + " to name the member's host as `members` does. Nothing: `client.tls.certificate.file`."));
-    static final Setting<Optional<Path>> PEER_TLS_KEY_FILE = ROWS.add(file(
+    public static final Setting<Optional<Path>> PEER_TLS_KEY_FILE = ROWS.add(file(
             "peer.tls.key.file", "File with the private key of that certificate. Nothing: `client.tls.key.file`."));
-    static final Setting<Optional<Path>> PEER_TLS_KEY_PASSWORD_FILE = ROWS.add(file(
+    public static final Setting<Optional<Path>> PEER_TLS_KEY_PASSWORD_FILE = ROWS.add(file(
             "peer.tls.key.password.file",
             "File with the password of that key. Nothing: `client.tls.key.password.file`."));
-    static final Setting<Optional<Path>> PEER_TLS_TRUST_FILE = ROWS.add(file(
+    public static final Setting<Optional<Path>> PEER_TLS_TRUST_FILE = ROWS.add(file(
             "peer.tls.trust.file",
             "File with the certificates of the authorities that sign members' certificates. Nothing:"
                     + " `client.tls.trust.file`. All these files are checked every `client.tls.reload.interval`."));
-    static final Setting<Optional<Path>> PEER_TLS_TRUST_PASSWORD_FILE = ROWS.add(file(
+    public static final Setting<Optional<Path>> PEER_TLS_TRUST_PASSWORD_FILE = ROWS.add(file(
             "peer.tls.trust.password.file",
             "File with the password of that trust store. Nothing: `client.tls.trust.password.file`."));
 

@@ -1,0 +1,129 @@
+package io.grove.deploy.migration;
+
+import io.grove.server.config.Settings;
+import io.grove.server.config.ZooKeeperSettings;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Translates the servers of a ZooKeeper and their ports to members on the same hosts. */
+final class ServerList {
+    private static final Pattern SERVER = Pattern.compile(
+            "(\\[[^]]++]|[^:|;\\[]++):\\d++:\\d++([^;]*+)(?:;\\s*+(?:(\\[[^]]++]|[^:;]++):)?(\\d*+)(;.*+)?)?");
+    private static final Set<String> ANY_ADDRESS = Set.of("0.0.0.0", "::", "[::]", "[0:0:0:0:0:0:0:0]");
+    private static final int FIRST_PORT = 4101;
+    private static final int PORTS_OF_MEMBER = 100;
+    private static final int FOUNDERS_MAX = 5;
+
+    private final ZooSettings zoo;
+    private final MoveAdvice advice;
+
+    /** A line {@code server.N}; address and port for clients may be empty. */
+    private record Server(long number, String host, boolean votes, String clientHost, String clientPort) {}
+
+    private ServerList(ZooSettings zoo, MoveAdvice advice) {
+        this.zoo = zoo;
+        this.advice = advice;
+    }
+
+    /** Adds the settings for the member that replaces the server of this id, which may be empty. */
+    static void translate(ZooSettings zoo, String myId, MoveAdvice advice) {
+        new ServerList(zoo, advice).translate(myId);
+    }
+
+    private void translate(String myId) {
+        List<Server> servers = new ArrayList<>();
+        zoo.takeAll("server\\.\\d{1,18}")
+                .forEach((name, value) -> parse(name, value).ifPresent(servers::add));
+        servers.sort(Comparator.comparing(Server::number));
+        List<Server> founders = founders(servers);
+        Server self = founders.stream()
+                .filter(server -> myId.equals(Long.toString(server.number())))
+                .findFirst()
+                .orElse(founders.get(0));
+        List<String> members = new ArrayList<>();
+        for (int i = 0; i < founders.size(); i++) {
+            Server server = founders.get(i);
+            long before = founders.stream()
+                    .limit(i)
+                    .filter(other -> other.host().equals(server.host()))
+                    .count();
+            long port = FIRST_PORT + PORTS_OF_MEMBER * before;
+            members.add("m" + server.number() + "=" + server.host() + ":" + port + ":" + (port + 1) + ":" + (port + 2));
+        }
+        advice.set(
+                Settings.MEMBERS,
+                String.join(",", members),
+                "server.N: members on the same hosts, with ports of their own");
+        advice.set(Settings.MEMBER, "m" + self.number(), "myid: each member has its own");
+        advice.set(Settings.DATA, "/var/lib/grove", "an empty folder, not ZooKeeper's");
+        zoo.take("clientPort")
+                .or(() -> Optional.of(self.clientPort()))
+                .filter(port -> !port.isEmpty())
+                .ifPresent(port -> advice.set(ZooKeeperSettings.PORT, port, "clientPort"));
+        listen("clientPortAddress", zoo.take("clientPortAddress").orElse(self.clientHost()), self, founders.size());
+        listen("secureClientPortAddress", zoo.take("secureClientPortAddress").orElse(""), self, founders.size());
+    }
+
+    private Optional<Server> parse(String name, String value) {
+        Matcher server = SERVER.matcher(value);
+        if (!server.matches()) {
+            advice.decide(name + " is not HOST:PORT:PORT, and is left out of members");
+            return Optional.empty();
+        }
+        if (server.group(2).contains("|")) {
+            advice.decide(name + " has several addresses; a member has one, here the first");
+        }
+        if (server.group(5) != null) {
+            advice.decide(name + " names a secure port for clients; give it as zookeeper.secure.port");
+        }
+        if (ANY_ADDRESS.contains(server.group(1))) {
+            advice.decide(name + " names no host; put the name by which the others reach it into members");
+        }
+        return Optional.of(new Server(
+                Long.parseLong(name.substring(name.indexOf('.') + 1)),
+                server.group(1),
+                !server.group(2).toLowerCase(Locale.ROOT).contains("observer"),
+                server.group(3) == null ? "" : server.group(3),
+                server.group(4) == null ? "" : server.group(4)));
+    }
+
+    /** An ensemble begins with 1, 3 or 5 voters. */
+    private List<Server> founders(List<Server> servers) {
+        List<Server> voters = servers.stream().filter(Server::votes).toList();
+        if (voters.isEmpty()) {
+            return List.of(new Server(1, "localhost", true, "", ""));
+        }
+        List<Server> founders = voters.subList(0, Math.min(FOUNDERS_MAX, voters.size() - (voters.size() + 1) % 2));
+        for (Server server : servers) {
+            if (!founders.contains(server)) {
+                advice.step("server." + server.number() + (server.votes() ? "" : ", an observer,")
+                        + " is not in members, as an ensemble begins with 1, 3 or 5 voters:"
+                        + " add it when the ensemble runs ('grove members add')");
+            }
+        }
+        return founders;
+    }
+
+    /** A member binds all its ports to one address, so the others must reach it there. */
+    private void listen(String name, String address, Server self, int members) {
+        if (address.isEmpty() || ANY_ADDRESS.contains(address)) {
+            return;
+        }
+        if (members == 1 || address.equals(self.host())) {
+            advice.set(
+                    Settings.LISTEN_HOST,
+                    address.replaceAll("[\\[\\]]", ""),
+                    name + ": for all ports; each member has its own");
+        } else {
+            advice.decide(name
+                    + " differs from the host of this server, but a member binds all its"
+                    + " ports to one address, listen.host, by default to all");
+        }
+    }
+}
