@@ -57,6 +57,8 @@ final class CommandCodec {
             entry.setRaiseFeatureLevel(RaiseFeatureLevelEntry.newBuilder().setLevel(raise.level()));
         } else if (command instanceof Command.ChangeAccess change) {
             entry.setChangeAccess(PolicyCodec.encode(change));
+        } else if (command instanceof Command.Move move) {
+            entry.setMove(MoveCodec.encode(move));
         } else if (command instanceof Barrier) {
             entry.setBarrier(BarrierEntry.getDefaultInstance());
         } else {
@@ -81,6 +83,7 @@ final class CommandCodec {
             }
             case RAISE_FEATURE_LEVEL -> raise(entry.getRaiseFeatureLevel());
             case CHANGE_ACCESS -> PolicyCodec.decode(entry.getChangeAccess());
+            case MOVE -> MoveCodec.decode(entry.getMove());
             case BARRIER -> {
                 Strict.refuseUnknownFields(entry.getBarrier());
                 yield new Barrier();
@@ -122,7 +125,7 @@ final class CommandCodec {
                 entry.hasExpectedAversion() ? OptionalLong.of(entry.getExpectedAversion()) : OptionalLong.empty());
     }
 
-    private static SetQuota setQuota(SetQuotaEntry entry) throws FormatException {
+    static SetQuota setQuota(SetQuotaEntry entry) throws FormatException {
         Strict.refuseUnknownFields(entry);
         Strict.require(entry, entry.hasQuota(), "quota");
         return new SetQuota(Strict.path(entry, entry.getPath()), AccessCodec.quota(entry.getQuota()));

@@ -8,6 +8,7 @@ import io.grove.log.v1.CreateModeEntry;
 import io.grove.log.v1.CreateParentsEntry;
 import io.grove.log.v1.IfExistsEntry;
 import io.grove.tree.CreateMode;
+import io.grove.tree.SessionId;
 
 /** Converts create commands to log messages and back. */
 final class CreateCodec {
@@ -37,7 +38,7 @@ final class CreateCodec {
                 entry.getPath(),
                 Strict.bytesIf(entry.hasData(), entry.getData()),
                 mode(entry),
-                Strict.sessionId(entry, entry.getOwner()),
+                SessionId.of(entry.getOwner()),
                 entry.getTtlMs(),
                 AccessCodec.acl(entry.hasAcl(), entry.getAcl()),
                 ifExists(entry),

@@ -88,7 +88,7 @@ public final class LogCodec {
 
     private static CommandEnvelope envelope(EnvelopeEntry entry) throws FormatException {
         Strict.refuseUnknownFields(entry);
-        SessionId session = Strict.sessionId(entry, entry.getSessionId());
+        SessionId session = SessionId.of(entry.getSessionId());
         return new CommandEnvelope(
                 session,
                 entry.getAttachEpoch(),

@@ -15,6 +15,7 @@ import io.grove.log.v1.QuotaSetRecord;
 import io.grove.log.v1.ResultRecord;
 import io.grove.log.v1.SessionAttachedRecord;
 import io.grove.log.v1.TreeDeletedRecord;
+import io.grove.tree.SessionId;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -129,7 +130,7 @@ final class ResultCodec {
     private static Result attached(SessionAttachedRecord message) throws FormatException {
         Strict.refuseUnknownFields(message);
         return new Result.SessionAttached(
-                Strict.sessionId(message, message.getSessionId()),
+                SessionId.of(message.getSessionId()),
                 message.getAttachEpoch(),
                 message.getTimeoutMs(),
                 message.getLastWriteNumber());

@@ -11,6 +11,7 @@ import io.grove.log.v1.CloseSessionEntry;
 import io.grove.log.v1.LabelEntry;
 import io.grove.log.v1.LingerEntry;
 import io.grove.log.v1.OpenSessionEntry;
+import io.grove.tree.SessionId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -72,8 +73,7 @@ final class SessionCodec {
     static AttachSession decode(AttachSessionEntry entry) throws FormatException {
         Strict.refuseUnknownFields(entry);
         return new AttachSession(
-                Strict.sessionId(entry, entry.getSessionId()),
-                entry.getSecretHash().toByteArray());
+                SessionId.of(entry.getSessionId()), entry.getSecretHash().toByteArray());
     }
 
     static CloseSessionEntry encode(CloseSession close) {
@@ -97,7 +97,7 @@ final class SessionCodec {
             case CLOSE_REASON_ENTRY_KILLED -> CloseReason.KILLED;
             case CLOSE_REASON_ENTRY_UNSPECIFIED, UNRECOGNIZED -> throw Strict.missing(entry, "reason");
         };
-        return new CloseSession(Strict.sessionId(entry, entry.getSessionId()), reason, entry.getExpectedEpoch());
+        return new CloseSession(SessionId.of(entry.getSessionId()), reason, entry.getExpectedEpoch());
     }
 
     static LingerEntry encode(Linger linger) {
@@ -111,7 +111,7 @@ final class SessionCodec {
     static Linger decode(LingerEntry entry) throws FormatException {
         Strict.refuseUnknownFields(entry);
         return new Linger(
-                Strict.sessionId(entry, entry.getSessionId()),
+                SessionId.of(entry.getSessionId()),
                 Strict.notNegative(entry, "linger_ms", entry.getLingerMs()),
                 entry.getExpectedEpoch());
     }

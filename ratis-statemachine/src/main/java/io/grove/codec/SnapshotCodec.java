@@ -3,6 +3,7 @@ package io.grove.codec;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.grove.command.Command.OpenSession;
 import io.grove.command.FeatureLevel;
+import io.grove.command.MoveProgress;
 import io.grove.log.v1.CachedResultRecord;
 import io.grove.log.v1.FooterRecord;
 import io.grove.log.v1.HeaderRecord;
@@ -10,6 +11,7 @@ import io.grove.log.v1.PathQuotaRecord;
 import io.grove.log.v1.SessionRecord;
 import io.grove.log.v1.SnapshotItemRecord;
 import io.grove.log.v1.ZnodeRecord;
+import io.grove.tree.SessionId;
 
 /**
  * Converts items of snapshots to bytes and back. Stateless. Decoding throws only {@link FormatException}, whatever the
@@ -36,6 +38,9 @@ public final class SnapshotCodec {
                     .setTimeMs(header.timeMs())
                     .setDigest(header.digest())
                     .setFeatureLevel(header.featureLevel() == FeatureLevel.FIRST ? 0 : header.featureLevel()));
+            if (!header.move().equals(MoveProgress.NONE)) {
+                message.getHeaderBuilder().setMove(MoveCodec.encode(header.move()));
+            }
         } else if (item instanceof SnapshotItem.Footer footer) {
             message.setFooter(FooterRecord.newBuilder()
                     .setSessions(footer.sessions())
@@ -141,7 +146,7 @@ public final class SnapshotCodec {
                 Strict.notNegative(message, "ephemerals_max", message.getEphemeralsMax()),
                 message.getInternal());
         return new SnapshotItem.OfSession(
-                Strict.sessionId(message, message.getSessionId()),
+                SessionId.of(message.getSessionId()),
                 terms,
                 message.getAttachEpoch(),
                 Strict.notNegative(message, "linger_ms", message.getLingerMs()),
@@ -161,7 +166,11 @@ public final class SnapshotCodec {
             throw new FormatException("feature_level " + level + " in HeaderRecord is never written");
         }
         return new SnapshotItem.Header(
-                message.getZxid(), message.getTimeMs(), message.getDigest(), Math.max(level, FeatureLevel.FIRST));
+                message.getZxid(),
+                message.getTimeMs(),
+                message.getDigest(),
+                Math.max(level, FeatureLevel.FIRST),
+                message.hasMove() ? MoveCodec.decode(message.getMove()) : MoveProgress.NONE);
     }
 
     private static SnapshotItem footer(FooterRecord message) throws FormatException {

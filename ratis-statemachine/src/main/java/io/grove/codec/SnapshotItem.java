@@ -2,6 +2,7 @@ package io.grove.codec;
 
 import io.grove.access.AccessTable;
 import io.grove.command.Command;
+import io.grove.command.MoveProgress;
 import io.grove.command.Result;
 import io.grove.tree.Acl;
 import io.grove.tree.Quota;
@@ -20,8 +21,9 @@ public sealed interface SnapshotItem {
      * @param timeMs time of the log at that command
      * @param digest digest of the state
      * @param featureLevel feature level of the ensemble
+     * @param move how far a move from ZooKeeper is
      */
-    record Header(long zxid, long timeMs, long digest, int featureLevel) implements SnapshotItem {}
+    record Header(long zxid, long timeMs, long digest, int featureLevel, MoveProgress move) implements SnapshotItem {}
 
     /** The access policy, if it was ever changed. */
     record OfAccess(AccessTable table) implements SnapshotItem {}

@@ -1,6 +1,7 @@
 package io.grove.codec;
 
 import io.grove.log.v1.StatRecord;
+import io.grove.tree.SessionId;
 import io.grove.tree.Stat;
 
 /** Converts metadata of znodes to snapshot messages and back. */
@@ -36,7 +37,7 @@ final class StatCodec {
                 message.getVersion(),
                 message.getCversion(),
                 message.getAversion(),
-                Strict.sessionId(message, message.getEphemeralOwner()),
+                SessionId.of(message.getEphemeralOwner()),
                 message.getDataLength(),
                 message.getNumChildren(),
                 KindCodec.decode(message, message.getKind()),

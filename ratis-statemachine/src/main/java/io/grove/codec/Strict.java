@@ -3,7 +3,6 @@ package io.grove.codec;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnsafeByteOperations;
-import io.grove.tree.SessionId;
 import io.grove.tree.ZnodePath;
 import org.jspecify.annotations.Nullable;
 
@@ -53,10 +52,6 @@ final class Strict {
             throw new FormatException(
                     "bad path in " + message.getDescriptorForType().getName() + ": " + e.getMessage(), e);
         }
-    }
-
-    static SessionId sessionId(Message message, long value) throws FormatException {
-        return notNegative(message, "session id", value) == 0 ? SessionId.NONE : new SessionId(value);
     }
 
     static long notNegative(Message message, String field, long value) throws FormatException {

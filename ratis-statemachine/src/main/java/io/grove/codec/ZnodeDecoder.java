@@ -8,6 +8,7 @@ import io.grove.log.v1.StatRecord;
 import io.grove.log.v1.ZnodeRecord;
 import io.grove.tree.Acl;
 import io.grove.tree.NodeKind;
+import io.grove.tree.SessionId;
 import io.grove.tree.Stat;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -76,7 +77,7 @@ final class ZnodeDecoder {
                 number(StatRecord.VERSION_FIELD_NUMBER),
                 number(StatRecord.CVERSION_FIELD_NUMBER),
                 number(StatRecord.AVERSION_FIELD_NUMBER),
-                Strict.sessionId(StatRecord.getDefaultInstance(), number(StatRecord.EPHEMERAL_OWNER_FIELD_NUMBER)),
+                SessionId.of(number(StatRecord.EPHEMERAL_OWNER_FIELD_NUMBER)),
                 smallNumber(StatRecord.DATA_LENGTH_FIELD_NUMBER),
                 smallNumber(StatRecord.NUM_CHILDREN_FIELD_NUMBER),
                 kind(),

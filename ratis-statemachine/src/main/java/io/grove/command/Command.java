@@ -334,6 +334,27 @@ public sealed interface Command {
         }
     }
 
+    /**
+     * One step of a move from ZooKeeper: all edits or none. The first step of a run removes what earlier runs have
+     * copied. From then until the last step, the ensemble refuses the commands of clients.
+     *
+     * @param to the progress after this step
+     * @param edits in the order in which they are applied
+     * @param digest the digest that the moved content must have afterwards, if given; the last step needs it
+     */
+    record Move(MoveProgress to, List<MoveEdit> edits, OptionalLong digest) implements Command {
+        /** Copies the list. */
+        public Move {
+            edits = List.copyOf(edits);
+        }
+
+        @Override
+        public long encodedBytesMax() {
+            return EncodedBytes.FIELDS
+                    + edits.stream().mapToLong(MoveEdit::encodedBytesMax).sum();
+        }
+    }
+
     /** Changes only the zxid. Linearizable reads wait until it is applied locally. */
     record Barrier() implements Command {}
 

@@ -10,7 +10,10 @@ public final class FeatureLevel {
     /** The level of an empty log, and of the first releases. */
     public static final int FIRST = 1;
 
-    /** Adds the access policy, the schemes {@code user}, {@code sasl} and {@code jwt}, long lists and large znodes. */
+    /**
+     * Adds the access policy, the schemes {@code user}, {@code sasl} and {@code jwt}, long lists, large znodes, and
+     * moves from ZooKeeper.
+     */
     public static final int ACCESS = 2;
 
     /** The highest level that this program knows. */

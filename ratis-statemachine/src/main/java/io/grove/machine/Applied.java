@@ -1,6 +1,7 @@
 package io.grove.machine;
 
 import io.grove.command.Change;
+import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
 import io.grove.command.Explanation;
 import io.grove.command.Result;
@@ -29,6 +30,13 @@ public record Applied(
     /** Copies the list. */
     public Applied {
         changes = List.copyOf(changes);
+    }
+
+    /** Whether the command was a step of a move, which changes the tree without events. */
+    public boolean isMove() {
+        return envelope.command() instanceof Command.Move
+                && result instanceof Result.Accepted
+                && writeZxid == next.zxid();
     }
 
     /** Without an explanation and released memory. */

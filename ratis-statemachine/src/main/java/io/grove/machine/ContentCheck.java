@@ -34,7 +34,10 @@ public final class ContentCheck implements ZnodeVisitor {
     public void visit(ZnodePath path, Znode znode) {
         if (firstBreach == null) {
             try {
-                check(path, znode);
+                check(path, znode, zxid, timeMs);
+                if (!znode.children().isEmpty() || znode.descendants() != 0 || znode.descendantBytes() != 0) {
+                    checkDescendants(path, znode);
+                }
             } catch (IllegalStateException breach) {
                 firstBreach = breach;
             }
@@ -56,8 +59,8 @@ public final class ContentCheck implements ZnodeVisitor {
         checkSessions(sessions);
     }
 
-    /** Makes no lambda for a sound leaf: a member that starts checks millions. */
-    private void check(ZnodePath path, Znode znode) {
+    /** Checks the numbers of one znode. Makes no lambda: a member that starts checks millions. */
+    static void check(ZnodePath path, Znode znode, long zxid, long timeMs) {
         boolean isEphemeral = znode.kind() == NodeKind.EPHEMERAL;
         if (isEphemeral == znode.owner().isNone()) {
             throw broken(
@@ -76,9 +79,6 @@ public final class ContentCheck implements ZnodeVisitor {
         }
         if (znode.ctimeMs() > znode.mtimeMs() || znode.mtimeMs() > timeMs) {
             throw broken("TIME_MONOTONIC", path + " has a time out of order: " + znode.stat());
-        }
-        if (children != 0 || znode.descendants() != 0 || znode.descendantBytes() != 0) {
-            checkDescendants(path, znode);
         }
     }
 
@@ -127,7 +127,7 @@ public final class ContentCheck implements ZnodeVisitor {
                     "EPHEMERALS_ARE_LIMITED",
                     () -> "session " + session.id() + " owns more ephemerals than " + session.ephemeralsMax());
             require(
-                    session.id().value() > 0 && session.id().value() <= zxid && session.attachEpoch() > 0,
+                    !session.id().isNone() && !session.id().mayBeGivenAfter(zxid) && session.attachEpoch() > 0,
                     "ZXID_MONOTONIC",
                     () -> "session " + session.id() + " of epoch " + session.attachEpoch() + " at zxid " + zxid);
         }

@@ -1,7 +1,9 @@
 package io.grove.machine;
 
+import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
 import io.grove.command.ErrorCode;
+import io.grove.command.MoveProgress;
 import io.grove.command.Result;
 import io.grove.session.RecordedWrite;
 import io.grove.session.Session;
@@ -13,7 +15,8 @@ import java.util.List;
  * <p><b>Contract.</b> Every member calls {@link #apply} for every envelope of the log, in the order of the log, each
  * time with the state that the previous call returned. Every envelope takes the next zxid (ZXID_MONOTONIC): also one
  * that is refused, one that repeats an earlier write, and a barrier. So zxids count commands; they depend neither on
- * Raft's index nor on where a batch ends. A command is applied completely or not at all. A refused command gives a
+ * Raft's index nor on where a batch ends. Only a step of a move may skip zxids, see {@link MoveHandler}.
+ * A command is applied completely or not at all. A refused command gives a
  * {@link Result.Failure} and changes only zxid and time. A business error is a result, never an exception; an exception
  * means a bug, its message names the broken invariant, and the member must stop.
  *
@@ -64,7 +67,7 @@ public final class CoordinationMachine {
     public static Applied apply(MachineState state, long batchTimeMs, CommandEnvelope envelope) {
         Draft draft = new Draft(state, batchTimeMs, envelope.caller());
         if (envelope.sessionId().isNone()) {
-            return applied(draft, envelope, applyOrDiscard(draft, envelope));
+            return next(state, draft, batchTimeMs, envelope);
         }
         Session session = state.sessions().find(envelope.sessionId());
         if (session == null) {
@@ -79,8 +82,25 @@ public final class CoordinationMachine {
         if (envelope.writeNumber() != session.lastWriteNumber() + 1) {
             return refused(draft, envelope, ErrorCode.WRITE_OUT_OF_ORDER);
         }
-        Result result = applyOrDiscard(draft, envelope);
-        Session after = draft.sessions().find(session.id());
+        return next(state, draft, batchTimeMs, envelope);
+    }
+
+    /** Applies a command that is the next one of its session, or has none. */
+    private static Applied next(MachineState state, Draft draft, long batchTimeMs, CommandEnvelope envelope) {
+        if (envelope.command() instanceof Command.Move move) {
+            MoveHandler.Outcome moved = MoveHandler.apply(state, draft, batchTimeMs, move);
+            Refusal refusal = moved.refusal();
+            Draft after = new Draft(moved.state(), batchTimeMs, envelope.caller());
+            return recorded(after, envelope, refusal == null ? new Result.Accepted() : refusal.at(after, ""));
+        }
+        Result result = MoveHandler.holdsOff(state, envelope.command())
+                ? Refusal.of(ErrorCode.BAD_ARGUMENTS, MoveProgress.RUNNING).at(draft, "")
+                : applyOrDiscard(draft, envelope);
+        return recorded(draft, envelope, result);
+    }
+
+    private static Applied recorded(Draft draft, CommandEnvelope envelope, Result result) {
+        Session after = draft.sessions().find(envelope.sessionId());
         if (after != null) {
             draft.record(after, envelope.acknowledged(), result);
         }

@@ -155,7 +155,8 @@ final class Draft {
         return changes;
     }
 
-    @Nullable Znode find(ZnodePath path) {
+    @Nullable
+    Znode find(ZnodePath path) {
         return tree.find(path);
     }
 
@@ -323,6 +324,7 @@ final class Draft {
     }
 
     MachineState finish() {
-        return new MachineState(tree, sessions, quotas, policy, zxid, timeMs, contentDigest, featureLevel, footprint);
+        return new MachineState(
+                tree, sessions, quotas, policy, zxid, timeMs, contentDigest, featureLevel, before.move(), footprint);
     }
 }

@@ -3,6 +3,7 @@ package io.grove.machine;
 import io.grove.access.AccessTable;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
+import io.grove.command.MoveEdit;
 import io.grove.command.Result;
 import io.grove.tree.Acl;
 import io.grove.tree.AclEntry;
@@ -170,7 +171,20 @@ public final class HeapBytes {
         if (command instanceof Command.OpenSession open) {
             return ofSession(open);
         }
+        if (command instanceof Command.Move move) {
+            return move.edits().stream().mapToLong(HeapBytes::editMax).sum();
+        }
         return command instanceof Command.PublishConfig config ? ofData(config.data()) : 0;
+    }
+
+    private static long editMax(MoveEdit edit) {
+        if (edit instanceof MoveEdit.PutZnode put) {
+            return PARENT + ofZnode(put.path(), put.stat().kind(), put.acl(), put.data());
+        }
+        if (edit instanceof MoveEdit.PutSession put) {
+            return ofSession(put.terms());
+        }
+        return edit instanceof MoveEdit.PutQuota put ? ofQuota(put.path()) : 0;
     }
 
     private static long createdMax(Command.Create create, Caller caller) {

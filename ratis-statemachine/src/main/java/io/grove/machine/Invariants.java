@@ -43,8 +43,9 @@ public final class Invariants {
     /** Checks one step, and the state after it. */
     public static void check(MachineState before, Applied applied) {
         MachineState next = applied.next();
+        boolean isMoved = !next.move().equals(before.move());
         require(
-                next.zxid() == before.zxid() + 1,
+                next.zxid() == before.zxid() + 1 || (isMoved && next.zxid() > before.zxid()),
                 "ZXID_MONOTONIC",
                 () -> before.zxid() + " is followed by " + next.zxid());
         require(
@@ -55,7 +56,9 @@ public final class Invariants {
                 next.timeMs() >= before.timeMs(),
                 "TIME_MONOTONIC",
                 () -> before.timeMs() + " ms is followed by " + next.timeMs() + " ms");
-        checkSequences(before, applied);
+        if (!isMoved) {
+            checkSequences(before, applied);
+        }
         checkWindows(before, applied);
         check(next);
     }

@@ -3,6 +3,7 @@ package io.grove.machine;
 import io.grove.access.Access;
 import io.grove.access.AccessTable;
 import io.grove.command.FeatureLevel;
+import io.grove.command.MoveProgress;
 import io.grove.session.SessionTable;
 import io.grove.tree.Caller;
 import io.grove.tree.QuotaTable;
@@ -20,6 +21,7 @@ import io.grove.tree.ZnodeTree;
  * @param timeMs time of the last applied command, milliseconds since 1970 by the log's clock (TIME_MONOTONIC)
  * @param contentDigest digest of tree and sessions, kept up to date by each command; see {@link StateDigest}
  * @param featureLevel what the log may contain, see {@link FeatureLevel}
+ * @param move how far a move from ZooKeeper is
  * @param footprint the memory that tree, sessions, quotas and policy need, kept up to date by each command
  */
 public record MachineState(
@@ -31,6 +33,7 @@ public record MachineState(
         long timeMs,
         long contentDigest,
         int featureLevel,
+        MoveProgress move,
         Footprint footprint) {
     /** The state before the first command: the initial tree, no session, no quota. */
     public static final MachineState EMPTY =
@@ -69,6 +72,7 @@ public record MachineState(
                 timeMs,
                 contentDigest,
                 featureLevel,
+                MoveProgress.NONE,
                 Footprint.of(tree, sessions, quotas, access));
     }
 
@@ -81,6 +85,6 @@ public record MachineState(
      * A number that is equal on all members at the same zxid, and almost certainly differs when their states differ.
      */
     public long digest() {
-        return StateDigest.of(contentDigest, zxid, timeMs, featureLevel);
+        return StateDigest.of(contentDigest, zxid, timeMs, featureLevel, move);
     }
 }

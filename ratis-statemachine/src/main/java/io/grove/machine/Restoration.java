@@ -48,6 +48,10 @@ public final class Restoration {
     }
 
     private static MachineState withoutSessions(MachineState backup) {
+        // The sessions of a move that has not finished are ZooKeeper's. The next run of the move replaces them.
+        if (backup.move().isRunning()) {
+            return backup;
+        }
         MachineState state = backup;
         for (Session session : backup.sessions()) {
             Command close = new Command.CloseSession(session.id(), Command.CloseReason.CLIENT, 0);
@@ -67,6 +71,7 @@ public final class Restoration {
                 state.timeMs(),
                 state.contentDigest(),
                 state.featureLevel(),
+                state.move(),
                 state.footprint());
     }
 }

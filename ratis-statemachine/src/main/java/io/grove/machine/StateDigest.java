@@ -2,6 +2,8 @@ package io.grove.machine;
 
 import io.grove.access.AccessTable;
 import io.grove.command.FeatureLevel;
+import io.grove.command.MoveEdit;
+import io.grove.command.MoveProgress;
 import io.grove.machine.Fingerprint.Text;
 import io.grove.session.RecordedWrite;
 import io.grove.session.Session;
@@ -14,12 +16,15 @@ import io.grove.tree.Permission;
 import io.grove.tree.Quota;
 import io.grove.tree.QuotaTable;
 import io.grove.tree.SessionId;
+import io.grove.tree.SystemPaths;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
 import io.grove.tree.ZnodeTree;
 import io.grove.tree.ZnodeVisitor;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * of the fact together with its key (path, session id, write number). Because terms can be subtracted, a command
  * updates the digest by the terms of what it changed, whatever the size of the state. (An additive hash of a set:
  * Bellare, Micciancio, "A New Paradigm for Collision-Free Hashing", 1997; ZooKeeper's tree digest is of the same kind.)
- * The final digest also includes zxid, time and feature level.
+ * The final digest also includes zxid, time, feature level and the progress of a move.
  *
  * <p>The tree determines which ephemerals a session owns, so this has no term of its own.
  */
@@ -62,12 +67,16 @@ public final class StateDigest {
                 contentOf(state.tree(), state.sessions(), state.quotas(), state.access()),
                 state.zxid(),
                 state.timeMs(),
-                state.featureLevel());
+                state.featureLevel(),
+                state.move());
     }
 
-    static long of(long contentDigest, long zxid, long timeMs, int featureLevel) {
+    static long of(long contentDigest, long zxid, long timeMs, int featureLevel, MoveProgress move) {
         Fingerprint fingerprint =
                 new Fingerprint(TAG_STATE).add(contentDigest).add(zxid).add(timeMs);
+        if (!move.equals(MoveProgress.NONE)) {
+            fingerprint.add(move.run()).add(move.step()).add(move.sourceZxid()).add(move.isFinished() ? 1 : 0);
+        }
         // Digests at the first level must not change: members of two versions compare them.
         return featureLevel == FeatureLevel.FIRST
                 ? fingerprint.value()
@@ -105,15 +114,44 @@ public final class StateDigest {
     /** Both terms of a znode. */
     static long znode(ZnodePath path, Znode znode) {
         Text key = Text.of(path.value());
-        return metadata(key, znode) + data(key, znode.data());
+        return metadata(key, znode, znode.children().size()) + data(key, znode.data());
+    }
+
+    /** The terms of a znode that a move puts, when it has this number of children. */
+    public static long moved(MoveEdit.PutZnode put, int children) {
+        Text key = Text.of(put.path().value());
+        Znode znode = Znode.restored(put.stat(), put.createCount(), put.acl(), put.data());
+        return put.path().equals(SystemPaths.ZOOKEEPER) ? 0 : metadata(key, znode, children) + data(key, put.data());
+    }
+
+    /** The term of a session that a move puts. */
+    public static long moved(MoveEdit.PutSession put) {
+        return session(Session.opened(put.id(), put.terms()));
+    }
+
+    /** The term of a quota that a move puts. */
+    public static long moved(MoveEdit.PutQuota put) {
+        return put.quota().equals(Quota.NONE) ? 0 : quota(put.path(), put.quota());
+    }
+
+    /** The sum of the terms of all that a move has put: the content digest without what is the ensemble's own. */
+    static long moved(MachineState state) {
+        long sum = state.contentDigest() - access(state.access());
+        for (ZnodePath path : List.of(SystemPaths.ZOOKEEPER, SystemPaths.CONFIG)) {
+            sum -= znode(path, Objects.requireNonNull(state.tree().find(path)));
+        }
+        for (Session session : state.sessions()) {
+            sum -= session.isInternal() ? session(session) + writes(session) : 0;
+        }
+        return sum;
     }
 
     static long metadata(ZnodePath path, Znode znode) {
-        return metadata(Text.of(path.value()), znode);
+        return metadata(Text.of(path.value()), znode, znode.children().size());
     }
 
     @SuppressWarnings("EnumOrdinal")
-    private static long metadata(Text path, Znode znode) {
+    private static long metadata(Text path, Znode znode, int children) {
         Fingerprint fingerprint = new Fingerprint(TAG_METADATA)
                 .add(path)
                 .add(znode.czxid())
@@ -123,7 +161,7 @@ public final class StateDigest {
                 .add(znode.mtimeMs())
                 .add(znode.version())
                 .add(znode.createCount())
-                .add(znode.children().size())
+                .add(children)
                 .add(znode.owner().value())
                 .add(KINDS[znode.kind().ordinal()])
                 .add(znode.ttlMs())

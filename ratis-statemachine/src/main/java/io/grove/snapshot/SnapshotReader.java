@@ -117,6 +117,7 @@ public final class SnapshotReader {
                 header.timeMs(),
                 contentDigest,
                 header.featureLevel(),
+                header.move(),
                 footprint);
         if (state.digest() != header.digest()) {
             throw new FormatException(String.format(

@@ -45,7 +45,8 @@ public final class SnapshotWriter {
     }
 
     private void writeItems(MachineState state) throws IOException {
-        write(new SnapshotItem.Header(state.zxid(), state.timeMs(), state.digest(), state.featureLevel()));
+        write(new SnapshotItem.Header(
+                state.zxid(), state.timeMs(), state.digest(), state.featureLevel(), state.move()));
         if (state.access().version() != 0) {
             write(new SnapshotItem.OfAccess(state.access()));
         }

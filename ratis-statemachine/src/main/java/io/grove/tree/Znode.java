@@ -62,16 +62,6 @@ public final class Znode {
         return new Znode(attributes, new byte[0], 0, 0);
     }
 
-    /** This znode with a child of the initial tree, which does not count as a creation. */
-    Znode withInitial(String name, Znode child) {
-        return withFamily(new Family(
-                children().plus(name, child),
-                pzxid(),
-                createCount(),
-                descendants() + child.znodes(),
-                descendantBytes() + child.bytes()));
-    }
-
     /**
      * A new znode.
      *
@@ -97,7 +87,7 @@ public final class Znode {
      * @param data its data, null and empty differ
      * @throws IllegalArgumentException if the parts contradict each other
      */
-    static Znode restored(Stat stat, long createCount, Acl acl, byte @Nullable [] data) {
+    public static Znode restored(Stat stat, long createCount, Acl acl, byte @Nullable [] data) {
         require(stat.dataLength() == (data == null ? 0 : data.length), "data length and data", stat);
         require(stat.cversion() == 2 * createCount - stat.numChildren(), "cversion and create count", stat);
         require(createCount >= 0 && stat.numChildren() >= 0, "create count and children", stat);
@@ -294,6 +284,25 @@ public final class Znode {
                 now.createCount,
                 now.descendants + child.znodes() - before.znodes(),
                 now.descendantBytes + child.bytes() - before.bytes()));
+    }
+
+    /** This restored znode with the children of another. */
+    Znode withChildrenOf(Znode other) {
+        return other.children().isEmpty()
+                ? this
+                : withFamily(new Family(
+                        other.children(), pzxid(), createCount(), other.descendants(), other.descendantBytes()));
+    }
+
+    /** This znode with a child that was added, replaced or, for null, removed. Its own numbers stay. */
+    Znode withPlaced(String name, @Nullable Znode child) {
+        Znode before = child(name);
+        return withFamily(new Family(
+                child == null ? children().minus(name) : children().plus(name, child),
+                pzxid(),
+                createCount(),
+                descendants() + (child == null ? 0 : child.znodes()) - (before == null ? 0 : before.znodes()),
+                descendantBytes() + (child == null ? 0 : child.bytes()) - (before == null ? 0 : before.bytes())));
     }
 
     /** This restored znode with all its children. */

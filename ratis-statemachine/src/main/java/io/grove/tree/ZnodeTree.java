@@ -22,9 +22,9 @@ public final class ZnodeTree {
     /** The tree that every ensemble begins with: a root and the znodes of {@link SystemPaths}. */
     public static ZnodeTree initial() {
         Znode zookeeper = Znode.initial(Acl.OPEN)
-                .withInitial(SystemPaths.CONFIG.name(), Znode.initial(Acl.WORLD_READ))
-                .withInitial(SystemPaths.QUOTA.name(), Znode.initial(Acl.OPEN));
-        Znode root = Znode.initial(Acl.OPEN).withInitial(SystemPaths.ZOOKEEPER.name(), zookeeper);
+                .withPlaced(SystemPaths.CONFIG.name(), Znode.initial(Acl.WORLD_READ))
+                .withPlaced(SystemPaths.QUOTA.name(), Znode.initial(Acl.OPEN));
+        Znode root = Znode.initial(Acl.OPEN).withPlaced(SystemPaths.ZOOKEEPER.name(), zookeeper);
         return new ZnodeTree(root);
     }
 
@@ -67,6 +67,24 @@ public final class ZnodeTree {
         String[] names = path.names();
         Znode rootAfter = rewrite(names, names.length - 1, parent -> parent.withDeleted(path.name(), zxid));
         return new ZnodeTree(rootAfter);
+    }
+
+    /** Adds a restored znode, or replaces one and keeps its children. Its parent counts nothing. */
+    public ZnodeTree place(ZnodePath path, Znode znode) {
+        if (path.isRoot()) {
+            return new ZnodeTree(znode.withChildrenOf(root));
+        }
+        String[] names = path.names();
+        return new ZnodeTree(rewrite(names, names.length - 1, parent -> {
+            Znode old = parent.child(path.name());
+            return parent.withPlaced(path.name(), old == null ? znode : znode.withChildrenOf(old));
+        }));
+    }
+
+    /** Removes a znode that is not the root. Its parent counts nothing. */
+    public ZnodeTree remove(ZnodePath path) {
+        String[] names = path.names();
+        return new ZnodeTree(rewrite(names, names.length - 1, parent -> parent.withPlaced(path.name(), null)));
     }
 
     /** Sets the data of a znode. */

@@ -3,6 +3,7 @@ package io.grove.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.grove.command.MoveProgress;
 import io.grove.log.v1.SessionRecord;
 import io.grove.log.v1.SnapshotItemRecord;
 import io.grove.testing.Samples;
@@ -18,7 +19,7 @@ final class SnapshotCodecTest {
 
     @Test
     void itemsComeBack() throws FormatException {
-        assertComesBack(new SnapshotItem.Header(1, 2, -3, 1));
+        assertComesBack(new SnapshotItem.Header(1, 2, -3, 1, MoveProgress.NONE));
         assertComesBack(FOOTER);
         for (Quota quota : Samples.quotas()) {
             assertComesBack(new SnapshotItem.OfQuota(new ZnodePath("/a"), quota));
@@ -33,7 +34,7 @@ final class SnapshotCodecTest {
     @Test
     void severalItemsInOneAreRefused() {
         byte[] footer = SnapshotCodec.encode(FOOTER);
-        byte[] header = SnapshotCodec.encode(new SnapshotItem.Header(1, 2, 3, 1));
+        byte[] header = SnapshotCodec.encode(new SnapshotItem.Header(1, 2, 3, 1, MoveProgress.NONE));
         for (List<byte[]> several : List.of(List.of(footer, footer), List.of(header, footer))) {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             several.forEach(bytes::writeBytes);

@@ -171,6 +171,7 @@ class InvariantsTest {
                         9,
                         4711,
                         1,
+                        MachineState.EMPTY.move(),
                         MachineState.EMPTY.footprint()));
     }
 

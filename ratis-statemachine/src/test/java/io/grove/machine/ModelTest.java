@@ -72,6 +72,7 @@ final class ModelTest {
         for (ErrorCode code : ErrorCode.values()) {
             reachable.add(code.name());
         }
+        reachable.remove("Move"); // MoveTest covers it.
         // The model has no policy; RandomPolicyTest has a model of its own.
         reachable.remove(Command.ChangeAccess.class.getSimpleName());
         // For endpoints, which answer each operation of a failed multi.

@@ -8,6 +8,7 @@ import io.grove.codec.SnapshotCodec;
 import io.grove.codec.SnapshotItem;
 import io.grove.command.Command;
 import io.grove.command.Command.OpenSession;
+import io.grove.command.MoveProgress;
 import io.grove.command.Result;
 import io.grove.machine.MachineState;
 import io.grove.session.SessionTable;
@@ -121,7 +122,7 @@ final class SnapshotDamageTest {
 
     @Test
     void itemsOutOfOrderAreRefused() throws IOException {
-        SnapshotItem header = new SnapshotItem.Header(0, 0, DIGEST_OF_EMPTY, 1);
+        SnapshotItem header = new SnapshotItem.Header(0, 0, DIGEST_OF_EMPTY, 1, MoveProgress.NONE);
         SnapshotItem root = system(0, "", 1);
         SnapshotItem zookeeper = system(1, "zookeeper", 2);
         SnapshotItem config = znode(2, "config", Acl.WORLD_READ);
@@ -158,7 +159,7 @@ final class SnapshotDamageTest {
                 MachineState.EMPTY,
                 new Command.SetQuota(new ZnodePath("/a"), one),
                 new Command.SetQuota(new ZnodePath("/b"), one));
-        SnapshotItem header = new SnapshotItem.Header(2, 2, limited.digest(), 1);
+        SnapshotItem header = new SnapshotItem.Header(2, 2, limited.digest(), 1, MoveProgress.NONE);
         SnapshotItem a = new SnapshotItem.OfQuota(new ZnodePath("/a"), one);
         SnapshotItem b = new SnapshotItem.OfQuota(new ZnodePath("/b"), one);
         SnapshotItem none = new SnapshotItem.OfQuota(new ZnodePath("/c"), Quota.NONE);
@@ -186,11 +187,13 @@ final class SnapshotDamageTest {
 
     @Test
     void partsThatContradictEachOtherAreRefused() throws IOException {
-        SnapshotItem header = new SnapshotItem.Header(9, 0, 0, 1);
+        SnapshotItem header = new SnapshotItem.Header(9, 0, 0, 1, MoveProgress.NONE);
         SnapshotItem footer = new SnapshotItem.Footer(0, 0, 2, 0);
         SnapshotItem root = system(0, "", 1);
 
-        assertRefused(snapshotOf(new SnapshotItem.Header(1, 0, DIGEST_OF_EMPTY, 1), root, footer), "digest of another");
+        assertRefused(
+                snapshotOf(new SnapshotItem.Header(1, 0, DIGEST_OF_EMPTY, 1, MoveProgress.NONE), root, footer),
+                "digest of another");
         assertRefused(snapshotOf(header, root, znode(2, "a", Acl.OPEN), footer), "no parent");
         assertRefused(snapshotOf(header, root, znode(1, "a/b", Acl.OPEN), footer), "a slash in a name");
         assertRefused(snapshotOf(header, root, znode(1, "..", Acl.OPEN), footer), "a relative name");
@@ -203,7 +206,7 @@ final class SnapshotDamageTest {
     @Test
     void treeWithoutTheZnodesOfTheSystemIsRefused() throws IOException {
         List<SnapshotItem> items = List.of(
-                new SnapshotItem.Header(0, 0, 0, 1),
+                new SnapshotItem.Header(0, 0, 0, 1, MoveProgress.NONE),
                 system(0, "", 1),
                 system(1, "zookeeper", 1),
                 znode(2, "config", Acl.WORLD_READ),

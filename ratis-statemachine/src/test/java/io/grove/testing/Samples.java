@@ -34,6 +34,8 @@ import io.grove.command.Command.SetQuota;
 import io.grove.command.CommandEnvelope;
 import io.grove.command.ErrorCode;
 import io.grove.command.Expected;
+import io.grove.command.MoveEdit;
+import io.grove.command.MoveProgress;
 import io.grove.command.Result;
 import io.grove.tree.Acl;
 import io.grove.tree.AclEntry;
@@ -127,8 +129,26 @@ public final class Samples {
         commands.add(new RaiseFeatureLevel(Integer.MAX_VALUE));
         commands.add(new ChangeAccess(List.of(), OptionalLong.of(0)));
         commands.add(new ChangeAccess(edits(), OptionalLong.empty()));
+        commands.add(new Command.Move(new MoveProgress(-1, 1, 0, false), List.of(), OptionalLong.empty()));
+        commands.add(new Command.Move(new MoveProgress(7, 2, 1L << 32, true), moveEdits(), OptionalLong.of(-1)));
         commands.add(new Barrier());
         return List.copyOf(commands);
+    }
+
+    private static List<MoveEdit> moveEdits() {
+        SessionId foreign = new SessionId(0xc800_0000_0000_0001L);
+        ZnodePath path = new ZnodePath("/moved");
+        Stat ephemeral = new Stat(1, 2, 1, 3, 4, 5, 0, 6, foreign, 1, 0, NodeKind.EPHEMERAL, 0);
+        Stat container = new Stat(1, 1, 2, 3, 3, 0, 4, 0, SessionId.NONE, 0, 0, NodeKind.CONTAINER, 0);
+        Stat expiring = new Stat(1, 1, 1, 3, 3, 0, 0, 0, SessionId.NONE, 0, 0, NodeKind.TTL, 9);
+        return List.of(
+                new MoveEdit.PutSession(foreign, 4_000, new byte[32]),
+                new MoveEdit.PutZnode(path, ephemeral, Acl.WORLD_READ, new byte[1]),
+                new MoveEdit.PutZnode(path, container, Acl.OPEN, null),
+                new MoveEdit.PutZnode(path, expiring, Acl.OPEN, new byte[0]),
+                new MoveEdit.RemoveZnode(path),
+                new MoveEdit.RemoveSession(foreign),
+                new MoveEdit.PutQuota(path, Quota.NONE));
     }
 
     /** Edits of every kind. The empty policy accepts them in this order, and then has something of everything. */

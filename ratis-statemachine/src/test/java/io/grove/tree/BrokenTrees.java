@@ -7,7 +7,7 @@ public final class BrokenTrees {
     /** The initial tree, whose root counts one descendant too few. */
     public static ZnodeTree withoutOneDescendant() {
         Znode before = before();
-        return withBefore(before.withInitial("more", Znode.initial(Acl.OPEN)));
+        return withBefore(before.withPlaced("more", Znode.initial(Acl.OPEN)));
     }
 
     /** The initial tree, whose root counts one byte too few. */

@@ -283,6 +283,7 @@ class SabotageTest {
                                     right.next().timeMs(),
                                     right.next().contentDigest(),
                                     before.featureLevel(),
+                                    before.move(),
                                     MachineState.restored(
                                                     before.tree(), right.next().sessions(), before.quotas(), 0, 0)
                                             .footprint()),

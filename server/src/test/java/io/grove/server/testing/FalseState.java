@@ -17,6 +17,7 @@ public final class FalseState {
                 state.timeMs(),
                 state.contentDigest() ^ 1,
                 state.featureLevel(),
+                state.move(),
                 state.footprint());
     }
 }

@@ -1,0 +1,119 @@
+package io.grove.machine;
+
+import io.grove.command.Command;
+import io.grove.command.ErrorCode;
+import io.grove.command.FeatureLevel;
+import io.grove.command.MoveProgress;
+import io.grove.session.Session;
+import io.grove.session.SessionTable;
+import io.grove.tree.QuotaTable;
+import io.grove.tree.SystemPaths;
+import io.grove.tree.Znode;
+import io.grove.tree.ZnodeTree;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies a step of a move from ZooKeeper, and keeps clients out until the last one (MOVE_BEFORE_SERVICE). A step is
+ * unlike other commands: it may raise zxid and time by more than the log does, and it has no events. So it does not
+ * work on a {@link Draft}; it gives the state on which the draft of the command begins.
+ */
+final class MoveHandler {
+    /** How far the times of znodes may be ahead of the leader's clock. The log's time has to follow them. */
+    private static final long AHEAD_MS_MAX = 60_000;
+
+    /** Leaves room for all later zxids. */
+    private static final long SOURCE_ZXID_MAX = 1L << 62;
+
+    private MoveHandler() {}
+
+    /** The state with the edits of a step, or why the step is refused. */
+    record Outcome(MachineState state, @Nullable Refusal refusal) {}
+
+    static Outcome apply(MachineState state, Draft draft, long batchTimeMs, Command.Move move) {
+        MoveProgress from = state.move();
+        MoveProgress to = move.to();
+        if (from.step() >= to.step() && from.run() == to.run() && draft.access().isAdministrator(state.tree())) {
+            return new Outcome(state, null); // A repetition, whose first answer was lost.
+        }
+        Refusal refusal = refusal(state, draft, move);
+        if (refusal != null) {
+            return new Outcome(state, refusal);
+        }
+        MovedContent content =
+                new MovedContent(to.step() == 1 ? emptied(state) : state, to, batchTimeMs + AHEAD_MS_MAX);
+        try {
+            move.edits().forEach(content::apply);
+        } catch (IllegalArgumentException | IllegalStateException unfit) {
+            return new Outcome(state, Refusal.of(ErrorCode.BAD_ARGUMENTS, String.valueOf(unfit.getMessage())));
+        }
+        MachineState moved = content.finish();
+        return move.digest().isEmpty() || move.digest().getAsLong() == StateDigest.moved(moved)
+                ? new Outcome(moved, null)
+                : new Outcome(state, Refusal.of(ErrorCode.BAD_VERSION, "the copy differs from ZooKeeper's tree"));
+    }
+
+    private static @Nullable Refusal refusal(MachineState state, Draft draft, Command.Move move) {
+        MoveProgress from = state.move();
+        MoveProgress to = move.to();
+        if (!draft.hasAccessLevel()) {
+            return Refusal.of(ErrorCode.BAD_ARGUMENTS, FeatureLevel.notReached("a move", FeatureLevel.ACCESS));
+        }
+        if (!draft.access().isAdministrator(state.tree())) {
+            return Refusal.of(ErrorCode.NO_AUTH, "a move needs ADMIN on " + SystemPaths.ZOOKEEPER);
+        }
+        if (to.sourceZxid() > SOURCE_ZXID_MAX
+                || (to.isFinished() && move.digest().isEmpty())) {
+            return Refusal.of(ErrorCode.BAD_ARGUMENTS, "the zxid of the step is too large, or it lacks its digest");
+        }
+        if (from.isFinished()) {
+            return Refusal.of(ErrorCode.NOT_EMPTY, "a move into this ensemble has finished already");
+        }
+        if (to.step() > 1) {
+            return from.run() == to.run() && from.step() == to.step() - 1
+                    ? null
+                    : Refusal.of(ErrorCode.BAD_VERSION, "another `grove move` has begun with this ensemble");
+        }
+        long znodes = state.tree().znodeCount() - SystemPaths.all().size();
+        int sessions = state.sessions().clientCount();
+        int quotas = state.quotas().quotas().size();
+        return from.isRunning() || znodes + sessions + quotas == 0
+                ? null
+                : Refusal.of(
+                        ErrorCode.NOT_EMPTY,
+                        "a move needs an empty ensemble; this one has znodes: " + znodes + ", sessions: " + sessions
+                                + ", quotas: " + quotas);
+    }
+
+    /** The state with only what is the ensemble's own: its members and their sessions, and who may administrate it. */
+    private static MachineState emptied(MachineState state) {
+        Znode config = Objects.requireNonNull(state.tree().find(SystemPaths.CONFIG));
+        Znode system = Objects.requireNonNull(state.tree().find(SystemPaths.ZOOKEEPER));
+        ZnodeTree tree =
+                ZnodeTree.initial().setAcl(SystemPaths.ZOOKEEPER, system.acl()).place(SystemPaths.CONFIG, config);
+        SessionTable sessions = SessionTable.empty();
+        for (Session session : state.sessions()) {
+            sessions = session.isInternal() ? sessions.with(session) : sessions;
+        }
+        return MachineState.restored(
+                tree, sessions, QuotaTable.EMPTY, state.access(), state.zxid(), state.timeMs(), state.featureLevel());
+    }
+
+    /** Whether a command has to be refused in this state, because it concerns what a running move copies. */
+    static boolean holdsOff(MachineState state, Command command) {
+        if (!state.move().isRunning()) {
+            return false;
+        }
+        if (command instanceof Command.OpenSession open) {
+            return !open.internal();
+        }
+        if (command instanceof Command.CloseSession close) {
+            Session session = state.sessions().find(close.sessionId());
+            return session != null && !session.isInternal();
+        }
+        return !(command instanceof Command.Barrier
+                || command instanceof Command.PublishConfig
+                || command instanceof Command.RaiseFeatureLevel
+                || command instanceof Command.ChangeAccess);
+    }
+}
