@@ -23,6 +23,7 @@ final class ClientEndpoints implements AutoCloseable {
     private final GroveConfig config;
     private final GrpcEndpoint grpc;
     private final ZooKeeperEndpoint zookeeper;
+    private final PortsAfterMove zookeeperPorts;
     private final @Nullable ConsoleServer console;
 
     ClientEndpoints(EndpointServices services, PeerCalls peers, @Nullable EndpointTls tls) {
@@ -30,6 +31,7 @@ final class ClientEndpoints implements AutoCloseable {
         Transit transit = Transit.of(config, services.ticker(), services.meters());
         grpc = new GrpcEndpoint(services, transit, ServerVersion.read(), tls);
         zookeeper = new ZooKeeperEndpoint(services, transit, tls);
+        zookeeperPorts = new PortsAfterMove(services);
         console = config.get(Settings.CONSOLE_PORT) == 0 ? null : new ConsoleServer(services, grpc, peers, tls);
     }
 
@@ -38,7 +40,8 @@ final class ClientEndpoints implements AutoCloseable {
     }
 
     /** Answers ZooKeeper's commands at the admin port; null if its clients are not served. */
-    @Nullable UnaryOperator<String> commands() {
+    @Nullable
+    UnaryOperator<String> commands() {
         return config.servesZooKeeper() ? zookeeper::command : null;
     }
 
@@ -55,8 +58,8 @@ final class ClientEndpoints implements AutoCloseable {
     void start(Readiness readiness, EarlyPorts earlyPorts) throws ServerStartException {
         Port.CLIENT.bind(config, grpc::start);
         earlyPorts.close();
-        Port.ZOOKEEPER.bind(config, zookeeper::start);
-        Port.SECURE_ZOOKEEPER.bind(config, zookeeper::startSecure);
+        zookeeperPorts.open(Port.ZOOKEEPER, zookeeper::start);
+        zookeeperPorts.open(Port.SECURE_ZOOKEEPER, zookeeper::startSecure);
         readiness.listening();
         if (console != null) {
             Port.CONSOLE.bind(config, console::start);
@@ -66,6 +69,7 @@ final class ClientEndpoints implements AutoCloseable {
     /** Accepts no new calls; those in progress continue. */
     void drain() {
         grpc.drain();
+        zookeeperPorts.close();
         zookeeper.drain();
     }
 

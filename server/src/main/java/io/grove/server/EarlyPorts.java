@@ -30,7 +30,7 @@ final class EarlyPorts implements AutoCloseable {
         for (Port port : List.of(Port.ZOOKEEPER, Port.SECURE_ZOOKEEPER)) {
             InetSocketAddress address = port.address(config);
             try {
-                if (address.getPort() != 0) {
+                if (address.getPort() != 0 && !port.awaitsMove(config)) {
                     ServerSocket socket = Port.listen(address);
                     Thread thread = new Thread(() -> turnAway(socket), "grove-early-port");
                     thread.setDaemon(true);

@@ -35,10 +35,15 @@ enum Port {
     /** Checks that all can be bound, before the member uses its data or joins the ensemble. */
     static void requireFree(GroveConfig config, Predicate<Port> isHeld) throws ServerStartException {
         for (Port port : values()) {
-            if (!isHeld.test(port)) {
+            if (!isHeld.test(port) && !port.awaitsMove(config)) {
                 port.bind(config, () -> listen(port.address(config)).close());
             }
         }
+    }
+
+    /** Whether a ZooKeeper may have this port until its data has moved. */
+    boolean awaitsMove(GroveConfig config) {
+        return (this == ZOOKEEPER || this == SECURE_ZOOKEEPER) && config.get(ZooKeeperSettings.AFTER_MOVE);
     }
 
     static ServerSocket listen(InetSocketAddress address) throws IOException {

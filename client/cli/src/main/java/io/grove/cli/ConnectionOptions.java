@@ -249,7 +249,8 @@ public final class ConnectionOptions {
     }
 
     /** The given limit of waiting, null without one. */
-    @Nullable Duration waitingLimit() {
+    @Nullable
+    Duration waitingLimit() {
         return waiting;
     }
 
@@ -291,7 +292,7 @@ public final class ConnectionOptions {
     }
 
     /** The same for a command that opens no session. */
-    ClientConfig configWithoutSession() {
+    public ClientConfig configWithoutSession() {
         ClientConfig config = clientConfig();
         if (needsSession(config)) {
             throw wrongUsage("this command opens no session, so it takes only one credential, of the scheme digest");

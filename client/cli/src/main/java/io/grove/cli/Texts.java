@@ -46,7 +46,12 @@ final class Texts {
     static final class SessionNumber implements ITypeConverter<Long> {
         @Override
         public Long convert(String value) {
-            return parsed(value, Long::decode);
+            // The id of a session that has moved from ZooKeeper can have all 64 bits.
+            return parsed(
+                    value,
+                    text -> text.matches("0[xX]\\p{XDigit}{16}")
+                            ? Long.parseUnsignedLong(text.substring(2), 16)
+                            : Long.decode(text));
         }
     }
 

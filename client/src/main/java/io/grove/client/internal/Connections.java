@@ -60,7 +60,7 @@ public final class Connections {
         return new UnaryAdmin(caller(config));
     }
 
-    private static UnaryCaller caller(ClientConfig config) {
+    static UnaryCaller caller(ClientConfig config) {
         Channels secured = new Channels(config.tls());
         ThreadLoop loop = new ThreadLoop();
         Channels channels = secured.servedBy(loop::open);

@@ -56,6 +56,13 @@ record ChangeRecords(String member) {
         if (command instanceof Command.ChangeAccess change) {
             return ofEdits(applied, client, change.edits());
         }
+        if (command instanceof Command.Move move) {
+            String detail = (move.to().isFinished() ? "finished" : "begun") + " at ZooKeeper's zxid "
+                    + move.to().sourceZxid();
+            boolean isNotable = !applied.next().move().equals(before.move())
+                    && (move.to().isFinished() || move.to().step() == 1);
+            return isNotable ? List.of(record(applied, client, operation, List.of(), detail)) : List.of();
+        }
         if (command instanceof Command.RaiseFeatureLevel raise) {
             // The ensemble raises the level by itself only when it begins.
             return client.isService()

@@ -43,5 +43,11 @@ public final class ZooKeeperSettings {
             "Whether a member without a leader serves [reads](../start/zookeeper.md#without-a-leader) to clients that"
                     + " allow it."));
 
+    public static final Setting<Boolean> AFTER_MOVE = ROWS.add(ValueForms.yesOrNo(
+            "zookeeper.ports.after.move",
+            "false",
+            "Whether the member opens these ports only when a [move](../start/move.md) has"
+                    + " finished and they are free."));
+
     private ZooKeeperSettings() {}
 }

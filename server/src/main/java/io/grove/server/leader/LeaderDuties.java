@@ -8,6 +8,9 @@ import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
 import io.grove.server.time.LogClock;
 import io.grove.server.time.Ticker;
+import io.grove.session.Session;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -90,7 +93,11 @@ public final class LeaderDuties {
         // Before any session is opened, so that a client which watches everything gets no event of this.
         publisher.lead(state);
         // Even if it led before: it may have lost leadership and regained it, and missed heartbeats in between.
-        expirer.promote(term, state.sessions(), comeback.graceLeftMs());
+        List<Session> sessions = new ArrayList<>();
+        state.sessions().forEach(sessions::add);
+        // Until a move has finished, it is ZooKeeper that decides about the sessions of clients.
+        sessions.removeIf(session -> state.move().isRunning() && !session.isInternal());
+        expirer.promote(term, sessions, comeback.graceLeftMs());
     }
 
     /** One pass over the state. Every member reports exceeded soft quotas. */
@@ -98,7 +105,9 @@ public final class LeaderDuties {
         softQuotas.check(state);
         if (isLeading) {
             raiseLevel(state);
-            reaper.sweep(state);
+            if (!state.move().isRunning()) {
+                reaper.sweep(state);
+            }
             publisher.check(state);
         }
     }

@@ -43,7 +43,9 @@ public final class NodeReaper {
 
     /** A command was applied. */
     public synchronized void applied(Applied applied) {
-        if (!applied.changes().isEmpty()) {
+        if (applied.isMove() && applied.next().move().isFinished()) {
+            restored(applied.next());
+        } else if (!applied.changes().isEmpty()) {
             index.applied(applied);
         }
     }

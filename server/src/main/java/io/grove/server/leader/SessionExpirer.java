@@ -125,6 +125,12 @@ public final class SessionExpirer {
         } else if (applied.envelope().command() instanceof Command.CloseSession close
                 && applied.result() instanceof Result.Done) {
             leases.remove(close.sessionId());
+        } else if (applied.isMove() && applied.next().move().isFinished()) {
+            for (Session session : applied.next().sessions()) {
+                if (!leases.containsKey(session.id())) {
+                    follow(session);
+                }
+            }
         }
     }
 

@@ -256,8 +256,13 @@ public final class RequestPipeline {
     public CompletableFuture<Answer> changeAccess(Command.ChangeAccess change, Caller caller, long timeoutMs) {
         Reply.Refusal lockout = credentials.refusalOfLockout(caller, change.edits());
         return lockout == null
-                ? unaryCalls.changeAccess(change, new UnaryCalls.Client(caller), timeoutMs)
+                ? unaryCalls.atSecondLevel(change, "the access policy", new UnaryCalls.Client(caller), timeoutMs)
                 : CompletableFuture.completedFuture(Answer.at(state.current().zxid(), lockout));
+    }
+
+    /** Applies a step of a move from ZooKeeper; answers {@link Reply.Written}. Completes as above. */
+    public CompletableFuture<Answer> move(Command.Move step, Caller caller, long timeoutMs) {
+        return unaryCalls.atSecondLevel(step, "a move", new UnaryCalls.Client(caller), timeoutMs);
     }
 
     /** Processes a heartbeat: answers {@link Reply.KeptAlive} when a leader has confirmed it. Completes as above. */

@@ -1,6 +1,7 @@
 package io.grove.server.pipeline;
 
 import io.grove.command.Command;
+import io.grove.command.MoveProgress;
 import io.grove.command.Result;
 import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
@@ -31,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * time calls its methods, in the order of the client's frames; they do not block.
  */
 public final class SessionStream {
+    /** Its client tries again, and keeps its session. */
+    private static final Reply.Refusal MOVING = Reply.Refusal.of(RefusalReason.NO_LEADER, MoveProgress.RUNNING);
+
     private final LocalState state;
     private final ClientSessions sessions;
     private final Heartbeats heartbeats;
@@ -118,7 +122,9 @@ public final class SessionStream {
                 return;
             }
             isBegun = true;
-            Reply.Refusal refusal = heartbeats.unready(command instanceof Command.AttachSession);
+            Reply.Refusal refusal = state.current().move().isRunning()
+                    ? MOVING
+                    : heartbeats.unready(command instanceof Command.AttachSession);
             if (refusal != null) {
                 end(refusal);
                 return;
@@ -130,6 +136,10 @@ public final class SessionStream {
     /** The session was opened or attached: from now on its events come here. */
     private void attached(Applied applied, byte @Nullable [] secret, long lastZxidSeen) {
         if (isEnded) {
+            return;
+        }
+        if (applied.next().move().isRunning()) {
+            end(MOVING);
             return;
         }
         if (!(applied.result() instanceof Result.SessionAttached attached)) {

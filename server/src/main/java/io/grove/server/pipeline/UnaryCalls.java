@@ -160,7 +160,7 @@ final class UnaryCalls {
         Function<Applied, Reply> reply = applied -> {
             sessions.places().release(place);
             if (!(applied.result() instanceof Result.SessionAttached opened)) {
-                return Reply.of(applied.result());
+                return Reply.of(applied);
             }
             if (applied.next().sessions().find(opened.sessionId()) != null) {
                 sessions.places().own(opened.sessionId(), client.owner());
@@ -196,6 +196,10 @@ final class UnaryCalls {
     }
 
     CompletableFuture<Answer> killSession(SessionId sessionId, Client client, long timeoutMs) {
+        // Members of earlier versions cannot read such an id in the log.
+        if (sessionId.value() < 0 && !state.current().move().isFinished()) {
+            return answered(Reply.Refusal.badArguments("session_id is negative; only a move brings such sessions"));
+        }
         Command kill = new Command.CloseSession(sessionId, Command.CloseReason.KILLED, 0);
         return propose(writes.internal(), client, kill, timeoutMs, UnaryCalls::closed);
     }
@@ -209,8 +213,8 @@ final class UnaryCalls {
                 applied -> applied.result() instanceof Result.Done ? new Reply.Synced() : Reply.of(applied));
     }
 
-    /** Members of earlier versions cannot read this command, so it must not reach the log before its level. */
-    CompletableFuture<Answer> changeAccess(Command.ChangeAccess change, Client client, long timeoutMs) {
+    /** Members of earlier versions cannot read these commands, so they must not reach the log before their level. */
+    CompletableFuture<Answer> atSecondLevel(Command change, String what, Client client, long timeoutMs) {
         Reply.Refusal refusal = rules.checkSize(change);
         if (refusal != null) {
             return answered(refusal);
@@ -225,7 +229,7 @@ final class UnaryCalls {
                                         ? new Reply.Synced()
                                         : Reply.Refusal.of(
                                                 RefusalReason.UPGRADE_NOT_FINISHED,
-                                                FeatureLevel.notReached("the access policy", FeatureLevel.ACCESS))))
+                                                FeatureLevel.notReached(what, FeatureLevel.ACCESS))))
                 .thenCompose(checked -> checked.isRefused()
                         ? CompletableFuture.completedFuture(checked)
                         : propose(writes.internal(), client, change, timeoutMs, Reply::of));

@@ -93,6 +93,8 @@ public enum Operation {
     CHANGE_ACCESS(Kind.ADMIN_COMMAND, Command.ChangeAccess.class),
     /** Asks whether an operation would be allowed. */
     CHECK_ACCESS(Kind.INQUIRY),
+    /** Applies a step of a move from ZooKeeper. */
+    MOVE(Kind.OTHER, Command.Move.class),
     /** A request without a known operation. */
     UNKNOWN(Kind.OTHER);
 

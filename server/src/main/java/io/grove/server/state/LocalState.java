@@ -51,8 +51,8 @@ import org.jspecify.annotations.Nullable;
  * {@linkplain #locked under the lock}, where nothing can overtake it. Reading a znode and registering a watch is always
  * one step under the lock.
  *
- * <p><b>Restored.</b> When a snapshot replaces the state, the changes in between are unknown: the history restarts, and
- * every watch gets RESYNC, before the new root is visible.
+ * <p><b>Restored.</b> When a snapshot or a step of a move replaces the state, the changes in between are unknown: the
+ * history restarts, and every watch gets RESYNC, before the new root is visible.
  *
  * <p><b>Order of locks.</b> First the state lock, then the leaves: an outbox, the batcher's queue, the expirer. Code
  * that holds a leaf never takes the state lock.
@@ -111,11 +111,15 @@ public final class LocalState implements AppliedListener {
         MachineState next = applied.next();
         assert next.zxid() > current.zxid() : "ZXID_MONOTONIC: " + next.zxid() + " was applied after " + current.zxid();
         List<Change> changes = applied.changes();
+        if (applied.isMove()) {
+            forget(next);
+        } else {
+            roots.record(applied);
+        }
         if (!changes.isEmpty()) {
             history.record(next.zxid(), changes);
             deliver(next.zxid(), matcher.match(next, changes));
         }
-        roots.record(applied);
         current = next;
         for (AppliedObserver observer : observers) {
             observer.applied(applied);
@@ -127,15 +131,20 @@ public final class LocalState implements AppliedListener {
     public void restored(MachineState state) {
         computeLocked(() -> List.copyOf(observers)).forEach(observer -> observer.prepare(state));
         locked(() -> {
-            history.reset(state.zxid());
-            deliver(state.zxid(), matcher.resyncAll(state.zxid()));
-            roots.reset(state);
+            forget(state);
             current = state;
             for (AppliedObserver observer : observers) {
                 observer.restored(state);
             }
             runWaits(state);
         });
+    }
+
+    /** The changes that led to this state are unknown. */
+    private void forget(MachineState state) {
+        history.reset(state.zxid());
+        deliver(state.zxid(), matcher.resyncAll(state.zxid()));
+        roots.reset(state);
     }
 
     private static void deliver(long zxid, Map<WatchSink, List<WatchEvent>> events) {

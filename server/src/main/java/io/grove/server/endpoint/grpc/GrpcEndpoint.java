@@ -128,6 +128,7 @@ public final class GrpcEndpoint implements AutoCloseable {
         this.server = loops.serve(builder)
                 .addTransportFilter(limits)
                 .addService(LateParsing.of(health.getHealthService()))
+                .addService(LateParsing.of(new MoveGrpcService(services, calls)))
                 .build();
         reflection.describe(server);
     }

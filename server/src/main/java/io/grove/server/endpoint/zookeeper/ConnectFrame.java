@@ -35,9 +35,14 @@ record ConnectFrame(ConnectRequest request, boolean hasReadOnly) {
         return Objects.requireNonNullElseGet(request.getPasswd(), () -> new byte[0]);
     }
 
-    /** Whether it is about a session of another ensemble: here all ids are positive. */
-    boolean isOfAnother() {
-        return request.getSessionId() < 0;
+    /** Whether it is about a session of another ensemble: only a move brings negative ids. */
+    boolean isOfAnother(MachineState state) {
+        return request.getSessionId() < 0 && !state.move().isFinished();
+    }
+
+    /** Whether its id is one that a member made up while it served reads only. */
+    boolean isOfNoSession() {
+        return request.getSessionId() < 0 && request.getSessionId() >= Integer.MIN_VALUE;
     }
 
     /** Whether the client has seen something newer: it would see time run backwards. */
@@ -51,7 +56,8 @@ record ConnectFrame(ConnectRequest request, boolean hasReadOnly) {
     }
 
     /** The session to attach to, null for a new one. */
-    @Nullable Credential session() {
+    @Nullable
+    Credential session() {
         return request.getSessionId() == 0
                 ? null
                 : new Credential(new SessionId(request.getSessionId()), password(request));

@@ -1,5 +1,7 @@
 package io.grove.server.endpoint.zookeeper;
 
+import io.grove.command.MoveProgress;
+import io.grove.machine.MachineState;
 import io.grove.server.config.ZooKeeperSettings;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.SerialDrain;
@@ -243,8 +245,7 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
         isHandshakeRead = true;
         ConnectFrame handshake = ConnectFrame.read(frame);
         answers.handshakeRead(handshake);
-        if (handshake.isOfAnother()) {
-            answers.expire();
+        if (isSentAway(handshake)) {
             return;
         }
         if (handshake.allowsReadOnly()
@@ -264,6 +265,20 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
             stream.open(new OpenSessionParams(
                     handshake.request().getTimeOut(), "ZooKeeper client", Map.of(), ConnectFrame.PASSWORD_BYTES));
         }
+    }
+
+    /** Ends the connection of a client whose session this member can't have, now or ever. */
+    private boolean isSentAway(ConnectFrame handshake) {
+        boolean isCurrent = endpoint.services().core().isInContact();
+        MachineState state = endpoint.services().core().state();
+        if (state.move().isRunning()) {
+            refuse(MoveProgress.RUNNING);
+        } else if (handshake.isOfNoSession() || (isCurrent && handshake.isOfAnother(state))) {
+            answers.expire();
+        } else if (handshake.isOfAnother(state)) {
+            refuse("this member has no leader, so it may not know the session yet");
+        }
+        return answers.isEnded();
     }
 
     /** Begins to serve a client that is content with reading, if there is no leader; otherwise looks again. */

@@ -80,7 +80,7 @@ class RequestBytesFuzzTest {
     void areUnderstoodOrRefused(byte[] frame) {
         try {
             ConnectFrame handshake = ConnectFrame.read(frame);
-            if (!handshake.isOfAnother()) {
+            if (!handshake.isOfAnother(MachineState.EMPTY)) {
                 handshake.session();
             }
         } catch (IOException malformed) {

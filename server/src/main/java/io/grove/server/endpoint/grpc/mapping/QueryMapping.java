@@ -79,7 +79,7 @@ final class QueryMapping {
 
     static Query.ListEphemerals listEphemerals(ListEphemeralsRequest request) {
         return new Query.ListEphemerals(
-                new SessionId(FieldMapping.notNegative("session_id", request.getSessionId())),
+                SessionId.of(request.getSessionId()),
                 pathOrRoot(request.getPath()),
                 page(request.getPageSize(), request.getPageToken()));
     }

@@ -15,8 +15,8 @@ public final class SessionMapping {
     private SessionMapping() {}
 
     public static SessionId sessionId(long id) {
-        if (id <= 0) {
-            throw RefusedException.badArguments("session_id is " + id + "; those of sessions are positive");
+        if (id == 0) {
+            throw RefusedException.badArguments("session_id is missing");
         }
         return new SessionId(id);
     }

@@ -1,0 +1,41 @@
+package io.grove.client.internal;
+
+import com.google.protobuf.MessageLite;
+import io.grove.client.ClientConfig;
+import io.grpc.CallOptions;
+import io.grpc.MethodDescriptor;
+import io.grpc.stub.ClientCalls;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/** Unary calls of services that are no API, for Grove's own commands. They go to any member that answers. */
+public final class InternalCalls implements AutoCloseable {
+    private final UnaryCaller caller;
+
+    /** Connects with the first call. */
+    public InternalCalls(ClientConfig config) {
+        caller = Connections.caller(config);
+    }
+
+    /** Makes a call that may be repeated. */
+    public <Q extends MessageLite, A> CompletableFuture<A> call(MethodDescriptor<Q, A> method, Q request) {
+        return caller.<A, A>ask(
+                CallTrace.begin(null, method.getFullMethodName(), null),
+                0,
+                (channel, limitNanos, answered, failed) -> ClientCalls.asyncUnaryCall(
+                        channel.newCall(
+                                method,
+                                CallOptions.DEFAULT
+                                        .withExecutor(caller.loop())
+                                        .withDeadlineAfter(limitNanos, TimeUnit.NANOSECONDS)),
+                        request,
+                        UnaryCall.observer(answered, failed)),
+                Function.identity());
+    }
+
+    @Override
+    public void close() {
+        caller.close();
+    }
+}
