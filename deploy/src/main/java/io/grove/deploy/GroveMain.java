@@ -10,6 +10,7 @@ import io.grove.deploy.kubernetes.PodCertificateCommand;
 import io.grove.deploy.migration.ExportCommand;
 import io.grove.deploy.migration.ImportCommand;
 import io.grove.deploy.migration.MoveCheckCommand;
+import io.grove.deploy.migration.MoveCommand;
 import io.grove.deploy.rehearsal.PrepareCommand;
 import io.grove.deploy.snapshot.ServerFolders;
 import io.grove.deploy.snapshot.SnapshotCommand;
@@ -79,6 +80,7 @@ public final class GroveMain {
             SnapshotCommand.class,
             MoveCheckCommand.class,
             ImportCommand.class,
+            MoveCommand.class,
             ExportCommand.class
         };
     }

@@ -3,6 +3,7 @@ package io.grove.deploy.migration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
@@ -41,19 +42,36 @@ final class DataFolder {
         }
         long begin = tree.zxid();
         Transactions transactions = new Transactions(tree, begin);
-        List<Path> files = files(logs, LOG);
-        if (files.isEmpty()) {
+        if (files(logs, LOG).isEmpty()) {
             throw new IOException("there are no logs in " + logs + ": name the dataLogDir with --logs, or say"
                     + " --snapshot-only if all that came after the snapshot may be missing");
         }
-        for (int i = 0; i < files.size(); i++) {
-            boolean isBefore = i + 1 < files.size() && zxid(files.get(i + 1), LOG) <= begin + 1;
-            if (!isBefore && Files.size(files.get(i)) > 0) {
-                LogFile.read(files.get(i), transactions);
-                progress.accept("read " + files.get(i) + ": " + transactions.count() + " transactions so far");
-            }
+        for (Path file : logsAfter(logs, begin)) {
+            LogFile.read(file, transactions);
+            progress.accept("read " + file + ": " + transactions.count() + " transactions so far");
         }
         return tree;
+    }
+
+    /** The logs that may have transactions after a zxid, in their order. */
+    static List<Path> logsAfter(Path logs, long zxid) throws IOException {
+        List<Path> files = files(logs, LOG);
+        List<Path> later = new ArrayList<>();
+        for (int i = 0; i < files.size(); i++) {
+            boolean isBefore = i + 1 < files.size() && zxid(files.get(i + 1), LOG) <= zxid + 1;
+            if (!isBefore && Files.size(files.get(i)) > 0) {
+                later.add(files.get(i));
+            }
+        }
+        return later;
+    }
+
+    /** The zxid in the name of the newest snapshot; 0 without one. */
+    static long newestSnapshotZxid(Path snapshots) throws IOException {
+        return files(snapshots, SNAPSHOT).stream()
+                .mapToLong(file -> zxid(file, SNAPSHOT))
+                .max()
+                .orElse(0);
     }
 
     /**
@@ -88,7 +106,7 @@ final class DataFolder {
         return null;
     }
 
-    private static Path inner(Path folder) {
+    static Path inner(Path folder) {
         Path inner = folder.resolve(INNER);
         return Files.isDirectory(inner) ? inner : folder;
     }

@@ -4,6 +4,7 @@ import io.grove.tree.SystemPaths;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -29,6 +30,22 @@ final class ForeignTree {
     private long count = 1;
     /** Paths of the ephemerals, by owning session. */
     private final Map<Long, Set<String>> ephemerals = new HashMap<>();
+
+    /** The timeouts of the sessions in milliseconds, by their ids. */
+    private final Map<Long, Integer> sessions = new HashMap<>();
+
+    private Listener listener = new Listener() {};
+
+    /** Learns what transactions change. The path of the root is empty. */
+    interface Listener {
+        /** A znode is new, or its data, metadata or number of children has changed. */
+        default void changed(String path, ForeignZnode znode) {}
+
+        default void deleted(String path, ForeignZnode znode) {}
+
+        /** A session was opened or has ended. */
+        default void sessionChanged(long session) {}
+    }
 
     /** The tree of a new server. */
     static ForeignTree initial() {
@@ -57,12 +74,32 @@ final class ForeignTree {
         zxid = Math.max(zxid, upTo);
     }
 
+    void tell(Listener other) {
+        listener = other;
+    }
+
+    /** The timeouts of the open sessions in milliseconds, by their ids. */
+    Map<Long, Integer> sessions() {
+        return Collections.unmodifiableMap(sessions);
+    }
+
+    void openSession(long session, int timeoutMs) {
+        sessions.put(session, timeoutMs);
+        listener.sessionChanged(session);
+    }
+
+    /** Whether the owner of a znode is a session. Those of the server 255 look like times to live. */
+    boolean isSession(long owner) {
+        return Owners.isSession(owner) || (owner != 0 && sessions.containsKey(owner));
+    }
+
     /** Number of znodes. */
     long count() {
         return count;
     }
 
-    @Nullable ForeignZnode find(String path) {
+    @Nullable
+    ForeignZnode find(String path) {
         ForeignZnode znode = root;
         for (String name : names(path)) {
             znode = znode.children.get(name);
@@ -109,7 +146,7 @@ final class ForeignTree {
     private void added(String path, ForeignZnode znode) {
         count++;
         long owner = znode.stat.getEphemeralOwner();
-        if (Owners.isSession(owner)) {
+        if (isSession(owner)) {
             ephemerals.computeIfAbsent(owner, session -> new HashSet<>()).add(path);
         }
     }
@@ -136,6 +173,8 @@ final class ForeignTree {
         } else {
             existing.acl = created.acl;
         }
+        listener.changed(parent(path), parent);
+        listener.changed(path, existing == null ? created : existing);
     }
 
     /** Deletes a znode. The parent's pzxid changes even if the snapshot was written after the deletion. */
@@ -146,7 +185,9 @@ final class ForeignTree {
         }
         parent.stat.setPzxid(Math.max(at, parent.stat.getPzxid()));
         ForeignZnode deleted = parent.children.remove(name(path));
+        listener.changed(parent(path), parent);
         if (deleted != null) {
+            listener.deleted(path, deleted);
             count--;
             ephemerals
                     .getOrDefault(deleted.stat.getEphemeralOwner(), new HashSet<>())
@@ -161,6 +202,7 @@ final class ForeignTree {
             znode.stat.setVersion(version);
             znode.stat.setMzxid(at);
             znode.stat.setMtime(timeMs);
+            listener.changed(path.equals("/") ? "" : path, znode);
         }
     }
 
@@ -169,6 +211,7 @@ final class ForeignTree {
         if (znode != null) {
             znode.acl = acl;
             znode.stat.setAversion(version);
+            listener.changed(path.equals("/") ? "" : path, znode);
         }
     }
 
@@ -176,6 +219,8 @@ final class ForeignTree {
     void endSession(long session, long at) {
         List.copyOf(ephemerals.getOrDefault(session, Set.of())).forEach(path -> delete(path, at));
         ephemerals.remove(session);
+        sessions.remove(session);
+        listener.sessionChanged(session);
     }
 
     /** Ends all sessions. */

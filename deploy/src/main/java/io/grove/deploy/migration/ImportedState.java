@@ -6,7 +6,6 @@ import io.grove.session.SessionTable;
 import io.grove.tree.Acl;
 import io.grove.tree.AclEntry;
 import io.grove.tree.Identity;
-import io.grove.tree.NodeKind;
 import io.grove.tree.Permission;
 import io.grove.tree.Quota;
 import io.grove.tree.QuotaTable;
@@ -19,7 +18,6 @@ import io.grove.tree.ZnodePath;
 import io.grove.tree.ZnodeTree;
 import java.util.List;
 import org.apache.zookeeper.data.ACL;
-import org.apache.zookeeper.data.StatPersisted;
 
 /**
  * ZooKeeper's tree as a state of Grove: znodes with their metadata, access control lists and quotas. Sessions and their
@@ -58,45 +56,13 @@ final class ImportedState {
             loader.add(path, initial.stat(), initial.createCount(), initial.acl(), initial.data());
             return;
         }
-        StatPersisted stat = znode.stat;
-        long creations = Integer.toUnsignedLong(stat.getCversion());
-        loader.add(path, stat(znode, creations), creations, acl(znode.acl), znode.data);
+        Stat stat = znode.stat(SessionId.NONE, znode.children.size(), time -> Math.min(time, nowMs));
+        timeMs = Math.max(timeMs, stat.mtimeMs());
+        loader.add(path, stat, znode.creations(), acl(znode.acl), znode.data);
         var quota = znode.data == null ? null : QuotaZnodes.quota(path.value(), znode.data);
         if (quota != null && !quota.quota().equals(Quota.NONE)) {
             quotas = quotas.with(quota.path(), quota.quota());
         }
-    }
-
-    /**
-     * The clocks of ZooKeeper's leaders may have gone back; Grove requires that a znode is not changed before its
-     * creation.
-     */
-    private Stat stat(ForeignZnode znode, long creations) {
-        StatPersisted stat = znode.stat;
-        long owner = stat.getEphemeralOwner();
-        long ctimeMs = Math.min(nowMs, stat.getCtime());
-        long mtimeMs = Math.max(ctimeMs, Math.min(nowMs, stat.getMtime()));
-        timeMs = Math.max(timeMs, mtimeMs);
-        NodeKind kind = NodeKind.PERSISTENT;
-        if (owner == Owners.CONTAINER) {
-            kind = NodeKind.CONTAINER;
-        } else if (Owners.hasTtl(owner)) {
-            kind = NodeKind.TTL;
-        }
-        return new Stat(
-                stat.getCzxid(),
-                stat.getMzxid(),
-                stat.getPzxid(),
-                ctimeMs,
-                mtimeMs,
-                Integer.toUnsignedLong(stat.getVersion()),
-                2 * creations - znode.children.size(),
-                Integer.toUnsignedLong(stat.getAversion()),
-                SessionId.NONE,
-                znode.data == null ? 0 : znode.data.length,
-                znode.children.size(),
-                kind,
-                kind == NodeKind.TTL ? Owners.ttlMs(owner) : 0);
     }
 
     static Acl acl(List<ACL> entries) {

@@ -79,17 +79,12 @@ final class SnapshotFile {
 
     /** Reads the part between the header and the checksum. A leader sends the same to new followers. */
     static ForeignTree readContent(InputArchive in) throws IOException {
-        skipSessions(in);
         ForeignTree tree = new ForeignTree();
+        for (int left = in.readInt(""); left > 0; left--) {
+            tree.openSession(in.readLong(""), in.readInt(""));
+        }
         readZnodes(in, tree, readLists(in));
         return tree;
-    }
-
-    private static void skipSessions(InputArchive in) throws IOException {
-        for (int left = in.readInt(""); left > 0; left--) {
-            in.readLong("");
-            in.readInt("");
-        }
     }
 
     private static Map<Long, List<ACL>> readLists(InputArchive in) throws IOException {

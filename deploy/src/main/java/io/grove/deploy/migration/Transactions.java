@@ -4,18 +4,22 @@ import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import org.apache.jute.BinaryInputArchive;
 import org.apache.jute.Record;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.StatPersisted;
 import org.apache.zookeeper.txn.CloseSessionTxn;
 import org.apache.zookeeper.txn.CreateContainerTxn;
+import org.apache.zookeeper.txn.CreateSessionTxn;
 import org.apache.zookeeper.txn.CreateTTLTxn;
 import org.apache.zookeeper.txn.CreateTxn;
 import org.apache.zookeeper.txn.CreateTxnV0;
 import org.apache.zookeeper.txn.DeleteTxn;
+import org.apache.zookeeper.txn.ErrorTxn;
 import org.apache.zookeeper.txn.MultiTxn;
 import org.apache.zookeeper.txn.SetACLTxn;
 import org.apache.zookeeper.txn.SetDataTxn;
@@ -30,6 +34,10 @@ final class Transactions implements LogFile.Reader {
     private final ForeignTree tree;
     private long lastZxid;
     private long count;
+    /** The bytes behind the record that was read last. */
+    private int unread;
+
+    private OptionalLong digest = OptionalLong.empty();
 
     /** Applies the transactions after a zxid. */
     Transactions(ForeignTree tree, long afterZxid) {
@@ -40,6 +48,18 @@ final class Transactions implements LogFile.Reader {
     /** Number of applied transactions. */
     long count() {
         return count;
+    }
+
+    /** The digest that ZooKeeper's tree had after the last transaction. Servers from 3.6 on send it by default. */
+    OptionalLong digest() {
+        return digest;
+    }
+
+    private OptionalLong digest(byte[] body) {
+        ByteBuffer end = ByteBuffer.wrap(body, body.length - unread, unread);
+        return unread == Integer.BYTES + Long.BYTES && end.getInt() == TreeDigest.VERSION
+                ? OptionalLong.of(end.getLong())
+                : OptionalLong.empty();
     }
 
     @Override
@@ -53,6 +73,7 @@ final class Transactions implements LogFile.Reader {
         }
         lastZxid = header.getZxid();
         apply(header, header.getType(), body);
+        digest = digest(body);
         tree.seen(header.getZxid());
         count++;
     }
@@ -75,7 +96,12 @@ final class Transactions implements LogFile.Reader {
                 SetACLTxn set = read(body, new SetACLTxn());
                 tree.setAcl(set.getPath(), set.getAcl(), set.getVersion());
             }
-            case 14 -> multi(header, read(body, new MultiTxn()).getTxns());
+            case 14 -> {
+                List<Txn> operations = read(body, new MultiTxn()).getTxns();
+                int behind = unread;
+                multi(header, operations);
+                unread = behind;
+            }
             case 19 -> {
                 CreateContainerTxn made = read(body, new CreateContainerTxn());
                 create(
@@ -97,9 +123,11 @@ final class Transactions implements LogFile.Reader {
                         made.getParentCVersion());
             }
             case -11 -> endSession(header, body);
-            case -10, 13, ERROR -> {
-                // An opened session, a condition or a refusal does not change a znode.
-            }
+            case -10 ->
+                tree.openSession(
+                        header.getClientId(), read(body, new CreateSessionTxn()).getTimeOut());
+            case ERROR -> read(body, new ErrorTxn());
+            case 13 -> unread = 0; // A condition changes nothing.
             default -> throw new IOException("a transaction of the unknown type " + type);
         }
     }
@@ -132,10 +160,11 @@ final class Transactions implements LogFile.Reader {
     }
 
     /** Since 3.6 the transaction names the ephemerals, of which the snapshot may already lack some. */
-    private static List<String> ephemerals(byte[] body) {
+    private List<String> ephemerals(byte[] body) {
         try {
             return Objects.requireNonNullElse(read(body, new CloseSessionTxn()).getPaths2Delete(), List.of());
         } catch (IOException old) {
+            unread = 0;
             return List.of();
         }
     }
@@ -150,9 +179,10 @@ final class Transactions implements LogFile.Reader {
         }
     }
 
-    private static <T extends Record> T read(byte[] body, T record) throws IOException {
-        record.deserialize(
-                new BinaryInputArchive(new DataInputStream(new ByteArrayInputStream(body)), body.length, 0), "");
+    private <T extends Record> T read(byte[] body, T record) throws IOException {
+        ByteArrayInputStream bytes = new ByteArrayInputStream(body);
+        record.deserialize(new BinaryInputArchive(new DataInputStream(bytes), body.length, 0), "");
+        unread = bytes.available();
         return record;
     }
 }

@@ -27,6 +27,7 @@ final class TreeNeeds {
     private long znodes;
 
     void measure(ForeignTree tree) {
+        sessions.addAll(tree.sessions().keySet());
         tree.walk((path, znode) -> add(path.isEmpty() ? "/" : path, znode));
     }
 

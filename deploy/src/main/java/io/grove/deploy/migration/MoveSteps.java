@@ -1,0 +1,133 @@
+package io.grove.deploy.migration;
+
+import io.grove.client.ClientConfig;
+import io.grove.client.GroveException;
+import io.grove.client.internal.InternalCalls;
+import io.grove.codec.MoveCodec;
+import io.grove.command.Command;
+import io.grove.command.MoveEdit;
+import io.grove.command.MoveProgress;
+import io.grove.move.v1.MoveRequest;
+import io.grove.move.v1.MoveResponse;
+import io.grove.move.v1.MoveServiceGrpc;
+import io.grove.server.time.Ticker;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Sends the edits of a move to Grove in steps, one at a time, each until Grove has answered it. */
+final class MoveSteps implements Mirror.Target, AutoCloseable {
+    /** A larger step would keep the members from their other work for too long. */
+    private static final long BYTES_MAX = 1 << 20;
+
+    /** The fields of a step, besides its edits. */
+    private static final long STEP_BYTES = 256;
+
+    /** How long Grove may be without a leader. Meanwhile the changes of ZooKeeper wait here. */
+    private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private static final Set<GroveException.Reason> PASSING = Set.of(
+            GroveException.Reason.NO_LEADER,
+            GroveException.Reason.OUTCOME_UNKNOWN,
+            GroveException.Reason.REQUEST_TIMEOUT,
+            GroveException.Reason.OVERLOADED);
+
+    private final InternalCalls calls;
+    private final Ticker ticker;
+    private final Consumer<String> progress;
+    private final List<MoveEdit> edits = new ArrayList<>();
+    private long bytes = STEP_BYTES;
+    private long bytesMax;
+    private long run;
+    private long step;
+    private long sourceZxid;
+
+    MoveSteps(ClientConfig grove, Ticker ticker, Consumer<String> progress) {
+        calls = new InternalCalls(grove);
+        this.ticker = ticker;
+        this.progress = progress;
+    }
+
+    /** Asks how far the move is. */
+    MoveResponse ask() {
+        MoveResponse answer = call(MoveRequest.getDefaultInstance());
+        bytesMax = answer.getStepBytesMax();
+        return answer;
+    }
+
+    /** Empties Grove's copy. From now on Grove serves no client. */
+    void begin() {
+        run = new SecureRandom().nextLong();
+        step = 0;
+        send(OptionalLong.empty(), false);
+    }
+
+    /** The following edits are of ZooKeeper's tree at this zxid. */
+    void at(long zxid) {
+        sourceZxid = zxid;
+    }
+
+    @Override
+    public void add(MoveEdit edit) throws IOException {
+        long size = edit.encodedBytesMax();
+        if (STEP_BYTES + size > bytesMax) {
+            String what = edit instanceof MoveEdit.PutZnode put ? put.path().value() : "a path";
+            throw new IOException(what + " needs a request.bytes.max of " + (STEP_BYTES + size) + ", the members have "
+                    + bytesMax + ": `grove move-check` prints the settings that they need");
+        }
+        if (!edits.isEmpty() && bytes + size > Math.min(BYTES_MAX, bytesMax)) {
+            send(OptionalLong.empty(), false);
+        }
+        edits.add(edit);
+        bytes += size;
+    }
+
+    /** Sends the rest, which Grove refuses unless its copy then has this digest. */
+    void compare(long digest) {
+        send(OptionalLong.of(digest), false);
+    }
+
+    /** The same as the last step, after which Grove serves. */
+    void finish(long digest) {
+        send(OptionalLong.of(digest), true);
+    }
+
+    private void send(OptionalLong digest, boolean isLast) {
+        Command.Move move = new Command.Move(new MoveProgress(run, ++step, sourceZxid, isLast), edits, digest);
+        MoveRequest request =
+                MoveRequest.newBuilder().setStep(MoveCodec.bytes(move)).build();
+        edits.clear();
+        bytes = STEP_BYTES;
+        long beganNanos = ticker.nanos();
+        while (true) {
+            try {
+                call(request);
+                return;
+            } catch (GroveException e) {
+                if (!PASSING.contains(e.reason()) || ticker.nanos() - beganNanos > PATIENCE_NANOS) {
+                    throw e;
+                }
+                progress.accept("waiting for Grove: " + e.getMessage());
+            }
+        }
+    }
+
+    private MoveResponse call(MoveRequest request) {
+        try {
+            return calls.call(MoveServiceGrpc.getMoveMethod(), request).join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof GroveException refused ? refused : e;
+        }
+    }
+
+    @Override
+    public void close() {
+        calls.close();
+    }
+}

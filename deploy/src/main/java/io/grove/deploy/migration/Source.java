@@ -1,0 +1,37 @@
+package io.grove.deploy.migration;
+
+import java.io.IOException;
+import java.util.List;
+
+/** Where a move takes ZooKeeper's state from, until ZooKeeper has stopped. */
+interface Source extends AutoCloseable {
+    /** What a source gives, in the order in which it has to be applied. */
+    sealed interface Item {}
+
+    /** The whole state, which replaces all that came before. */
+    record Tree(ForeignTree tree) implements Item {}
+
+    /** The next transaction, with its header. */
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    record Transaction(byte[] entry) implements Item {}
+
+    /**
+     * ZooKeeper can commit nothing more, and the items before this one have all that it has acknowledged.
+     *
+     * @param proof how that is known, as a sentence
+     */
+    record End(String proof) implements Item {}
+
+    /**
+     * The items since the last call. Waits a moment if there are none.
+     *
+     * @throws IOException if the source can't go on, or can't prove that it has everything
+     */
+    List<Item> next() throws IOException, InterruptedException;
+
+    /** What the operator has to do to end the move; empty while the source is not in contact with ZooKeeper. */
+    String instruction();
+
+    @Override
+    void close();
+}

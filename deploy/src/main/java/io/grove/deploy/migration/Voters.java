@@ -1,0 +1,118 @@
+package io.grove.deploy.migration;
+
+import io.grove.tree.SystemPaths;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The servers of a ZooKeeper ensemble that have a vote, as its configuration lists them.
+ *
+ * @param servers by their numbers
+ * @param isMajority whether a commit needs more than half of them; not so with groups, weights or an oracle
+ */
+record Voters(SortedMap<Long, Server> servers, boolean isMajority) {
+    private static final String HOST = "(\\[[^]]+]|[^:|;\\[]+)";
+    /** Of several addresses, the first one counts. */
+    private static final Pattern LINE = Pattern.compile(
+            HOST + ":(\\d{1,5}):(\\d{1,5})(?:\\|[^;]*?)?(?::(participant|observer))?(?:;(?:" + HOST
+                    + ":)?(\\d{1,5})?(?:;.*)?)?",
+            Pattern.CASE_INSENSITIVE);
+
+    private static final int PORT_MAX = 65_535;
+
+    /**
+     * One server.
+     *
+     * @param quorumPort where it listens while it leads
+     * @param electionPort where it listens while it runs
+     * @param clientHost empty if its line names none
+     * @param clientPort 0 if its line names none
+     */
+    record Server(long number, String host, int quorumPort, int electionPort, String clientHost, int clientPort) {
+        @Override
+        public String toString() {
+            return "server " + number + " (" + host + ")";
+        }
+    }
+
+    /** Copies the map. */
+    Voters {
+        servers = Collections.unmodifiableSortedMap(new TreeMap<>(servers));
+    }
+
+    /** The voters in a file, or in the dynamic configuration that it names. */
+    static Voters of(ZooCfg config) throws IOException {
+        String dynamic = config.get("dynamicConfigFile");
+        if (!dynamic.isEmpty() && !Files.isRegularFile(config.find(dynamic))) {
+            throw new IOException(config.file() + " names the dynamicConfigFile " + dynamic
+                    + ", which is not here: copy it, too, or its lines into that file");
+        }
+        ZooCfg lines = dynamic.isEmpty() ? config : ZooCfg.read(config.find(dynamic));
+        SortedMap<Long, Server> servers = new TreeMap<>();
+        boolean isMajority = config.get("oraclePath").isEmpty();
+        for (Map.Entry<String, String> line : lines.settings().entrySet()) {
+            String key = line.getKey();
+            isMajority &= !key.startsWith("group.") && !key.startsWith("weight.");
+            Server server = key.startsWith("server.") ? voter(lines.file(), key, line.getValue()) : null;
+            if (server != null) {
+                servers.put(server.number(), server);
+            }
+        }
+        return new Voters(servers, isMajority);
+    }
+
+    private static @Nullable Server voter(Path file, String key, String value) throws IOException {
+        Matcher line = LINE.matcher(value.replaceAll("\\s", ""));
+        if (!key.matches("server\\.\\d{1,18}")
+                || !line.matches()
+                || Stream.of(line.group(2), line.group(3), line.group(6)).anyMatch(port -> port(port) > PORT_MAX)) {
+            throw new IOException(file + ": " + key + " is not of the form server.NUMBER=HOST:PORT:PORT");
+        }
+        return "observer".equalsIgnoreCase(line.group(4))
+                ? null
+                : new Server(
+                        Long.parseLong(key.substring("server.".length())),
+                        line.group(1),
+                        port(line.group(2)),
+                        port(line.group(3)),
+                        Objects.requireNonNullElse(line.group(5), ""),
+                        port(line.group(6)));
+    }
+
+    private static int port(@Nullable String digits) {
+        return digits == null ? 0 : Integer.parseInt(digits);
+    }
+
+    /** Whether the servers other than these may be enough for a commit. */
+    boolean mayCommitWithout(Collection<Long> numbers) {
+        long others = servers.keySet().stream()
+                .filter(number -> !numbers.contains(number))
+                .count();
+        return others > (isMajority ? servers.size() / 2 : 0);
+    }
+
+    /** Refuses a tree whose ensemble has other voters: no proof would hold. Servers before 3.5 do not say. */
+    void requireThoseOf(ForeignTree tree) throws IOException {
+        ForeignZnode znode = tree.find(SystemPaths.CONFIG.value());
+        String text = znode == null || znode.data == null ? "" : new String(znode.data, StandardCharsets.UTF_8);
+        Voters actual = of(ZooCfg.parse(Path.of(SystemPaths.CONFIG.value()), text));
+        if (!actual.servers.isEmpty()
+                && !(actual.servers.keySet().equals(servers.keySet()) && (actual.isMajority || !isMajority))) {
+            throw new IOException(
+                    "the ensemble has the voters " + actual.servers.keySet() + ", but the configuration names "
+                            + servers.keySet() + ", or lacks their weights: give the current one");
+        }
+    }
+}

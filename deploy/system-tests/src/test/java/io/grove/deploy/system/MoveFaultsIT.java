@@ -1,0 +1,132 @@
+package io.grove.deploy.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The command, a server of ZooKeeper or a member is killed at each step of one move. */
+@Tag("long")
+@Timeout(value = 20, unit = TimeUnit.MINUTES)
+class MoveFaultsIT {
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path folder;
+
+    enum Victim {
+        COMMAND,
+        LEADER_OF_ZOOKEEPER,
+        FOLLOWER_OF_ZOOKEEPER,
+        LEADER_OF_GROVE
+    }
+
+    private MovingZooKeeper old;
+    private MovingZooKeeper.Run run;
+
+    @ParameterizedTest
+    @EnumSource(Victim.class)
+    void theMoveEndsWithAllSessionsAndWrites(Victim victim) throws Exception {
+        try (MovingZooKeeper started = new MovingZooKeeper(folder)) {
+            old = started;
+            old.start(50);
+            run = old.move();
+            for (String step : List.of("following ", "copying ", "next: stop")) {
+                run.await(step);
+                kill(victim);
+            }
+            stopFollowers();
+            // ZooKeeper can no longer write. What ends the command from here on leaves it as it was.
+            if (victim == Victim.COMMAND) {
+                run.process().kill();
+                restartZooKeeper();
+                run = old.move();
+                stopFollowers();
+            } else if (victim == Victim.FOLLOWER_OF_ZOOKEEPER) {
+                restartZooKeeper();
+                old.awaitWrites();
+                stopFollowers();
+            }
+            finish(victim);
+            old.assertMoved();
+        }
+    }
+
+    /** Kills a party, and starts it again. */
+    private void kill(Victim victim) throws Exception {
+        switch (victim) {
+            case COMMAND -> {
+                run.process().kill();
+                run = old.move();
+            }
+            case LEADER_OF_ZOOKEEPER, FOLLOWER_OF_ZOOKEEPER -> {
+                int leader = old.awaitLeader();
+                int server = victim == Victim.LEADER_OF_ZOOKEEPER
+                        ? leader
+                        : old.followersOf(leader).get(0);
+                old.server(server).kill();
+                old.awaitWrites();
+                restartZooKeeper();
+            }
+            case LEADER_OF_GROVE -> {
+                String leader = old.grove().awaitLeader(Distribution.patience());
+                old.grove().kill(leader);
+                old.grove().start(leader);
+                old.grove().awaitComplete(Distribution.patience());
+            }
+        }
+    }
+
+    private void restartZooKeeper() throws Exception {
+        for (int server : MovingZooKeeper.SERVERS) {
+            if (!old.server(server).isAlive()) {
+                old.startServer(server);
+            }
+        }
+        old.awaitLeader();
+    }
+
+    /** Does what the command says, until it has its proof. */
+    private void stopFollowers() throws Exception {
+        int leader = old.awaitLeader();
+        awaitInstruction("but not yet the leader " + leader + "$");
+        for (int server : old.followersOf(leader)) {
+            old.server(server).kill();
+        }
+        if (awaitInstruction("the rest of ZooKeeper").startsWith("do not stop")) {
+            restartZooKeeper();
+            stopFollowers();
+        }
+    }
+
+    private String awaitInstruction(String pattern) throws Exception {
+        return Distribution.patience().awaitValue(pattern, () -> {
+            assertThat(run.process().isAlive()).as(run.said()).isTrue();
+            String last = run.said().replaceFirst("(?s).*\\nnext: ([^\\n]*)\\n.*|.*", "$1");
+            return Optional.of(last).filter(Pattern.compile(pattern).asPredicate());
+        });
+    }
+
+    /** The last step, with a kill right behind the end of ZooKeeper. Folders make the command repeatable without it. */
+    private void finish(Victim victim) throws Exception {
+        String member = old.grove().awaitLeader(Distribution.patience());
+        for (int server : MovingZooKeeper.SERVERS) {
+            old.server(server).kill();
+        }
+        if (victim == Victim.COMMAND) {
+            run.process().kill();
+            run = old.move(old.data(2).toString());
+        } else if (victim == Victim.LEADER_OF_GROVE) {
+            old.grove().kill(member);
+            old.grove().start(member);
+        }
+        assertThat(run.exitCode()).as(run.said()).isZero();
+    }
+}

@@ -1,0 +1,258 @@
+package io.grove.deploy.system;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grove.Grove;
+import io.grove.client.ClientConfig;
+import io.grove.client.GroveClient;
+import io.grove.deploy.ensemble.ChildProcess;
+import io.grove.deploy.ensemble.EnsembleLayout;
+import io.grove.deploy.ensemble.LocalEnsemble;
+import io.grove.testing.FreePorts;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooKeeper;
+
+/**
+ * Three processes of ZooKeeper, three members that will take over their client ports, and a client at each port that
+ * holds an ephemeral and writes all the time.
+ */
+final class MovingZooKeeper implements AutoCloseable {
+    /** The sessions of the last one have negative ids. */
+    static final List<Integer> SERVERS = List.of(1, 2, 200);
+
+    private static final int SESSION_MS = 120_000;
+
+    private final Path folder;
+    private final LocalEnsemble grove;
+    private final Map<Integer, ChildProcess> servers = new HashMap<>();
+    private final List<ZooKeeper> clients = new ArrayList<>();
+    private final List<Thread> writers = new ArrayList<>();
+    private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
+    private final List<ChildProcess> commands = new ArrayList<>();
+    private volatile boolean isWriting = true;
+
+    MovingZooKeeper(Path folder) throws Exception {
+        this.folder = folder;
+        grove = LocalEnsemble.at(
+                EnsembleLayout.atFreePorts(folder.resolve("grove"), 3),
+                Distribution.launcher(),
+                List.of("--zookeeper.ports.after.move=true"));
+        String lines = SERVERS.stream()
+                .map(server -> "server.%d=127.0.0.1:%d:%d%n".formatted(server, FreePorts.next(), FreePorts.next()))
+                .collect(Collectors.joining());
+        for (int server : SERVERS) {
+            Files.writeString(Files.createDirectory(data(server)).resolve("myid"), server + "\n");
+            Files.writeString(config(server), """
+                    dataDir=%s
+                    clientPort=%d
+                    clientPortAddress=127.0.0.1
+                    admin.enableServer=false
+                    tickTime=6000
+                    initLimit=10
+                    syncLimit=5
+                    snapCount=2000
+                    %s""".formatted(data(server), port(server), lines));
+        }
+    }
+
+    /** Starts everything, with so many znodes besides those of the clients. */
+    void start(int thousands) throws Exception {
+        grove.startAll();
+        for (int server : SERVERS) {
+            startServer(server);
+        }
+        awaitLeader();
+        for (int server : SERVERS) {
+            ZooKeeper client = new ZooKeeper("127.0.0.1:" + port(server), SESSION_MS, event -> {});
+            clients.add(client);
+            Distribution.patience().await("a session", () -> client.getState().isConnected());
+            client.create("/held" + server, null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+        }
+        clients.get(0).create("/load", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        for (int i = 0; i < thousands; i++) {
+            clients.get(0)
+                    .multi(Collections.nCopies(
+                            1_000,
+                            Op.create("/fill", new byte[100], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL)));
+        }
+        clients.forEach(client -> writers.add(new Thread(() -> write(client))));
+        writers.forEach(Thread::start);
+        grove.awaitLeader(Distribution.patience());
+    }
+
+    private void write(ZooKeeper client) {
+        while (isWriting && client.getState().isAlive()) {
+            try {
+                acknowledged.add(
+                        client.create("/load/n-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL));
+            } catch (KeeperException unknown) {
+                // It may exist or not.
+            } catch (InterruptedException e) {
+                return;
+            }
+        }
+    }
+
+    LocalEnsemble grove() {
+        return grove;
+    }
+
+    Path data(int server) {
+        return folder.resolve("data" + server);
+    }
+
+    private Path config(int server) {
+        return folder.resolve("zoo" + server + ".cfg");
+    }
+
+    private int port(int server) {
+        return grove.layout().members().get(SERVERS.indexOf(server)).zookeeper();
+    }
+
+    void startServer(int server) throws Exception {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        ProcessBuilder builder = new ProcessBuilder(
+                java,
+                "-Xmx256m",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-cp",
+                System.getProperty("java.class.path"),
+                "org.apache.zookeeper.server.quorum.QuorumPeerMain",
+                config(server).toString());
+        servers.put(server, ChildProcess.start("zookeeper" + server, builder, folder));
+    }
+
+    ChildProcess server(int server) {
+        return servers.get(server);
+    }
+
+    /** Waits until all running servers serve. */
+    int awaitLeader() throws Exception {
+        return Distribution.patience().awaitValue("a leader of ZooKeeper", () -> {
+            List<Integer> running =
+                    SERVERS.stream().filter(server -> server(server).isAlive()).toList();
+            return running.stream().allMatch(server -> report(server).contains("Mode: "))
+                    ? running.stream()
+                            .filter(server -> report(server).contains("Mode: leader"))
+                            .findFirst()
+                    : Optional.empty();
+        });
+    }
+
+    /** What the port of a server says of itself; empty if it is closed. */
+    String report(int server) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port(server))) {
+            socket.setSoTimeout(SESSION_MS);
+            socket.getOutputStream().write("srvr".getBytes(UTF_8));
+            return new String(socket.getInputStream().readAllBytes(), UTF_8);
+        } catch (IOException closed) {
+            return "";
+        }
+    }
+
+    List<Integer> followersOf(int leader) {
+        return SERVERS.stream().filter(server -> server != leader).toList();
+    }
+
+    /** Starts the command with the configuration of the first server, and these further arguments. */
+    Run move(String... more) throws Exception {
+        List<String> arguments = new ArrayList<>(List.of(
+                "move", config(1).toString(), "--servers", grove.layout().clientAddresses(), "--timeout=60s"));
+        arguments.addAll(List.of(more));
+        String name = "move" + commands.size();
+        commands.add(ChildProcess.start(name, Distribution.launcher().command(arguments), folder));
+        return new Run(commands.get(commands.size() - 1), folder.resolve(name + ".err"));
+    }
+
+    /** One run of the command. */
+    record Run(ChildProcess process, Path progress) {
+        String said() {
+            try {
+                return Files.readString(progress);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+
+        /** Waits until it has said this, or has ended; returns which. */
+        boolean awaitOrEnd(String words) throws Exception {
+            Distribution.patience().await(words, () -> said().contains(words) || !process.isAlive());
+            return said().contains(words);
+        }
+
+        void await(String words) throws Exception {
+            assertThat(awaitOrEnd(words)).as(said()).isTrue();
+        }
+
+        int exitCode() throws InterruptedException {
+            assertThat(process.awaitEnd(Distribution.patience())).as(said()).isTrue();
+            return process.exitCode();
+        }
+    }
+
+    /** Waits until the clients have written some more. */
+    void awaitWrites() throws Exception {
+        int before = acknowledged.size();
+        Distribution.patience().await("writes", () -> acknowledged.size() > before + 100);
+    }
+
+    /** The clients have their sessions at Grove, and nothing is missing that was acknowledged. */
+    void assertMoved() throws Exception {
+        for (int server : SERVERS) {
+            assertThat(server(server).isAlive()).isFalse();
+        }
+        awaitWrites();
+        isWriting = false;
+        for (int i = 0; i < clients.size(); i++) {
+            writers.get(i).join();
+            ZooKeeper client = clients.get(i);
+            Distribution.patience().await("a connection", () -> client.getState() != ZooKeeper.States.CONNECTING);
+            assertThat(client.exists("/held" + SERVERS.get(i), false).getEphemeralOwner())
+                    .isEqualTo(client.getSessionId());
+        }
+        try (GroveClient reader = Grove.connect(ClientConfig.of(grove.layout().clientAddresses()))) {
+            reader.blocking().sync();
+            Set<String> missing = new HashSet<>(acknowledged);
+            reader.blocking().children("/load").forEach(name -> missing.remove("/load/" + name));
+            assertThat(missing).isEmpty();
+        }
+    }
+
+    @Override
+    public void close() {
+        isWriting = false;
+        try (grove) {
+            for (ChildProcess process :
+                    Stream.concat(commands.stream(), servers.values().stream()).toList()) {
+                process.kill();
+            }
+            for (ZooKeeper client : clients) {
+                client.close();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
