@@ -7,6 +7,7 @@ from kazoo.client import KazooClient
 
 
 def main(servers: str) -> int:
+    """Return 0 if the session was kept and the watch has seen the write after the move."""
     client = KazooClient(servers, timeout=30, connection_retry={"max_tries": -1, "max_delay": 0.5})
     client.start(60)
     session = client.client_id[0]

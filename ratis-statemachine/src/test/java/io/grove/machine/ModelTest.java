@@ -72,7 +72,8 @@ final class ModelTest {
         for (ErrorCode code : ErrorCode.values()) {
             reachable.add(code.name());
         }
-        reachable.remove("Move"); // MoveTest covers it.
+        // MoveTest and MirrorTest cover moves.
+        reachable.remove(Command.Move.class.getSimpleName());
         // The model has no policy; RandomPolicyTest has a model of its own.
         reachable.remove(Command.ChangeAccess.class.getSimpleName());
         // For endpoints, which answer each operation of a failed multi.

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A ZooKeeper that stands alone moves, and its client notices no more than a restart. */
+/** A ZooKeeper of one server moves, and its client notices no more than a restart. */
 @Tag("ensemble")
 final class LoneMoveTest {
     @TempDir
@@ -45,20 +45,20 @@ final class LoneMoveTest {
 
     @Test
     void sessionsWatchesAndNumbersContinue() throws Exception {
-        EmbeddedZooKeeper old = EmbeddedZooKeeper.start(folder.resolve("data"));
-        Files.writeString(folder.resolve("zoo.cfg"), "dataDir=data\nclientPort=" + old.port());
+        LeadingZooKeeper old = LeadingZooKeeper.start(folder);
         try (TestEnsemble grove = TestEnsemble.start(folder.resolve("grove"), 1);
-                Client client = new Client("127.0.0.1:" + old.port())) {
+                Client client = new Client("127.0.0.1:" + old.clientPort())) {
             ZooKeeper zk = client.zk;
             CompletableFuture<Integer> moved;
             try (old) {
+                await().atMost(TestEnsemble.LONG).until(() -> zk.getState().isConnected());
                 fill(zk);
-                abandonSession(old.port());
                 moved = CompletableFuture.supplyAsync(() -> move(grove));
                 await().atMost(TestEnsemble.LONG)
                         .until(() -> moved.isDone() || output.toString().contains("next: stop"));
                 zk.setData("/app", new byte[2], 0);
                 zk.delete("/box/last", -1);
+                abandonSession(old.clientPort());
                 assertThat(moved).as(output.toString()).isNotDone();
                 assertThat(zk.exists("/app", true).getVersion()).isOne();
             }
@@ -89,7 +89,7 @@ final class LoneMoveTest {
     }
 
     private static void abandonSession(int port) throws Exception {
-        ZooKeeper gone = new ZooKeeper("127.0.0.1:" + port, 6_000, event -> {});
+        ZooKeeper gone = new ZooKeeper("127.0.0.1:" + port, 4_000, event -> {});
         gone.create("/abandoned", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
         gone.getTestable().injectSessionExpiration();
     }
