@@ -10,7 +10,6 @@ import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
 import io.grove.log.v1.AclEntryRecord;
 import io.grove.log.v1.AclRecord;
-import io.grove.log.v1.AttachSessionEntry;
 import io.grove.log.v1.BarrierEntry;
 import io.grove.log.v1.BatchEntry;
 import io.grove.log.v1.CloseSessionEntry;
@@ -20,6 +19,7 @@ import io.grove.log.v1.DeleteEntry;
 import io.grove.log.v1.EnvelopeEntry;
 import io.grove.log.v1.LabelEntry;
 import io.grove.log.v1.LingerEntry;
+import io.grove.log.v1.MoveEntry;
 import io.grove.log.v1.MultiEntry;
 import io.grove.log.v1.OpenSessionEntry;
 import io.grove.log.v1.OperationEntry;
@@ -131,9 +131,8 @@ final class LogCodecTest {
                         .setDelete(DeleteEntry.newBuilder().setPath("/a//b")))),
                 "bad path in DeleteEntry: path '/a//b' has an empty name at place 3");
         assertRefused(
-                batch(EnvelopeEntry.newBuilder()
-                        .setAttachSession(AttachSessionEntry.newBuilder().setSessionId(-1))),
-                "session id -1 in AttachSessionEntry is negative");
+                batch(EnvelopeEntry.newBuilder().setMove(MoveEntry.newBuilder().setStep(-1))),
+                "step -1 in MoveEntry is not positive");
         assertRefused(
                 batch(operation(OperationEntry.newBuilder()
                         .setCreate(CreateEntry.newBuilder().setPath("/a").setModeValue(77)))),

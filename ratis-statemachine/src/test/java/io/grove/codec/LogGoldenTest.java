@@ -33,7 +33,7 @@ final class LogGoldenTest {
     }
 
     private static List<String> goldens() {
-        return List.of("log-v1", "log-v1-feature-level", "log-v1-access");
+        return List.of("log-v1", "log-v1-feature-level", "log-v1-access", "log-v1-move");
     }
 
     @ParameterizedTest
@@ -41,6 +41,7 @@ final class LogGoldenTest {
     void isDecoded(String name) throws FormatException {
         writeIfMissing("log-v1-feature-level", Command.RaiseFeatureLevel.class);
         writeIfMissing("log-v1-access", Command.ChangeAccess.class);
+        writeIfMissing("log-v1-move", Command.Move.class);
 
         Goldens.assertDescribes(name, Described.text(LogCodec.decode(Goldens.bytes(name))));
     }

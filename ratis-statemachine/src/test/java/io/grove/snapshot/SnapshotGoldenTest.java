@@ -8,11 +8,14 @@ import io.grove.access.PathMode;
 import io.grove.codec.NewerVersionException;
 import io.grove.command.Command;
 import io.grove.command.FeatureLevel;
+import io.grove.command.MoveEdit;
+import io.grove.command.MoveProgress;
 import io.grove.machine.MachineState;
 import io.grove.testing.Goldens;
 import io.grove.testing.Samples;
 import io.grove.testing.States;
 import io.grove.tree.Acl;
+import io.grove.tree.SessionId;
 import io.grove.tree.SystemPaths;
 import io.grove.tree.ZnodePath;
 import java.io.ByteArrayInputStream;
@@ -71,5 +74,22 @@ final class SnapshotGoldenTest {
         assertThat(state.access().hasClosedPaths()).isTrue();
         assertThat(state.access().hasReportedPaths()).isTrue();
         assertThat(state.digest()).isEqualTo(closed.digest());
+    }
+
+    @Test
+    void aRunningMoveIsRead() throws IOException {
+        MoveProgress progress = new MoveProgress(-7, 1, 1L << 32, false);
+        MoveEdit session = new MoveEdit.PutSession(new SessionId(Long.MIN_VALUE + 1), 4_000, new byte[32]);
+        MachineState moving = States.after(
+                MachineState.EMPTY,
+                new Command.RaiseFeatureLevel(FeatureLevel.ACCESS),
+                new Command.Move(progress, List.of(session), OptionalLong.empty()));
+        Goldens.writeIfMissing("snapshot-v1-move", SnapshotSamples.bytes(moving), States.text(moving));
+
+        MachineState state = SnapshotReader.read(new ByteArrayInputStream(Goldens.bytes("snapshot-v1-move")));
+
+        Goldens.assertDescribes("snapshot-v1-move", States.text(state));
+        assertThat(state.move()).isEqualTo(progress);
+        assertThat(state.digest()).isEqualTo(moving.digest());
     }
 }

@@ -1,7 +1,6 @@
 package io.grove.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 
@@ -15,8 +14,10 @@ class SessionIdTest {
     }
 
     @Test
-    void isNotNegative() {
-        assertThatThrownBy(() -> new SessionId(-1)).isInstanceOf(IllegalArgumentException.class);
+    void aNegativeOneOfZooKeeperComesLast() {
+        assertThat(new SessionId(Long.MIN_VALUE + 1))
+                .isGreaterThan(new SessionId(Long.MAX_VALUE))
+                .hasToString("0x8000000000000001");
     }
 
     @Test

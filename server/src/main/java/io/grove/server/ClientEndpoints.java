@@ -40,8 +40,7 @@ final class ClientEndpoints implements AutoCloseable {
     }
 
     /** Answers ZooKeeper's commands at the admin port; null if its clients are not served. */
-    @Nullable
-    UnaryOperator<String> commands() {
+    @Nullable UnaryOperator<String> commands() {
         return config.servesZooKeeper() ? zookeeper::command : null;
     }
 

@@ -74,8 +74,7 @@ final class ClientPortOptions {
     }
 
     /** Why the options do not go together; null if they do. */
-    @Nullable
-    String conflict() {
+    @Nullable String conflict() {
         Stream<@Nullable Path> files =
                 Stream.of(credentialsFile, jaasFile, authority, certificate, key, authorityPassword, keyPassword);
         if (!isChosen && (allowsChanges || hasTls || files.anyMatch(Objects::nonNull))) {

@@ -166,8 +166,7 @@ final class Dialer {
                     .orElse(otherwise);
         }
 
-        @Nullable
-        Path file(String name) throws IOException {
+        @Nullable Path file(String name) throws IOException {
             return get(name, "").isEmpty() ? null : config.find(get(name, ""));
         }
 

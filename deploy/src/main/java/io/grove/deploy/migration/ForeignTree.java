@@ -98,8 +98,7 @@ final class ForeignTree {
         return count;
     }
 
-    @Nullable
-    ForeignZnode find(String path) {
+    @Nullable ForeignZnode find(String path) {
         ForeignZnode znode = root;
         for (String name : names(path)) {
             znode = znode.children.get(name);

@@ -115,8 +115,7 @@ final class LeaderLink implements AutoCloseable {
      * @param later receives the transactions, if the leader continues from that zxid
      * @return null in that case; otherwise the whole tree
      */
-    @Nullable
-    ForeignTree catchUp(Role role, long afterZxid, Reader later) throws IOException {
+    @Nullable ForeignTree catchUp(Role role, long afterZxid, Reader later) throws IOException {
         introduce(role, afterZxid);
         QuorumPacket first = next();
         if (first.getType() == TRUNC) {

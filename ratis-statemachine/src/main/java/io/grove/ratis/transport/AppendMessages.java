@@ -51,8 +51,7 @@ final class AppendMessages {
      * first entry as committed without saying which entry that is, and the follower would commit an entry of another
      * leader.
      */
-    @Nullable
-    AppendEntriesRequestProto newRequest(boolean isHeartbeat) throws RaftLogIOException {
+    @Nullable AppendEntriesRequestProto newRequest(boolean isHeartbeat) throws RaftLogIOException {
         AppendEntriesRequestProto request = appender.newAppendEntriesRequest(callId.getAndIncrement(), isHeartbeat);
         if (request == null) {
             return null;

@@ -34,8 +34,7 @@ public final class Password {
         return new Password(origin, text, "");
     }
 
-    @Nullable
-    Path file() {
+    @Nullable Path file() {
         return file;
     }
 
