@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -30,8 +31,10 @@ final class SecurityTranslation {
         clientTls();
         peerTls();
         digests();
+        boolean hasJaasFile = zoo.has("java.security.auth.login.config");
         sasl();
-        zoo.takeAll("authProvider\\..+").forEach((name, provider) -> {
+        Map<String, String> providers = zoo.takeAll("authProvider\\..+");
+        providers.forEach((name, provider) -> {
             if (!BUILT_IN.matcher(provider).matches()) {
                 advice.decide(name
                         + " has no equal: members do not load ZooKeeper's providers, so its scheme can't be proven");
@@ -43,6 +46,11 @@ final class SecurityTranslation {
             advice.decide("ssl.authProvider has no equal: a certificate always proves an identity of the scheme x509");
         }
         boolean needsSasl = zoo.takeSwitch("sessionRequireClientSASLAuth");
+        boolean hasSasl = providers.values().stream().anyMatch(name -> name.endsWith(".SASLAuthenticationProvider"));
+        if ((hasSasl || needsSasl) && !hasJaasFile) {
+            advice.decide("the server is set up for SASL, but no flag names its JAAS file, without which no"
+                    + " client can log in: give -Djava.security.auth.login.config with --jvm-flags");
+        }
         boolean needsAny = zoo.takeSwitch("enforce.auth.enabled");
         String schemes = zoo.take("enforce.auth.schemes").orElse("");
         if (needsAny && !needsSasl && schemes.matches(".*\\b(digest|ip)\\b.*")) {

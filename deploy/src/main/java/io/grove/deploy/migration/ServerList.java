@@ -42,10 +42,10 @@ final class ServerList {
                 .forEach((name, value) -> parse(name, value).ifPresent(servers::add));
         servers.sort(Comparator.comparing(Server::number));
         List<Server> founders = founders(servers);
-        Server self = founders.stream()
-                .filter(server -> myId.equals(Long.toString(server.number())))
-                .findFirst()
-                .orElse(founders.get(0));
+        Server self = self(myId, servers, founders);
+        Optional<String> clientPort =
+                zoo.take("clientPort").or(() -> Optional.of(self.clientPort())).filter(port -> !port.isEmpty());
+        String bound = bound(self, clientPort.isPresent(), founders.size());
         List<String> members = new ArrayList<>();
         for (int i = 0; i < founders.size(); i++) {
             Server server = founders.get(i);
@@ -54,7 +54,8 @@ final class ServerList {
                     .filter(other -> other.host().equals(server.host()))
                     .count();
             long port = FIRST_PORT + PORTS_OF_MEMBER * before;
-            members.add("m" + server.number() + "=" + server.host() + ":" + port + ":" + (port + 1) + ":" + (port + 2));
+            String host = founders.size() == 1 && !bound.isEmpty() ? inBrackets(bound) : server.host();
+            members.add("m" + server.number() + "=" + host + ":" + port + ":" + (port + 1) + ":" + (port + 2));
         }
         advice.set(
                 Settings.MEMBERS,
@@ -62,12 +63,49 @@ final class ServerList {
                 "server.N: members on the same hosts, with ports of their own");
         advice.set(Settings.MEMBER, "m" + self.number(), "myid: each member has its own");
         advice.set(Settings.DATA, "/var/lib/grove", "an empty folder, not ZooKeeper's");
-        zoo.take("clientPort")
-                .or(() -> Optional.of(self.clientPort()))
-                .filter(port -> !port.isEmpty())
-                .ifPresent(port -> advice.set(ZooKeeperSettings.PORT, port, "clientPort"));
-        listen("clientPortAddress", zoo.take("clientPortAddress").orElse(self.clientHost()), self, founders.size());
-        listen("secureClientPortAddress", zoo.take("secureClientPortAddress").orElse(""), self, founders.size());
+        clientPort.ifPresent(port -> advice.set(ZooKeeperSettings.PORT, port, "clientPort"));
+        if (!bound.isEmpty()) {
+            advice.set(Settings.LISTEN_HOST, bound, "clientPortAddress: for all ports; each member has its own");
+        }
+        advice.step("for 'grove move' on ZooKeeper's own hosts, add " + ZooKeeperSettings.AFTER_MOVE.key()
+                + "=true until the move has finished");
+        adminPort(bound);
+    }
+
+    /** The server whose member is described; the first founder if that of this id is none. */
+    private Server self(String myId, List<Server> servers, List<Server> founders) {
+        Server first = founders.get(0);
+        Server self = servers.stream()
+                .filter(server -> myId.equals(Long.toString(server.number())))
+                .findFirst()
+                .orElse(null);
+        if (self == null) {
+            if (founders.size() > 1) {
+                advice.step("no file myid names one of the servers, so see that member is the one of this host");
+            }
+            return first;
+        }
+        if (!founders.contains(self)) {
+            advice.decide("myid names a server that is not in members, so this file is for m" + first.number()
+                    + ": start no second member of that name on this host");
+            return first;
+        }
+        return self;
+    }
+
+    /** The port is not taken over, because ZooKeeper holds it while the members start. */
+    private void adminPort(String bound) {
+        Optional<String> port = zoo.take("admin.serverPort").filter(number -> number.matches("[1-9]\\d{0,4}"));
+        String address = address(zoo.take("admin.serverAddress").orElse(""));
+        if (zoo.take("admin.enableServer").filter("false"::equalsIgnoreCase).isPresent()) {
+            return;
+        }
+        port.ifPresent(number -> advice.step("admin.serverPort: for tools that read /commands there, add "
+                + Settings.ADMIN_PORT.key() + "=" + number + " when ZooKeeper has stopped"));
+        if (!address.isEmpty() && !address.equals(bound)) {
+            advice.decide("admin.serverAddress has no equal: admin.port is bound to listen.host, as all ports are;"
+                    + " protect it with admin.password");
+        }
     }
 
     private Optional<Server> parse(String name, String value) {
@@ -110,20 +148,30 @@ final class ServerList {
         return founders;
     }
 
-    /** A member binds all its ports to one address, so the others must reach it there. */
-    private void listen(String name, String address, Server self, int members) {
-        if (address.isEmpty() || ANY_ADDRESS.contains(address)) {
-            return;
-        }
-        if (members == 1 || address.equals(self.host())) {
-            advice.set(
-                    Settings.LISTEN_HOST,
-                    address.replaceAll("[\\[\\]]", ""),
-                    name + ": for all ports; each member has its own");
+    /** A member binds all its ports to one address, so the others must reach it there. Empty for all addresses. */
+    private String bound(Server self, boolean hasPlainPort, int members) {
+        String plain = address(zoo.take("clientPortAddress").orElse(self.clientHost()));
+        String secure = address(zoo.take("secureClientPortAddress").orElse(""));
+        boolean hasSecurePort = zoo.has("secureClientPort");
+        String wanted = hasSecurePort && !hasPlainPort ? secure : plain;
+        String problem;
+        if (hasSecurePort && hasPlainPort && !plain.equals(secure)) {
+            problem = "clientPortAddress differs from secureClientPortAddress";
+        } else if (wanted.isEmpty() || members == 1 || wanted.equals(address(self.host()))) {
+            return wanted;
         } else {
-            advice.decide(name
-                    + " differs from the host of this server, but a member binds all its"
-                    + " ports to one address, listen.host, by default to all");
+            problem = (hasPlainPort ? "clientPortAddress" : "secureClientPortAddress")
+                    + " differs from the host of this server";
         }
+        advice.decide(problem + ", but a member binds all its ports to one address, listen.host, by default to all");
+        return "";
+    }
+
+    private static String address(String text) {
+        return ANY_ADDRESS.contains(text) ? "" : text.replaceAll("[\\[\\]]", "");
+    }
+
+    private static String inBrackets(String address) {
+        return address.contains(":") ? "[" + address + "]" : address;
     }
 }

@@ -76,7 +76,6 @@ final class Translation {
     void limits() {
         timeouts();
         same("maxClientCnxns", Settings.CONNECTIONS_PER_ADDRESS_MAX);
-        same("admin.serverPort", Settings.ADMIN_PORT);
         same("snapCount", Settings.SNAPSHOT_ENTRIES);
         // ZooKeeper raises a lower number to 3.
         number("autopurge.snapRetainCount")
@@ -126,7 +125,7 @@ final class Translation {
 
     private void words(String list) {
         List<String> words = new ArrayList<>(Arrays.asList(list.strip().split("\\s*,\\s*", -1)));
-        words.removeIf(String::isEmpty);
+        words.removeIf(word -> !word.matches("\\*|[a-z]{4}")); // ZooKeeper ignores these, too.
         if (words.removeAll(UNKNOWN_WORDS)) {
             advice.remark("4lw.commands.whitelist: members do not answer gtmk, stmk and hash");
         }

@@ -60,6 +60,11 @@ final class ZooSettings {
         return Optional.ofNullable(left.remove(name)).filter(value -> !value.isEmpty());
     }
 
+    /** Whether a setting that was not taken yet has a value. */
+    boolean has(String name) {
+        return !left.getOrDefault(name, "").isEmpty();
+    }
+
     /** Whether a switch is on. */
     boolean takeSwitch(String name) {
         return take(name).filter("true"::equalsIgnoreCase).isPresent();

@@ -31,6 +31,8 @@ import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.data.StatPersisted;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The check before a move, with files as operators have them. */
 final class MoveCheckTest {
@@ -47,6 +49,7 @@ final class MoveCheckTest {
             skipACL=no
             dynamicConfigFile=zoo.cfg.dynamic
             secureClientPort=2281
+            secureClientPortAddress=b
             ssl.clientAuth=want
             ssl.keyStore.location=/tls/key #1.jks
             ssl.keyStore.password=SECRET
@@ -94,6 +97,52 @@ final class MoveCheckTest {
         assertThat(config.get(ZooKeeperSettings.READ_ONLY)).isTrue();
         assertThat(config.get(SaslSettings.JAAS_FILE)).contains(folder.resolve("jaas.conf"));
         assertThat(config.get(SaslSettings.RULES)).isEqualTo("RULE:[1:$1@$0](.*@A\\.COM)s/@.*// DEFAULT");
+    }
+
+    @Test
+    void theAdminPortIsNotOneThatZooKeeperHolds() throws Exception {
+        assertThat(check("clientPort=2181\nadmin.serverPort=9990\n", "--settings-only"))
+                .isZero();
+        assertThat(loaded().get(Settings.ADMIN_PORT)).isEqualTo(Settings.ADMIN_PORT.defaultValue());
+        assertThat(out.toString()).contains("admin.port=9990", "zookeeper.ports.after.move=true");
+
+        assertThat(check("admin.serverPort=9990\nadmin.enableServer=false\n", "--settings-only"))
+                .isZero();
+        assertThat(out.toString()).doesNotContain("9990");
+    }
+
+    @Test
+    void aLoneMemberIsNamedByTheAddressThatItBinds() throws Exception {
+        assertThat(check("clientPort=2181\nclientPortAddress=127.0.0.2\n", "--settings-only"))
+                .isZero();
+
+        assertThat(out.toString()).contains("members=m1=127.0.0.2:4101", "listen.host=127.0.0.2");
+    }
+
+    @Test
+    void wordsThatZooKeeperIgnoresAreLeftOut() throws Exception {
+        assertThat(check("4lw.commands.whitelist=ruok, telnet close, stats,mntr\n", "--settings-only"))
+                .isZero();
+
+        assertThat(loaded().get(ZooKeeperSettings.WORDS)).containsExactly("ruok", "mntr");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "clientPort=2181 clientPortAddress=127.0.0.1 secureClientPort=2281 | secureClientPortAddress",
+                "clientPort=2181 admin.serverAddress=127.0.0.1 | admin.serverAddress",
+                "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider | JAAS",
+                "sessionRequireClientSASLAuth=true | JAAS",
+                "server.1=a:1:2 server.7=b:1:2:observer | myid"
+            })
+    void whatWouldLockClientsOutOrLetOthersInNeedsADecision(String lines, String named) throws IOException {
+        Files.writeString(Files.createDirectories(folder.resolve("data")).resolve("myid"), "7");
+
+        check(lines.replace(' ', '\n'), "--settings-only");
+
+        assertThat(out.toString().lines()).anyMatch(line -> line.startsWith("# DECIDE: ") && line.contains(named));
     }
 
     @Test
