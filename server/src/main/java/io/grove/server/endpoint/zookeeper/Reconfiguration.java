@@ -43,7 +43,7 @@ final class Reconfiguration {
     private static final int LOOKS = 100;
 
     /** Number, host, two ports between members, part, and the address for clients, which it says itself. */
-    private static final Pattern SERVER = Pattern.compile("server\\.(\\d{1,9})=([^,;|]+?):(\\d{1,5}):(\\d{1,5})"
+    private static final Pattern SERVER = Pattern.compile("(?:server\\.)?(\\d{1,9})=([^,;|]+?):(\\d{1,5}):(\\d{1,5})"
             + "(?::(participant|observer))?(?:;(?:[^,;|]+:)?\\d{1,5})?");
 
     private final EndpointServices services;
@@ -132,7 +132,10 @@ final class Reconfiguration {
                 .toList();
         Map<String, Integer> numbers = ServerNumbers.of(
                 known.stream().map(member -> member.id().value()).toList());
-        List<String> all = list(request.getNewMembers());
+        // ZooKeeper's shell ends the servers of a file with a version, which ZooKeeper ignores, too.
+        List<String> all = list(request.getNewMembers()).stream()
+                .filter(line -> !line.startsWith("version="))
+                .toList();
         if (!all.isEmpty()
                 && !(list(request.getJoiningServers()).isEmpty()
                         && list(request.getLeavingServers()).isEmpty())) {
@@ -162,7 +165,7 @@ final class Reconfiguration {
         }
         for (Member member : known) {
             Integer number = numbers.get(member.id().value());
-            if (all.isEmpty() ? leaving.contains(number) : !staying.contains(number)) {
+            if (!staying.contains(number) && (!all.isEmpty() || leaving.contains(number))) {
                 changes.add(new MemberChange.Remove(member.id()));
             }
         }

@@ -84,6 +84,14 @@ final class ZooKeeperEnsembleTest {
                         .as(other)
                         .isInstanceOf(KeeperException.BadArgumentsException.class);
             }
+            assertThat(reconfigure(admin, "3=127.0.0.1:%d:%d".formatted(raft, peer), "3"))
+                    .as("in the short form; a server that leaves and joins stays")
+                    .contains("server.3=");
+            String file = new String(admin.getConfig(false, null), UTF_8);
+            assertThat(admin.reconfigure(null, null, file, -1, null))
+                    .as("as the shell sends a file, with a version")
+                    .asString(UTF_8)
+                    .isEqualTo(file);
             assertThatThrownBy(() -> reconfigure(admin, null, "m3"))
                     .isInstanceOf(KeeperException.BadArgumentsException.class);
 
