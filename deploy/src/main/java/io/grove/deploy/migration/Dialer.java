@@ -49,9 +49,12 @@ final class Dialer {
         Path own = keys.file("keyStore.location");
         Path trust = keys.file("trustStore.location");
         try {
-            // With TLS 1.2, which is ZooKeeper's default, a server refuses a certificate within the handshake.
+            // With TLS 1.2 a server refuses a certificate within the handshake. Servers accept it unless lists say
+            // otherwise, and these may name only what TLS 1.3 has.
+            boolean hasLists =
+                    !keys.get("enabledProtocols", keys.get("ciphersuites", "")).isEmpty();
             SSLContext context = context(
-                    keys.get("protocol", "TLSv1.2"),
+                    keys.get("protocol", hasLists ? "TLS" : "TLSv1.2"),
                     own == null ? null : PemFiles.identity(own, own, keys.password("keyStore")),
                     trust == null ? List.of() : PemFiles.certificates(trust, keys.password("trustStore")));
             SSLParameters known = context.getSupportedSSLParameters();

@@ -92,6 +92,9 @@ final class SecuredImportTest {
         assertThat(ofQuorum(0)).contains("4 znodes");
         ofQuorum(0, "ssl.quorum.protocol=TLSv1.3", "ssl.quorum.ciphersuites=TLS_AES_128_GCM_SHA256,OF_ANOTHER_JAVA");
 
+        ofQuorum(0, "ssl.quorum.enabledProtocols=TLSv1.3");
+        ofQuorum(0, "ssl.quorum.ciphersuites=TLS_AES_128_GCM_SHA256");
+
         System.setProperty("zookeeper.ssl.quorum.keyStore.password", PASSWORD);
         ofQuorum(0, "ssl.quorum.keyStore.password=");
     }
