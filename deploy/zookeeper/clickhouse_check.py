@@ -22,6 +22,12 @@ STEPS = [
     ("drop table d.m sync", ""),
     (f"create table d.again (k UInt32, v String) {MAP}", ""),
     ("select count() from d.again", "0"),
+    # One multi of reads has all these keys, and is larger than other requests may be.
+    *[(f"insert into d.again select number, '' from numbers({first}, 4000)", "") for first in range(0, 24000, 4000)],
+    ("select count() from d.again settings max_threads = 1", "24000"),
+    # The table is dropped with remove-recursive.
+    ("create table d.tree (k UInt32) engine=ReplicatedMergeTree('/clickhouse/tree', 'a') order by k", ""),
+    ("drop table d.tree sync", ""),
     ("select value > 0 from system.events where event = 'ZooKeeperMultiRead'", "1"),
 ]
 

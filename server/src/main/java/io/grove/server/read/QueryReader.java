@@ -131,7 +131,7 @@ public final class QueryReader {
         List<Reply> replies = new ArrayList<>(batch.queries().size());
         long bytesLeft = batch.isOneMessage()
                 ? BATCH_BYTES_MAX - ANSWER_BYTES_MIN * batch.queries().size()
-                : ANY_BATCH_BYTES_MAX;
+                : Math.max(ANY_BATCH_BYTES_MAX, batch.bytesAllowed());
         for (Query query : batch.queries()) {
             if (bytesLeft >= 0) {
                 Reply reply = read(reading, query);

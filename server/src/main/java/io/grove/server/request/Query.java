@@ -159,14 +159,15 @@ public sealed interface Query {
      * @param queries the queries
      * @param isOneMessage whether the answers have to fit into one message of Grove's own protocol; the others are left
      *     out
+     * @param bytesAllowed a limit on the answers that replaces a lower one of the reader, unless they are one message
      */
-    record Batch(List<Query> queries, boolean isOneMessage) implements Query {
+    record Batch(List<Query> queries, boolean isOneMessage, long bytesAllowed) implements Query {
         /** Largest number of queries in a batch whose answers are one message. */
         public static final int QUERIES_MAX = 10_000;
 
         /** Queries whose answers are one message. */
         public Batch(List<Query> queries) {
-            this(queries, true);
+            this(queries, true, 0);
         }
 
         /** Copies the list. */

@@ -18,7 +18,7 @@ final class DataView {
     static Query query(ZnodePath path) {
         ZnodePath limited = QuotaZnodes.counted(path);
         Query.Get get = new Query.Get(path);
-        return limited == null ? get : new Query.Batch(List.of(get, new Query.CountDescendants(limited)), false);
+        return limited == null ? get : new Query.Batch(List.of(get, new Query.CountDescendants(limited)), false, 0);
     }
 
     /** The path whose data is read; empty if none is. */

@@ -23,6 +23,9 @@ final class Frames {
 
     private static final int LIST_BYTES_MAX = 8 << 20;
 
+    /** ClickHouse names up to 65,409 znodes in a multi of reads. A connection can always get this much room. */
+    private static final int KEEPER_READS_BYTES_MAX = 16 << 20;
+
     private final int bytesMax;
     private final TransitBytes.Holder room;
     private ByteBuf bytes = Unpooled.EMPTY_BUFFER;
@@ -45,18 +48,23 @@ final class Frames {
     }
 
     /** The next four bytes, which stay; null if they have not come yet. */
-    @Nullable Integer peek() {
+    @Nullable
+    Integer peek() {
         return bytes.readableBytes() < Integer.BYTES ? null : Integer.valueOf(bytes.getInt(bytes.readerIndex()));
     }
 
     /** The next frame, null if it has not come whole. */
-    byte @Nullable [] next() throws MalformedException {
+    byte @Nullable [] next(boolean isKeeperClient) throws MalformedException {
         Integer length = peek();
         if (length == null) {
             bytes.discardSomeReadBytes();
             return null;
         }
-        if (length < 0 || length > bytesMax) {
+        boolean mayBeReads = isKeeperClient && length <= KEEPER_READS_BYTES_MAX;
+        if (length > bytesMax && mayBeReads && bytes.readableBytes() < HEAD_BYTES) {
+            return null;
+        }
+        if (length < 0 || (length > bytesMax && !(mayBeReads && opCode() == OpCode.MULTI_READ))) {
             throw new MalformedException(
                     length == HTTP_2
                             ? "it speaks gRPC: this is the port for clients of ZooKeeper"
@@ -77,11 +85,15 @@ final class Frames {
         return frame;
     }
 
+    private @Nullable OpCode opCode() {
+        return OpCode.of(bytes.getInt(bytes.readerIndex() + HEAD_BYTES - Integer.BYTES));
+    }
+
     private boolean hasRoom(int length) {
         if (length < LARGE_BYTES || reserved > 0 || bytes.readableBytes() < HEAD_BYTES) {
             return true;
         }
-        OpCode opCode = OpCode.of(bytes.getInt(bytes.readerIndex() + HEAD_BYTES - Integer.BYTES));
+        OpCode opCode = opCode();
         boolean isList = opCode == OpCode.MULTI
                 || opCode == OpCode.MULTI_READ
                 || opCode == OpCode.SET_WATCHES

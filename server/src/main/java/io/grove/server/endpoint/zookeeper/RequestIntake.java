@@ -2,6 +2,7 @@ package io.grove.server.endpoint.zookeeper;
 
 import io.grove.command.Command;
 import io.grove.command.StateFull;
+import io.grove.server.config.Settings;
 import io.grove.server.config.ZooKeeperSettings;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.StreamTimes;
@@ -53,6 +54,9 @@ final class RequestIntake {
 
     private static final long UNANSWERED_BYTES_MAX = 2 << 20;
 
+    /** The outboxes hold this many of the largest answers to ClickHouse; one client may fill half of them. */
+    private static final int KEEPER_ANSWERS = 3;
+
     private final SessionStream stream;
     private final EndpointContext endpoint;
     private final RequestMapping mapping;
@@ -94,7 +98,10 @@ final class RequestIntake {
         EndpointServices services = endpoint.services();
         this.endpoint = endpoint;
         this.stream = stream;
-        this.mapping = new RequestMapping(new Versions(services.core()::state), Consistency.SESSION);
+        this.mapping = new RequestMapping(
+                new Versions(services.core()::state),
+                Consistency.SESSION,
+                services.config().get(Settings.OUTBOXES_BYTES_MAX) / KEEPER_ANSWERS);
         this.reconfiguration = new Reconfiguration(services);
         this.ticker = services.ticker();
         this.isQuotaEnforced = services.config().get(ZooKeeperSettings.QUOTA_ENFORCED);
@@ -113,6 +120,11 @@ final class RequestIntake {
     /** Whether the pipeline has accepted all requests so far. */
     boolean isSubmitted() {
         return !isDecoding && throttled.isEmpty();
+    }
+
+    /** Whether the client has asked for the features of ClickHouse Keeper. */
+    boolean isKeeperClient() {
+        return mapping.isKeeperClient();
     }
 
     int size() {
@@ -220,7 +232,20 @@ final class RequestIntake {
                     stream.check(new Request.Malformed(Refusal.badArguments(opCode + " can't be read: " + e))));
         }
         List<Command> followUps = QuotaZnodes.implied(request, isQuotaEnforced);
-        return new Decoded(inProgress(xid, opCode, paths, operations, followUps, bytes), stream.check(request));
+        return new Decoded(inProgress(xid, opCode, paths, operations, followUps, bytes), checked(opCode, request));
+    }
+
+    /** A multi of reads that can never be admitted is refused, as it would wait forever. */
+    private CheckedRequest checked(OpCode opCode, Request request) {
+        CheckedRequest checked = stream.check(request);
+        if (opCode != OpCode.MULTI_READ) {
+            return checked;
+        }
+        int bytesMax = endpoint.services().config().get(Settings.BYTES_IN_FLIGHT_MAX);
+        return checked.weight() <= bytesMax
+                ? checked
+                : stream.check(
+                        new Request.Malformed(Refusal.tooLarge("the multi of reads", checked.weight(), bytesMax)));
     }
 
     private void authenticate(int xid, AuthPacket packet, int bytes) {
@@ -326,17 +351,20 @@ final class RequestIntake {
     }
 
     /** The request that has ended the session, if any has. */
-    @Nullable RequestInProgress closing() {
+    @Nullable
+    RequestInProgress closing() {
         return closing;
     }
 
     /** The oldest proof of an identity without an answer; it is what a refusal of the whole stream is about. */
-    @Nullable RequestInProgress authenticating() {
+    @Nullable
+    RequestInProgress authenticating() {
         return oldest(request -> request.opCode() == OpCode.AUTH);
     }
 
     /** The request whose answer the client expects next, if there is one. */
-    @Nullable RequestInProgress awaited() {
+    @Nullable
+    RequestInProgress awaited() {
         return oldest(request -> request.opCode() != OpCode.AUTH && !request.isOwn());
     }
 

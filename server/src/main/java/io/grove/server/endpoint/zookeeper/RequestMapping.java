@@ -38,11 +38,18 @@ final class RequestMapping {
 
     private final WriteMapping writes;
     private final ReadOptions options;
+    private final long keeperAnswerBytes;
     /** Whether the client has asked for Keeper's features. Large requests are decoded on other threads. */
     private volatile boolean isKeeperClient;
 
     /** With reads as fresh as that. */
     RequestMapping(Versions versions, Consistency consistency) {
+        this(versions, consistency, 0);
+    }
+
+    /** The same, with room for larger answers to ClickHouse's multi of reads, which that client cannot split. */
+    RequestMapping(Versions versions, Consistency consistency, long keeperAnswerBytes) {
+        this.keeperAnswerBytes = keeperAnswerBytes;
         writes = new WriteMapping(versions);
         options = new ReadOptions(consistency, 0);
     }
@@ -96,13 +103,18 @@ final class RequestMapping {
                                 read(in, new GetAllChildrenNumberRequest()).getPath())),
                         false);
             case GET_EPHEMERALS -> body(new Query.EphemeralPaths(prefix(read(in, new GetEphemeralsRequest()))), false);
-            case MULTI_READ -> body(new Query.Batch(queries(in, operations), false), false);
+            case MULTI_READ ->
+                body(new Query.Batch(queries(in, operations), false, isKeeperClient ? keeperAnswerBytes : 0), false);
             case WHO_AM_I -> new Request.WhoAmI();
             case ADD_WATCH, SET_WATCHES, SET_WATCHES_2, CHECK_WATCHES, REMOVE_WATCHES ->
                 WatchMapping.request(opCode, in);
             case SYNC, PING, AUTH, SASL, RECONFIG, CLOSE_SESSION, FOLLOW_UP, UNREADABLE ->
                 throw new IllegalArgumentException(opCode + " is not a request of this kind");
         };
+    }
+
+    boolean isKeeperClient() {
+        return isKeeperClient;
     }
 
     private Request body(Query query, boolean isWatching) {

@@ -149,7 +149,7 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
         stream.hold();
         try {
             while (canRead()) {
-                byte[] frame = frames.next();
+                byte[] frame = frames.next(requests.isKeeperClient());
                 if (frame == null) {
                     break;
                 }

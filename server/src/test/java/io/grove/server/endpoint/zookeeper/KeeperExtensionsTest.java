@@ -6,6 +6,7 @@ import io.grove.differential.WireConnection;
 import io.grove.server.testing.TestEnsemble;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.jute.InputArchive;
 import org.apache.jute.OutputArchive;
@@ -53,7 +54,7 @@ final class KeeperExtensionsTest {
 
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
-        ensemble = TestEnsemble.start(folder, 1);
+        ensemble = TestEnsemble.start(folder, 1, "--outboxes.bytes.max=96MiB", "--bytes.in.flight.max=8MiB");
         client = WireConnection.open(ensemble.zookeeperPort("m1"), 30_000);
         GetDataResponse flags = read(ask(4, new GetDataRequest("/keeper/feature_flags", false)), new GetDataResponse());
         assertThat(flags.getData()).containsExactly(0xf8);
@@ -174,5 +175,39 @@ final class KeeperExtensionsTest {
         assertThat(read(reply, new MultiHeader())).isEqualTo(new MultiHeader(500, false, 0));
         assertThat(read(reply, new GetChildren2Response()).getChildren()).containsExactly("a");
         assertThat(read(reply, new MultiHeader())).isEqualTo(END);
+    }
+
+    private static Record[] reads(String path, int count) {
+        List<Record> records = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            records.addAll(List.of(next(4), new GetDataRequest(path, false)));
+        }
+        records.add(END);
+        return records.toArray(Record[]::new);
+    }
+
+    /** ClickHouse reads a whole block of a table at once, and cannot split it. */
+    @Test
+    void aMultiOfReadsMayBeLargerThanOtherRequests() throws IOException {
+        Record[] reads = reads("/" + "k".repeat(1_000), 2_000);
+
+        assertThat(read(ask(22, reads), new MultiHeader()).getErr()).isEqualTo(NO_NODE);
+        assertThat(error(22, reads("/" + "k".repeat(1_000), 8_000)))
+                .as("one that would wait for room forever")
+                .isEqualTo(Code.BADARGUMENTS.intValue());
+    }
+
+    @Test
+    void itsAnswerMayTakeAThirdOfTheOutboxes() throws IOException {
+        assertThat(error(1, new CreateRequest("/large", new byte[1_000_000], Ids.OPEN_ACL_UNSAFE, 0)))
+                .isZero();
+
+        WireConnection.Reply reply = ask(22, reads("/large", 34));
+
+        for (int i = 0; i < 33; i++) {
+            assertThat(read(reply, new MultiHeader()).getErr()).isZero();
+            read(reply, new GetDataResponse());
+        }
+        assertThat(read(reply, new MultiHeader()).getErr()).isEqualTo(Code.BADARGUMENTS.intValue());
     }
 }
