@@ -125,7 +125,11 @@ final class Translation {
 
     private void words(String list) {
         List<String> words = new ArrayList<>(Arrays.asList(list.strip().split("\\s*,\\s*", -1)));
-        words.removeIf(word -> !word.matches("\\*|[a-z]{4}")); // ZooKeeper ignores these, too.
+        words.removeIf(String::isEmpty);
+        if (words.removeIf(word -> !word.matches("\\*|[a-z]{4}"))) {
+            advice.remark("4lw.commands.whitelist: entries that are no four letter words are left out;"
+                    + " ZooKeeper ignores them, too");
+        }
         if (words.removeAll(UNKNOWN_WORDS)) {
             advice.remark("4lw.commands.whitelist: members do not answer gtmk, stmk and hash");
         }

@@ -125,6 +125,7 @@ final class MoveCheckTest {
                 .isZero();
 
         assertThat(loaded().get(ZooKeeperSettings.WORDS)).containsExactly("ruok", "mntr");
+        assertThat(out.toString()).contains("no four letter words");
     }
 
     @ParameterizedTest
