@@ -129,6 +129,8 @@ final class ServerFigures {
                 .filter(progress -> membership.hasVoter(progress.member()))
                 .count();
         figures.put("learners", following.size());
+        // The name before 3.6. Older dashboards read it, and Solr counts observers only by it.
+        figures.put("followers", following.size());
         figures.put("synced_followers", voters);
         figures.put("synced_observers", following.size() - voters);
     }

@@ -118,7 +118,9 @@ final class ZooKeeperEnsembleTest {
             try (Socket socket = connect(member)) {
                 socket.getOutputStream().write("mntr".getBytes(UTF_8));
                 String figures = new String(socket.getInputStream().readAllBytes(), UTF_8);
-                if (figures.contains("zk_quorum_size\t3\n") && figures.contains("zk_synced_followers\t1\n")) {
+                if (figures.contains("zk_quorum_size\t3\n")
+                        && figures.contains("zk_synced_followers\t1\n")
+                        && figures.contains("zk_followers\t1\n")) {
                     return true;
                 }
             }
