@@ -62,7 +62,8 @@ record FolderProof(SortedMap<Long, ServerFolder> folders) {
         } else {
             items.add(new Source.Tree(best.folder().tree(progress)));
         }
-        items.add(new Source.End("the logs of the servers " + folders.keySet() + " were read to their end"));
+        items.add(new Source.End(
+                "the logs of the servers " + folders.keySet() + " were read to their end", best.epoch()));
         return items;
     }
 

@@ -4,6 +4,7 @@ import io.grove.server.time.Ticker;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class FollowedEnsemble implements Source, ServerWatch.Listener, LeaderLink.Reader {
     private static final long LOOK_EVERY_MS = 10;
+    /** Each attempt may cost the leader a whole snapshot. */
+    private static final long AFTER_REPEATED_FAILURE_MS = 2_000;
     /** After this time without any sign of ZooKeeper, there is no use in waiting. */
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -36,7 +39,10 @@ final class FollowedEnsemble implements Source, ServerWatch.Listener, LeaderLink
     // For the thread that reads.
     private long zxid;
     private long epoch = -1;
-    private String lastProblem = "";
+    /** Whether the server of the present link has begun to send. */
+    private boolean hasBegun;
+
+    private final Set<String> problems = new HashSet<>();
 
     private FollowedEnsemble(
             Voters voters,
@@ -107,10 +113,11 @@ final class FollowedEnsemble implements Source, ServerWatch.Listener, LeaderLink
     }
 
     /** Follows a server for as long as it leads, if it does. */
-    private void follow(ServerWatch watch) throws AccessRefused {
+    private void follow(ServerWatch watch) throws AccessRefused, InterruptedException {
+        hasBegun = false;
         Voters.Server server = watch.server();
         boolean isOld = standing.isOldVersion(server.number());
-        try (LeaderLink opened = LeaderLink.open(watch.quorumAddress(), access)) {
+        try (LeaderLink opened = LeaderLink.open(watch.quorumAddress(), access, ServerWatch.ANSWER_MS)) {
             ForeignTree tree = opened.catchUp(
                     isOld ? LeaderLink.Role.OBSERVER : LeaderLink.Role.FOLLOWER_WITHOUT_VOTE, zxid, this);
             if (tree != null) {
@@ -119,7 +126,7 @@ final class FollowedEnsemble implements Source, ServerWatch.Listener, LeaderLink
             }
             epoch = opened.epoch();
             link = opened;
-            lastProblem = "";
+            problems.clear();
             standing.linked(server.number(), !isOld);
             progress.accept("following " + server + ", which leads");
             markIfDue();
@@ -130,16 +137,18 @@ final class FollowedEnsemble implements Source, ServerWatch.Listener, LeaderLink
         } catch (ConnectException follower) {
             // Only the leader listens there.
         } catch (AccessRefused e) {
-            if (epoch < 0) {
+            if (epoch < 0 && watch.leads()) {
                 throw e;
             }
         } catch (IOException e) {
             zxid = e instanceof LeaderLink.OtherHistory ? 0 : zxid;
             String problem = "not following " + server + ": " + RunningEnsemble.reason(e);
-            if (!problem.equals(lastProblem) && closed.getCount() > 0) {
+            if (problems.add(problem) && closed.getCount() > 0) {
                 progress.accept(problem);
+            } else if (hasBegun) {
+                closed.await(AFTER_REPEATED_FAILURE_MS, TimeUnit.MILLISECONDS);
             }
-            lastProblem = problem;
+
         } finally {
             standing.unlinked();
         }
@@ -150,7 +159,7 @@ final class FollowedEnsemble implements Source, ServerWatch.Listener, LeaderLink
         LeaderLink last = link;
         if (last != null && standing.isProven()) {
             last.commitUpTo(Long.MAX_VALUE, (proposed, entry) -> backlog.add(new Transaction(entry)));
-            backlog.add(new End("the leader has sent all its proposals after it had lost its quorum"));
+            backlog.add(new End("the leader has sent all its proposals after it had lost its quorum", epoch));
         } else if (folders.isEnoughFor(voters)) {
             folders.rest(zxid == 0 ? -1 : epoch, zxid, progress).forEach(backlog::add);
         } else {
@@ -168,6 +177,14 @@ final class FollowedEnsemble implements Source, ServerWatch.Listener, LeaderLink
         if (committed > zxid) {
             zxid = committed;
             backlog.add(new Transaction(entry));
+        }
+    }
+
+    @Override
+    public void leadsIn(long its) throws IOException {
+        hasBegun = true;
+        if (!standing.leadsIn(its)) {
+            throw new IOException("another server has led after it");
         }
     }
 
@@ -200,14 +217,16 @@ final class FollowedEnsemble implements Source, ServerWatch.Listener, LeaderLink
 
     /** Two servers lead for a while when the old one is cut off or paused. Then its link proves nothing. */
     @Override
-    public void look(ServerWatch watch) {
+    public boolean look(ServerWatch watch) {
         long leader = standing.leader();
         LeaderLink current = link;
         if (current != null && leader >= 0 && leader != watch.server().number() && watch.leads()) {
             standing.unlinked();
             standing.forgetProof();
             current.close();
+            return true;
         }
+        return false;
     }
 
     @Override

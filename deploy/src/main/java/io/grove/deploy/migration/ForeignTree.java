@@ -51,6 +51,7 @@ final class ForeignTree {
     static ForeignTree initial() {
         ForeignTree tree = new ForeignTree();
         tree.addSystemZnodes();
+        tree.count = SystemPaths.all().size();
         return tree;
     }
 

@@ -17,7 +17,7 @@ final class ForeignZnode {
     byte @Nullable [] data;
     List<ACL> acl;
 
-    /** Its terms of Grove's digest and of ZooKeeper's when a {@link Mirror} last sent it; null before. */
+    /** Its terms of the digests when a {@link Mirror} last sent it; null before. */
     Mirror.@Nullable Terms sent;
 
     ForeignZnode(byte @Nullable [] data, List<ACL> acl, StatPersisted stat) {

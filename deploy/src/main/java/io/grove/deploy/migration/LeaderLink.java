@@ -69,6 +69,9 @@ final class LeaderLink implements AutoCloseable {
 
         /** The leader has answered this {@link #mark}, so all that it had proposed before has arrived. */
         default void marked(long number) {}
+
+        /** The server leads in this epoch. Comes before all else. */
+        default void leadsIn(long epoch) throws IOException {}
     }
 
     /** The leader does not have the zxid after which it was asked to continue. */
@@ -97,9 +100,14 @@ final class LeaderLink implements AutoCloseable {
 
     /** Connects to the port at which a server listens while it leads. */
     static LeaderLink open(InetSocketAddress server, QuorumAccess access) throws IOException {
+        return open(server, access, TIMEOUT_MS);
+    }
+
+    /** The same for a server that has this time to say that it leads. */
+    static LeaderLink open(InetSocketAddress server, QuorumAccess access, int answerMs) throws IOException {
         Socket socket = access.connect(server, CONNECT_MS);
         try {
-            socket.setSoTimeout(TIMEOUT_MS);
+            socket.setSoTimeout(answerMs);
             access.authenticate(socket, server.getHostString());
             return new LeaderLink(socket);
         } catch (IOException e) {
@@ -117,6 +125,7 @@ final class LeaderLink implements AutoCloseable {
      */
     @Nullable ForeignTree catchUp(Role role, long afterZxid, Reader later) throws IOException {
         introduce(role, afterZxid);
+        later.leadsIn(epoch);
         QuorumPacket first = next();
         if (first.getType() == TRUNC) {
             throw new OtherHistory();
@@ -148,6 +157,7 @@ final class LeaderLink implements AutoCloseable {
         if (leader.getType() != LEADER_INFO) {
             throw new IOException("it speaks the protocol of ZooKeeper 3.3, or another");
         }
+        socket.setSoTimeout(TIMEOUT_MS);
         epoch = leader.getZxid() >>> Integer.SIZE;
         // A server that sends -1 does not take part in the choice of an epoch.
         send(ACK_EPOCH, afterZxid, ByteBuffer.allocate(4).putInt(-1).array());

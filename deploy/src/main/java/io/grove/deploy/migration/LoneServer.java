@@ -91,10 +91,19 @@ final class LoneServer implements Source {
         }
         // A server that ends in order closes its port first, and its connections a moment later.
         if (isStopped && wasStopped && items.isEmpty()) {
-            items.add(new End("the server has stopped, and its logs were read to their end"));
+            items.add(end());
         }
         wasStopped = isStopped;
         return items;
+    }
+
+    private End end() throws IOException {
+        return new End("the server has stopped, and its logs were read to their end", folder.epoch());
+    }
+
+    /** The zxid at which a move would end now. */
+    long lastZxid() throws IOException {
+        return end().seenZxid(folder.lastZxid());
     }
 
     private boolean isStopped() throws IOException {

@@ -1,5 +1,8 @@
 package io.grove.deploy.migration;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.grove.command.MoveEdit;
 import io.grove.machine.StateDigest;
 import io.grove.server.endpoint.zookeeper.QuotaZnodes;
@@ -49,9 +52,12 @@ final class Mirror implements ForeignTree.Listener {
     private final Map<ZnodePath, Long> quotaTerms = new HashMap<>();
     private long groveDigest;
     private long zooKeeperDigest;
+    private long asciiDigest;
 
-    /** The terms of a znode in both digests. */
-    record Terms(long ofGrove, long ofZooKeeper) {}
+    /** The terms of a znode in Grove's digest, and in ZooKeeper's with either encoding of paths. */
+    record Terms(long ofGrove, long ofZooKeeper, long ofAscii) {
+        static final Terms NONE = new Terms(0, 0, 0);
+    }
 
     /** Receives the edits. */
     interface Target {
@@ -69,9 +75,12 @@ final class Mirror implements ForeignTree.Listener {
         return groveDigest;
     }
 
-    /** The digest of the same znodes by ZooKeeper's method. */
-    long zooKeeperDigest() {
-        return zooKeeperDigest;
+    /**
+     * Whether the same znodes have this digest by ZooKeeper's method. That encodes paths as its JVM does by default:
+     * before Java 18 in ASCII, if the process has no locale.
+     */
+    boolean hasZooKeeperDigest(long digest) {
+        return digest == zooKeeperDigest || digest == asciiDigest;
     }
 
     /** Gives all sessions and znodes. Comes before the first transaction is applied. */
@@ -119,7 +128,7 @@ final class Mirror implements ForeignTree.Listener {
         changed.remove(path);
         if (znode.sent != null) {
             deleted.add(path);
-            count(znode, new Terms(0, 0));
+            count(znode, Terms.NONE);
         }
     }
 
@@ -144,7 +153,9 @@ final class Mirror implements ForeignTree.Listener {
                 ForeignTree.OPEN.equals(znode.acl) ? Acl.OPEN : ImportedState.acl(znode.acl),
                 znode.data);
         try {
-            count(znode, new Terms(StateDigest.moved(put, znode.children.size()), TreeDigest.term(path, znode)));
+            long term = TreeDigest.term(path, UTF_8, znode);
+            long ascii = path.chars().allMatch(c -> c < 0x80) ? term : TreeDigest.term(path, US_ASCII, znode);
+            count(znode, new Terms(StateDigest.moved(put, znode.children.size()), term, ascii));
         } catch (IllegalArgumentException e) {
             throw new IOException(put.path() + " can't be moved: " + e.getMessage(), e);
         }
@@ -153,9 +164,10 @@ final class Mirror implements ForeignTree.Listener {
     }
 
     private void count(ForeignZnode znode, Terms terms) {
-        Terms old = Objects.requireNonNullElse(znode.sent, new Terms(0, 0));
+        Terms old = Objects.requireNonNullElse(znode.sent, Terms.NONE);
         groveDigest += terms.ofGrove() - old.ofGrove();
         zooKeeperDigest += terms.ofZooKeeper() - old.ofZooKeeper();
+        asciiDigest += terms.ofAscii() - old.ofAscii();
         znode.sent = terms;
     }
 

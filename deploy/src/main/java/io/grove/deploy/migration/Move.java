@@ -30,7 +30,7 @@ final class Move {
     private long copiedZnodes;
 
     /** One tree on its way. */
-    private record Copy(ForeignTree tree, Transactions transactions, Mirror mirror) {}
+    private record Copy(ForeignTree tree, Voters voters, Transactions transactions, Mirror mirror) {}
 
     /** What has moved. */
     record Done(long znodes, int sessions, long zxid, String proof) {}
@@ -56,7 +56,7 @@ final class Move {
                     LogFile.take(
                             transaction.entry(), Objects.requireNonNull(copy).transactions());
                 } else if (item instanceof Source.End end) {
-                    return finish(Objects.requireNonNull(copy), end.proof());
+                    return finish(Objects.requireNonNull(copy), end);
                 }
             }
             if (copy != null && !items.isEmpty()) {
@@ -75,7 +75,7 @@ final class Move {
         instruction = "";
         isReady = false;
         copiedZnodes = 0;
-        copy = new Copy(tree, new Transactions(tree, tree.zxid()), new Mirror(tree, ticker));
+        copy = new Copy(tree, Voters.in(tree), new Transactions(tree, tree.zxid()), new Mirror(tree, ticker));
         steps.at(tree.zxid());
         steps.begin();
         copy.mirror().copy(edit -> {
@@ -88,13 +88,14 @@ final class Move {
     }
 
     private void update(Copy current) throws IOException {
-        voters.requireThoseOf(current.tree());
+        if (!Voters.in(current.tree()).equals(current.voters())) {
+            throw new IOException(
+                    "a reconfig has changed ZooKeeper's voters: repeat the command with the current configuration");
+        }
         steps.at(current.tree().zxid());
         current.mirror().update(steps);
         OptionalLong digest = current.transactions().digest();
-        if (isDigestChecked
-                && digest.isPresent()
-                && digest.getAsLong() != current.mirror().zooKeeperDigest()) {
+        if (isDigestChecked && digest.isPresent() && !current.mirror().hasZooKeeperDigest(digest.getAsLong())) {
             throw new IOException(
                     "at zxid 0x" + Long.toHexString(current.tree().zxid()) + " the copy differs from the digest that"
                             + " ZooKeeper has of its tree. If its servers report the same"
@@ -103,12 +104,13 @@ final class Move {
         }
     }
 
-    private Done finish(Copy current, String proof) throws IOException {
+    private Done finish(Copy current, Source.End end) throws IOException {
+        ForeignTree tree = current.tree();
+        tree.seen(end.seenZxid(tree.zxid()));
         update(current);
         current.mirror().finish(steps);
         steps.finish(current.mirror().groveDigest());
-        ForeignTree tree = current.tree();
-        return new Done(tree.count(), tree.sessions().size(), tree.zxid(), proof);
+        return new Done(tree.count(), tree.sessions().size(), tree.zxid(), end.proof());
     }
 
     private void report(Source source, int transactions, long lagMs) {

@@ -93,8 +93,7 @@ public final class MoveCommand implements Callable<Integer> {
         try (MoveSteps steps = new MoveSteps(connection.configWithoutSession(), ticker, this::progress)) {
             ZooCfg config = ZooCfg.read(file);
             Voters voters = Voters.of(config);
-            if (!voters.servers().keySet().containsAll(stopped)
-                    || (voters.servers().size() < 2 && !others.isEmpty())) {
+            if (!voters.servers().keySet().containsAll(stopped) || (voters.isLone() && !others.isEmpty())) {
                 throw new ParameterException(
                         spec.commandLine(),
                         "--stopped or a FOLDER is not of the voters in " + file + ": "
@@ -102,6 +101,7 @@ public final class MoveCommand implements Callable<Integer> {
             }
             MoveResponse before = steps.ask();
             if (before.getFinished()) {
+                requireMoved(config, voters, before.getSourceZxid());
                 String text = "A move into this ensemble has finished already, at ZooKeeper's zxid 0x%x;"
                         + " nothing was copied now.";
                 JsonLine fields =
@@ -124,8 +124,29 @@ public final class MoveCommand implements Callable<Integer> {
         }
     }
 
+    /** A move has finished. That is no success for another ZooKeeper, or for one that has started again. */
+    private void requireMoved(ZooCfg config, Voters voters, long zxid) throws IOException {
+        String sign = "";
+        if (voters.isLone()) {
+            long last = LoneServer.of(config, voters, this::progress).lastZxid();
+            sign = last == zxid ? "" : "the server in %s is at 0x%x".formatted(file, last);
+        } else {
+            QuorumAccess access = QuorumAccess.of(config);
+            sign = voters.servers().values().stream()
+                    .filter(server -> ServerWatch.answers(server, access))
+                    .findFirst()
+                    .map(server -> server + " runs")
+                    .orElse("");
+        }
+        if (!sign.isEmpty()) {
+            throw new IOException(
+                    "a move into this ensemble has finished at ZooKeeper's zxid 0x" + Long.toHexString(zxid) + ", but "
+                            + sign + ": that is another ZooKeeper, or it has started again. Nothing was copied");
+        }
+    }
+
     private Source source(ZooCfg config, Voters voters, Ticker ticker) throws IOException {
-        if (voters.servers().size() < 2) {
+        if (voters.isLone()) {
             return LoneServer.of(config, voters, this::progress);
         }
         List<ServerFolder> folders = new ArrayList<>();
@@ -136,6 +157,7 @@ public final class MoveCommand implements Callable<Integer> {
                 && voters.servers().containsKey(own.number().orElse(-1))) {
             folders.add(own);
         }
+        voters.requireAddresses(folders.isEmpty() ? -1 : folders.get(0).number().orElse(-1));
         for (Path other : others) {
             folders.add(ServerFolder.of(other));
         }

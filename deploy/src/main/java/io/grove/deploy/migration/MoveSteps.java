@@ -95,7 +95,12 @@ final class MoveSteps implements Mirror.Target, AutoCloseable {
 
     /** The same as the last step, after which Grove serves. */
     void finish(long digest) {
-        send(OptionalLong.of(digest), true);
+        try {
+            send(OptionalLong.of(digest), true);
+        } catch (GroveException e) {
+            progress.accept("Grove may have taken the last step: repeat this command before you start ZooKeeper");
+            throw e;
+        }
     }
 
     private void send(OptionalLong digest, boolean isLast) {

@@ -29,6 +29,10 @@ final class ServerFolder {
         if (!folder.exists()) {
             throw new IOException("there is no folder " + folder + ", or none for its logs");
         }
+        // Without its logs, a folder would pass for that of a server that has missed everything.
+        if (!Files.isRegularFile(path) && DataFolder.logsAfter(path, 0).isEmpty()) {
+            throw new IOException("there are no logs in " + folder + ": give the zoo.cfg that names its dataLogDir");
+        }
         return folder;
     }
 
@@ -57,11 +61,7 @@ final class ServerFolder {
     /** The newest zxid in its files. */
     long lastZxid() throws IOException {
         long[] last = {DataFolder.newestSnapshotZxid(paths.snapshots())};
-        List<Path> logs = DataFolder.logsAfter(paths.logs(), last[0]);
-        if (logs.isEmpty() && last[0] != 0 && paths.logs().equals(paths.snapshots())) {
-            throw new IOException("there are no logs in " + this + ": give the zoo.cfg that names its dataLogDir");
-        }
-        for (Path file : logs) {
+        for (Path file : DataFolder.logsAfter(paths.logs(), last[0])) {
             LogFile.readFrom(file, 0, entry -> last[0] = Math.max(last[0], LogFile.zxid(entry)));
         }
         return last[0];

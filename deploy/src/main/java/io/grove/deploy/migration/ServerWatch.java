@@ -3,6 +3,7 @@ package io.grove.deploy.migration;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -18,10 +19,13 @@ import org.jspecify.annotations.Nullable;
  * refuses connections shows that the server has stopped.
  */
 final class ServerWatch implements AutoCloseable {
-    private static final int ANSWER_MS = 5_000;
+    static final int ANSWER_MS = 5_000;
     private static final int LOOK_EVERY_MS = 50;
     /** The server logs each question, so it is rarely asked whether it is still there. */
     private static final int LOOKS_BETWEEN_QUESTIONS = 600;
+
+    /** A proxy hangs up within this time if the port behind it is closed. */
+    private static final int PROXY_MS = 200;
 
     private static final int OBSERVING = 3;
     /** The size of a vote without a configuration. Servers from 3.5 on send theirs behind it. */
@@ -36,6 +40,7 @@ final class ServerWatch implements AutoCloseable {
     private final long stranger = LeaderLink.stranger();
     private volatile @Nullable Socket socket;
     private volatile InetSocketAddress address;
+    private boolean isStopped;
 
     /** What is known of a server. */
     enum State {
@@ -52,8 +57,11 @@ final class ServerWatch implements AutoCloseable {
     interface Listener {
         void is(Voters.Server server, State state);
 
-        /** The server runs, and it is time to look whether it has begun to lead. */
-        void look(ServerWatch watch);
+        /**
+         * The server runs, and it is time to look whether it has begun to lead. Returns whether to ask it now: the
+         * ports of a leader that is paused stay open.
+         */
+        boolean look(ServerWatch watch);
 
         /** The server does not accept the certificate or the identity. */
         void refused(IOException why);
@@ -84,14 +92,32 @@ final class ServerWatch implements AutoCloseable {
                 : new InetSocketAddress(known.getAddress(), server.quorumPort());
     }
 
-    /** Whether that port is open. A closed one costs the server nothing. */
+    /** Whether that port is open, and stays so. A closed one costs the server nothing. */
     boolean leads() {
-        try {
-            QuorumAccess.PLAIN.connect(quorumAddress(), ANSWER_MS).close();
-            return true;
+        try (Socket opened = QuorumAccess.PLAIN.connect(quorumAddress(), ANSWER_MS)) {
+            opened.setSoTimeout(PROXY_MS);
+            return !hasEnded(opened);
         } catch (IOException closedPort) {
             return false;
         }
+    }
+
+    /** Whether a server answers now. */
+    static boolean answers(Voters.Server server, QuorumAccess access) {
+        try (Socket opened = access.connect(new InetSocketAddress(server.host(), server.electionPort()), ANSWER_MS)) {
+            introduce(opened, server, access, LeaderLink.stranger());
+            ask(opened);
+            return true;
+        } catch (IOException silent) {
+            return false;
+        }
+    }
+
+    private static void introduce(Socket socket, Voters.Server server, QuorumAccess access, long number)
+            throws IOException {
+        socket.getOutputStream()
+                .write(ByteBuffer.allocate(Long.BYTES).putLong(number).array());
+        access.authenticate(socket, server.host());
     }
 
     private void run() {
@@ -112,29 +138,38 @@ final class ServerWatch implements AutoCloseable {
 
     /** Watches one connection to its end. Returns whether the server has answered on it. */
     private boolean watch() {
+
         boolean hasAnswered = false;
         try (Socket opened = access.connect(address, ANSWER_MS)) {
             socket = opened;
-            opened.getOutputStream()
-                    .write(ByteBuffer.allocate(Long.BYTES).putLong(stranger).array());
-            access.authenticate(opened, server.host());
+
+            if (isStopped) {
+                report(State.SILENT);
+            }
+            introduce(opened, server, access, stranger);
             while (closed.getCount() > 0) {
                 State state = ask(opened);
                 hasAnswered = true;
-                listener.is(server, state);
+                report(state);
                 hold(opened);
             }
         } catch (ConnectException closedPort) {
-            listener.is(server, State.STOPPED);
+            report(State.STOPPED);
         } catch (AccessRefused e) {
             listener.refused(e);
+            report(State.SILENT);
         } catch (IOException silent) {
             // A server that was seen to stop stays so when its host goes, too.
-            if (hasAnswered) {
-                listener.is(server, State.SILENT);
+            if (!isStopped) {
+                report(State.SILENT);
             }
         }
         return hasAnswered;
+    }
+
+    private void report(State state) {
+        isStopped = state == State.STOPPED;
+        listener.is(server, state);
     }
 
     /** Sends a vote, which a server answers with its own, and otherwise ignores if it comes from a stranger. */
@@ -156,15 +191,22 @@ final class ServerWatch implements AutoCloseable {
 
     private void hold(Socket held) throws IOException {
         held.setSoTimeout(LOOK_EVERY_MS);
-        for (int look = 0; look < LOOKS_BETWEEN_QUESTIONS; look++) {
-            listener.look(this);
-            try {
-                if (held.getInputStream().read() < 0) {
-                    throw new EOFException();
-                }
-            } catch (SocketTimeoutException stillThere) {
-                // The server sends nothing unasked.
+        for (int look = 0; look < LOOKS_BETWEEN_QUESTIONS && !listener.look(this); look++) {
+            if (hasEnded(held)) {
+                throw new EOFException();
             }
+        }
+    }
+
+    /** Waits for the socket's timeout. A server repeats its last vote on a new connection; that is passed over. */
+    private static boolean hasEnded(Socket socket) throws IOException {
+        try {
+            InputStream in = socket.getInputStream();
+            boolean hasEnded = in.read() < 0;
+            in.skipNBytes(hasEnded ? 0 : in.available());
+            return hasEnded;
+        } catch (SocketTimeoutException stillThere) {
+            return false;
         }
     }
 

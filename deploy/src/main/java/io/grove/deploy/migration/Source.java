@@ -19,8 +19,14 @@ interface Source extends AutoCloseable {
      * ZooKeeper can commit nothing more, and the items before this one have all that it has acknowledged.
      *
      * @param proof how that is known, as a sentence
+     * @param epoch that of its last leader. Clients may have seen its first zxid, which no transaction has
      */
-    record End(String proof) implements Item {}
+    record End(String proof, long epoch) implements Item {
+        /** The newest zxid that a client may have seen, if the last transaction has this one. */
+        long seenZxid(long lastZxid) {
+            return Math.max(lastZxid, epoch << Integer.SIZE);
+        }
+    }
 
     /**
      * The items since the last call. Waits a moment if there are none.

@@ -28,6 +28,7 @@ final class Standing {
     private long mark = 1;
 
     private long sentMark;
+    private long newestEpoch;
     /** The newest zxid that was proposed when the leader answered; -1 without a proof. */
     private long provenZxid = -1;
 
@@ -45,9 +46,12 @@ final class Standing {
 
     /** Returns whether the server's state is another than before. */
     synchronized boolean is(long server, ServerWatch.State state) {
-        boolean isNew = states.put(server, state) != state;
-        if (isNew && runs(server)) {
+        ServerWatch.State before = states.put(server, state);
+        boolean isNew = before != state;
+        if (runs(server)) {
             seenRunning.add(server);
+        }
+        if (isNew && (runs(server) || before == ServerWatch.State.STOPPED)) {
             forgetProof();
         }
         return isNew;
@@ -68,7 +72,7 @@ final class Standing {
         for (long server : voters.servers().keySet()) {
             boolean isClosed = states.get(server) == ServerWatch.State.STOPPED;
             if (declared.contains(server)
-                    ? !runs(server)
+                    ? states.containsKey(server) && !runs(server)
                     : isClosed && (seenRunning.contains(server) || trusted.contains(server))) {
                 stopped.add(server);
             }
@@ -91,6 +95,12 @@ final class Standing {
     /** Whether no server answers, and those that are not known to have stopped are too few for a commit. */
     synchronized boolean isDown() {
         return !isAnyRunning() && !voters.mayCommitWithout(stopped());
+    }
+
+    /** Returns whether a server that leads in this epoch is not known to be deposed, as one that was paused is. */
+    synchronized boolean leadsIn(long epoch) {
+        newestEpoch = Math.max(newestEpoch, epoch);
+        return epoch == newestEpoch;
     }
 
     /** A link to this server has caught up. */

@@ -2,7 +2,7 @@ package io.grove.deploy.migration;
 
 import io.grove.tree.SystemPaths;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
+import java.nio.charset.Charset;
 import java.util.zip.CRC32;
 import org.apache.zookeeper.data.StatPersisted;
 
@@ -16,13 +16,13 @@ final class TreeDigest {
     private TreeDigest() {}
 
     /** The term of a znode; the path of the root is empty. Servers change their own znodes without transactions. */
-    static long term(String path, ForeignZnode znode) {
+    static long term(String path, Charset encoding, ForeignZnode znode) {
         if (path.startsWith(SystemPaths.ZOOKEEPER.value() + "/")) {
             return 0;
         }
         StatPersisted stat = znode.stat;
         CRC32 sum = new CRC32();
-        sum.update(path.getBytes(StandardCharsets.UTF_8));
+        sum.update(path.getBytes(encoding));
         if (znode.data != null) {
             sum.update(znode.data);
         }

@@ -95,6 +95,20 @@ record Voters(SortedMap<Long, Server> servers, boolean isMajority) {
         return digits == null ? 0 : Integer.parseInt(digits);
     }
 
+    /**
+     * Refuses an address that means "this machine" where that may be another server's, which would then count twice.
+     *
+     * @param here the server whose folder is on this machine; -1 for none
+     */
+    void requireAddresses(long here) throws IOException {
+        for (Server server : servers.values()) {
+            if (server.number() != here && server.host().matches("0\\.0\\.0\\.0|\\[[0:]+]")) {
+                throw new IOException("server." + server.number() + " has the address " + server.host()
+                        + ", which names it only on its own machine: put its host into a copy of the configuration");
+            }
+        }
+    }
+
     /** Whether the servers other than these may be enough for a commit. */
     boolean mayCommitWithout(Collection<Long> numbers) {
         long others = servers.keySet().stream()
@@ -103,12 +117,26 @@ record Voters(SortedMap<Long, Server> servers, boolean isMajority) {
         return others > (isMajority ? servers.size() / 2 : 0);
     }
 
-    /** Refuses a tree whose ensemble has other voters: no proof would hold. Servers before 3.5 do not say. */
-    void requireThoseOf(ForeignTree tree) throws IOException {
+    /** The voters that a tree names. Servers before 3.5 name none. */
+    static Voters in(ForeignTree tree) throws IOException {
         ForeignZnode znode = tree.find(SystemPaths.CONFIG.value());
         String text = znode == null || znode.data == null ? "" : new String(znode.data, StandardCharsets.UTF_8);
-        Voters actual = of(ZooCfg.parse(Path.of(SystemPaths.CONFIG.value()), text));
-        if (!actual.servers.isEmpty()
+        return of(ZooCfg.parse(Path.of(SystemPaths.CONFIG.value()), text));
+    }
+
+    /** Whether this is a server that stands alone, or the only voter. */
+    boolean isLone() {
+        return servers.size() < 2;
+    }
+
+    /**
+     * Refuses a tree whose ensemble has other voters: no proof would hold. A server that stands alone keeps the list of
+     * an ensemble to which it once belonged.
+     */
+    void requireThoseOf(ForeignTree tree) throws IOException {
+        Voters actual = in(tree);
+        if (!isLone()
+                && !actual.servers.isEmpty()
                 && !(actual.servers.keySet().equals(servers.keySet()) && (actual.isMajority || !isMajority))) {
             throw new IOException(
                     "the ensemble has the voters " + actual.servers.keySet() + ", but the configuration names "

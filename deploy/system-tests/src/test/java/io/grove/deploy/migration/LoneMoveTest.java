@@ -64,8 +64,7 @@ final class LoneMoveTest {
             }
             assertThat(moved.get(1, TimeUnit.MINUTES)).as(output.toString()).isZero();
             long session = zk.getSessionId();
-            zk.updateServerList("127.0.0.1:" + grove.zookeeperPort("m1"));
-            await().atMost(TestEnsemble.LONG).ignoreExceptions().until(() -> zk.exists("/", false) != null);
+            client.readAt(grove.zookeeperPort("m1"));
 
             assertThat(zk.exists("/app/lock", false).getEphemeralOwner()).isEqualTo(session);
             assertThat(zk.create("/app/n-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL))
@@ -77,6 +76,31 @@ final class LoneMoveTest {
                     .until(() -> zk.exists("/box", false) == null && zk.exists("/abandoned", false) == null);
             assertThat(move(grove)).isZero();
             assertThat(output.toString()).contains("has finished already");
+        }
+    }
+
+    @Test
+    void aClientThatHasSeenOnlyTheBeginningOfAnEpochIsServed() throws Exception {
+        LeadingZooKeeper first = LeadingZooKeeper.start(folder);
+        try (TestEnsemble grove = TestEnsemble.start(folder.resolve("grove"), 1);
+                Client client = new Client("127.0.0.1:" + first.clientPort())) {
+            try (first) {
+                client.readAt(first.clientPort());
+            }
+            try (LeadingZooKeeper second = LeadingZooKeeper.start(folder)) {
+                client.readAt(second.clientPort());
+            }
+
+            assertThat(move(grove)).as(output.toString()).isZero();
+
+            assertThat(output.toString()).contains("zxid 0x200000000.");
+            client.readAt(grove.zookeeperPort("m1"));
+            try (LeadingZooKeeper third = LeadingZooKeeper.start(folder);
+                    Client other = new Client("127.0.0.1:" + third.clientPort())) {
+                other.readAt(third.clientPort());
+                assertThat(move(grove)).isOne();
+                assertThat(output.toString()).contains("or it has started again");
+            }
         }
     }
 
@@ -118,6 +142,11 @@ final class LoneMoveTest {
                     events.add(event.getType() + " " + event.getPath());
                 }
             });
+        }
+
+        void readAt(int port) throws IOException {
+            zk.updateServerList("127.0.0.1:" + port);
+            await().atMost(TestEnsemble.LONG).ignoreExceptions().until(() -> zk.exists("/", false) != null);
         }
 
         @Override

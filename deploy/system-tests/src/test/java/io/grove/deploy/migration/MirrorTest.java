@@ -1,5 +1,6 @@
 package io.grove.deploy.migration;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.command.Command;
@@ -49,17 +50,23 @@ class MirrorTest {
     }
 
     private void assertEqual(ForeignTree tree, Mirror mirror) {
-        long[] sums = new long[2];
+        long[] sums = new long[3];
         tree.walk((path, znode) -> {
-            sums[0] += TreeDigest.term(path, znode);
+            sums[0] += TreeDigest.term(path, UTF_8, znode);
             sums[1]++;
+            sums[2] += TreeDigest.term(path.replace('ü', '?'), UTF_8, znode);
             Stat stat = state.tree()
                     .find(new ZnodePath(path.isEmpty() ? "/" : path))
                     .stat();
             assertThat(stat).isEqualTo(znode.stat(stat.ephemeralOwner(), znode.children.size(), time -> time));
             assertThat(stat.ephemeralOwner().value()).isEqualTo(znode.stat.getEphemeralOwner());
         });
-        assertThat(mirror.zooKeeperDigest()).isEqualTo(sums[0]);
+        assertThat(mirror.hasZooKeeperDigest(sums[0])).isTrue();
+        assertThat(mirror.hasZooKeeperDigest(sums[2]))
+                .as("of a server without a locale")
+                .isTrue();
+        assertThat(mirror.hasZooKeeperDigest(sums[0] + 1)).isFalse();
+        assertThat(tree.count()).isEqualTo(sums[1]);
         assertThat(state.tree().znodeCount()).isEqualTo(sums[1]);
         assertThat(state.sessions().size()).isEqualTo(tree.sessions().size());
     }
@@ -68,7 +75,7 @@ class MirrorTest {
         for (int i = 0; i < transactions; i++) {
             String path = "";
             for (int depth = random.nextInt(3); depth >= 0; depth--) {
-                path += "/" + List.of("a", "a-", "b").get(random.nextInt(3));
+                path += "/" + List.of("a", "a-", "ü").get(random.nextInt(3));
             }
             long session = (long) random.nextInt(1, 4) << 62 | 7;
             tree.seen(++zxid);

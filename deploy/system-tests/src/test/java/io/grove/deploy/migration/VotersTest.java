@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Who has a vote, and when the servers that have stopped prove something. */
 class VotersTest {
@@ -75,6 +79,7 @@ class VotersTest {
     void aServerThatReturnsOrALaterCommitEndsTheProof() throws IOException {
         Standing standing = new Standing(voters(THREE), Set.of(), Set.of(1L));
         standing.linked(3, true);
+        standing.is(1, ServerWatch.State.SILENT);
         stop(standing, 2);
         long first = standing.dueMark();
         stop(standing, 2);
@@ -86,6 +91,65 @@ class VotersTest {
         assertThat(standing.isProven()).isTrue();
         standing.committed(11);
         assertThat(standing.isProven()).isFalse();
+    }
+
+    @Test
+    void aPortThatOpensAgainEndsTheProof() throws IOException {
+        Standing standing = new Standing(voters(THREE), Set.of(), Set.of());
+        standing.linked(3, true);
+        stop(standing, 1);
+        stop(standing, 2);
+        standing.marked(standing.dueMark(), 10);
+        assertThat(standing.isProven()).isTrue();
+
+        standing.is(2, ServerWatch.State.SILENT);
+
+        assertThat(standing.isProven()).isFalse();
+    }
+
+    @Test
+    void theOperatorIsBelievedOnlyAfterALook() throws IOException {
+        Standing standing = new Standing(voters(THREE), Set.of(), Set.of(1L, 2L, 3L));
+        assertThat(standing.isDown()).isFalse();
+
+        standing.is(1, ServerWatch.State.SILENT);
+        standing.is(2, ServerWatch.State.STOPPED);
+
+        assertThat(standing.isDown()).isTrue();
+    }
+
+    @Test
+    void aDeposedLeaderIsNotFollowed() throws IOException {
+        Standing standing = new Standing(voters(THREE), Set.of(), Set.of());
+
+        assertThat(Stream.of(1L, 2L, 1L, 2L).map(standing::leadsIn)).containsExactly(true, true, false, true);
+    }
+
+    @Test
+    void theAddressOfAnyHostCountsOnlyOnItsMachine() throws IOException {
+        Voters voters = voters(THREE.replace("zk1", "0.0.0.0"));
+
+        voters.requireAddresses(1);
+        assertThatIOException().isThrownBy(() -> voters.requireAddresses(2)).withMessageContaining("server.1");
+    }
+
+    @Test
+    void aLoneServerMayHaveBeenInAnEnsemble() throws IOException {
+        ForeignTree tree = ForeignTree.initial();
+        tree.setData("/zookeeper/config", THREE.getBytes(StandardCharsets.UTF_8), -1, 1, 1);
+
+        voters("").requireThoseOf(tree);
+        voters(THREE).requireThoseOf(tree);
+        assertThatIOException()
+                .isThrownBy(() -> voters(THREE + "server.5=zk5:1:2").requireThoseOf(tree))
+                .withMessageContaining("has the voters [1, 2, 3]");
+    }
+
+    @Test
+    void aFolderWhoseLogsAreElsewhereIsRefused(@TempDir Path folder) throws IOException {
+        Files.createFile(Files.createDirectory(folder.resolve("version-2")).resolve("snapshot.0"));
+
+        assertThatIOException().isThrownBy(() -> ServerFolder.of(folder)).withMessageContaining("dataLogDir");
     }
 
     private static void stop(Standing standing, long server) {
