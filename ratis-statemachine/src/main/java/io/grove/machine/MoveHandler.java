@@ -4,6 +4,7 @@ import io.grove.command.Command;
 import io.grove.command.ErrorCode;
 import io.grove.command.FeatureLevel;
 import io.grove.command.MoveProgress;
+import io.grove.command.StateFull;
 import io.grove.session.Session;
 import io.grove.session.SessionTable;
 import io.grove.tree.QuotaTable;
@@ -101,7 +102,8 @@ final class MoveHandler {
 
     /** Whether a command has to be refused in this state, because it concerns what a running move copies. */
     static boolean holdsOff(MachineState state, Command command) {
-        if (!state.move().isRunning()) {
+        // The substitute for a step that does not fit fails by itself, and then names the limit.
+        if (!state.move().isRunning() || StateFull.refusedBy(command) != null) {
             return false;
         }
         if (command instanceof Command.OpenSession open) {

@@ -9,6 +9,7 @@ import io.grove.command.FeatureLevel;
 import io.grove.command.MoveEdit;
 import io.grove.command.MoveProgress;
 import io.grove.command.Result;
+import io.grove.command.StateFull;
 import io.grove.snapshot.SnapshotReader;
 import io.grove.snapshot.SnapshotWriter;
 import io.grove.tree.Acl;
@@ -97,6 +98,16 @@ class MoveTest {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         SnapshotWriter.write(state, bytes);
         return SnapshotReader.read(new ByteArrayInputStream(bytes.toByteArray()));
+    }
+
+    @Test
+    void aStepThatDoesNotFitNamesTheLimit() {
+        run.apply(step(1, 1));
+
+        Result refused = run.resultOf(StateFull.insteadOf(CommandEnvelope.ofEnsemble(step(1, 2, ROOT)), 1_000)
+                .command());
+
+        assertThat(StateFull.explanationOf((Result.Failure) refused).text()).contains("state.bytes.max");
     }
 
     @Test
