@@ -244,12 +244,13 @@ public final class ConnectionOptions {
     }
 
     /** How long to wait for a member to listen. */
-    Duration waiting() {
+    public Duration waiting() {
         return waiting == null ? Duration.ZERO : waiting;
     }
 
     /** The given limit of waiting, null without one. */
-    @Nullable Duration waitingLimit() {
+    @Nullable
+    Duration waitingLimit() {
         return waiting;
     }
 

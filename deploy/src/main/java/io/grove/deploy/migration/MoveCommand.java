@@ -6,7 +6,7 @@ import io.grove.cli.JsonLine;
 import io.grove.cli.Output;
 import io.grove.cli.OutputOptions;
 import io.grove.client.GroveException;
-import io.grove.move.v1.MoveResponse;
+import io.grove.deploy.migration.grpc.MoveCalls;
 import io.grove.server.time.SystemTicker;
 import io.grove.server.time.Ticker;
 import java.io.IOException;
@@ -99,14 +99,14 @@ public final class MoveCommand implements Callable<Integer> {
                         "--stopped or a FOLDER is not of the voters in " + file + ": "
                                 + voters.servers().keySet());
             }
-            MoveResponse before = steps.ask();
-            if (before.getFinished()) {
-                requireMoved(config, voters, before.getSourceZxid());
+            MoveCalls.Progress before = steps.ask(connection.waiting());
+            if (before.isFinished()) {
+                requireMoved(config, voters, before.sourceZxid());
                 String text = "A move into this ensemble has finished already, at ZooKeeper's zxid 0x%x;"
                         + " nothing was copied now.";
                 JsonLine fields =
-                        new JsonLine().put("zxid", before.getSourceZxid()).put("finished_before", true);
-                output.output().result(fields, before.getSourceZxid(), text.formatted(before.getSourceZxid()));
+                        new JsonLine().put("zxid", before.sourceZxid()).put("finished_before", true);
+                output.output().result(fields, before.sourceZxid(), text.formatted(before.sourceZxid()));
                 return 0;
             }
             try (Source source = source(config, voters, ticker)) {

@@ -2,24 +2,20 @@ package io.grove.deploy.migration;
 
 import io.grove.client.ClientConfig;
 import io.grove.client.GroveException;
-import io.grove.client.internal.InternalCalls;
-import io.grove.codec.MoveCodec;
 import io.grove.command.Command;
 import io.grove.command.MoveEdit;
 import io.grove.command.MoveProgress;
-import io.grove.move.v1.MoveRequest;
-import io.grove.move.v1.MoveResponse;
-import io.grove.move.v1.MoveServiceGrpc;
+import io.grove.deploy.migration.grpc.MoveCalls;
 import io.grove.server.time.Ticker;
 import java.io.IOException;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Sends the edits of a move to Grove in steps, one at a time, each until Grove has answered it. */
 final class MoveSteps implements Mirror.Target, AutoCloseable {
@@ -30,7 +26,7 @@ final class MoveSteps implements Mirror.Target, AutoCloseable {
     private static final long STEP_BYTES = 256;
 
     /** How long Grove may be without a leader. Meanwhile the changes of ZooKeeper wait here. */
-    private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private static final Set<GroveException.Reason> PASSING = Set.of(
             GroveException.Reason.NO_LEADER,
@@ -38,7 +34,7 @@ final class MoveSteps implements Mirror.Target, AutoCloseable {
             GroveException.Reason.REQUEST_TIMEOUT,
             GroveException.Reason.OVERLOADED);
 
-    private final InternalCalls calls;
+    private final MoveCalls calls;
     private final Ticker ticker;
     private final Consumer<String> progress;
     private final List<MoveEdit> edits = new ArrayList<>();
@@ -49,15 +45,15 @@ final class MoveSteps implements Mirror.Target, AutoCloseable {
     private long sourceZxid;
 
     MoveSteps(ClientConfig grove, Ticker ticker, Consumer<String> progress) {
-        calls = new InternalCalls(grove);
+        calls = new MoveCalls(grove);
         this.ticker = ticker;
         this.progress = progress;
     }
 
-    /** Asks how far the move is. */
-    MoveResponse ask() {
-        MoveResponse answer = call(MoveRequest.getDefaultInstance());
-        bytesMax = answer.getStepBytesMax();
+    /** Asks how far the move is. Members that do not answer have this much time besides the request timeout. */
+    MoveCalls.Progress ask(Duration waiting) {
+        MoveCalls.Progress answer = patiently(calls::ask, waiting);
+        bytesMax = answer.stepBytesMax();
         return answer;
     }
 
@@ -105,29 +101,22 @@ final class MoveSteps implements Mirror.Target, AutoCloseable {
 
     private void send(OptionalLong digest, boolean isLast) {
         Command.Move move = new Command.Move(new MoveProgress(run, ++step, sourceZxid, isLast), edits, digest);
-        MoveRequest request =
-                MoveRequest.newBuilder().setStep(MoveCodec.bytes(move)).build();
         edits.clear();
         bytes = STEP_BYTES;
+        patiently(() -> calls.apply(move), PATIENCE);
+    }
+
+    private MoveCalls.Progress patiently(Supplier<MoveCalls.Progress> call, Duration patience) {
         long beganNanos = ticker.nanos();
         while (true) {
             try {
-                call(request);
-                return;
+                return call.get();
             } catch (GroveException e) {
-                if (!PASSING.contains(e.reason()) || ticker.nanos() - beganNanos > PATIENCE_NANOS) {
+                if (!PASSING.contains(e.reason()) || ticker.nanos() - beganNanos > patience.toNanos()) {
                     throw e;
                 }
                 progress.accept("waiting for Grove: " + e.getMessage());
             }
-        }
-    }
-
-    private MoveResponse call(MoveRequest request) {
-        try {
-            return calls.call(MoveServiceGrpc.getMoveMethod(), request).join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof GroveException refused ? refused : e;
         }
     }
 

@@ -1,4 +1,4 @@
-/** {@code grove import} and {@code grove export}: conversion between ZooKeeper's and Grove's files. */
+/** {@code grove move}, {@code move-check}, {@code import} and {@code export}: from ZooKeeper to Grove, and back. */
 @NullMarked
 package io.grove.deploy.migration;
 

@@ -81,7 +81,8 @@ class ArchitectureTest {
         "io.grove.server.console..",
         "io.grove.server.peer..",
         "io.grove.client.internal..",
-        "io.grove.client.grpc.."
+        "io.grove.client.grpc..",
+        "io.grove.deploy.migration.grpc.."
     };
 
     /** The packages below the server's own, from the highest layer to the lowest. */
@@ -108,7 +109,7 @@ class ArchitectureTest {
             // The option above knows folders only; the fixtures of other modules come as jars.
             .withImportOption(location -> !location.matches(Pattern.compile(".*-tests\\.jar!.*")))
             .withImportOption(location ->
-                    Stream.of("api", "log", "peer").noneMatch(generated -> isGenerated(location, generated)))
+                    Stream.of("api", "log", "move", "peer").noneMatch(generated -> isGenerated(location, generated)))
             .importPackages("io.grove");
 
     private static boolean isGenerated(Location location, String topic) {
@@ -240,7 +241,8 @@ class ArchitectureTest {
                 .resideOutsideOfPackages(PROTOCOL_ADAPTERS)
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage("io.grpc..", "io.grove.api.v1..", "io.grove.peer..", "com.google.rpc..")
+                .resideInAnyPackage(
+                        "io.grpc..", "io.grove.api.v1..", "io.grove.move..", "io.grove.peer..", "com.google.rpc..")
                 .because("an endpoint translates, and everything behind it speaks the core's records"));
     }
 
