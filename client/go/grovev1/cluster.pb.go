@@ -1023,7 +1023,9 @@ type GetStatusResponse struct {
 	StateBytesMax int64 `protobuf:"varint,23,opt,name=state_bytes_max,json=stateBytesMax,proto3" json:"state_bytes_max,omitempty"`
 	// The commit from which the program was built, with `-dirty` if the checkout had changes, or `unknown`. Empty from
 	// members of earlier versions.
-	Commit        string `protobuf:"bytes,24,opt,name=commit,proto3" json:"commit,omitempty"`
+	Commit string `protobuf:"bytes,24,opt,name=commit,proto3" json:"commit,omitempty"`
+	// Whether a move from ZooKeeper has begun and not finished, so that the ensemble serves no client.
+	Moving        bool `protobuf:"varint,25,opt,name=moving,proto3" json:"moving,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1224,6 +1226,13 @@ func (x *GetStatusResponse) GetCommit() string {
 		return x.Commit
 	}
 	return ""
+}
+
+func (x *GetStatusResponse) GetMoving() bool {
+	if x != nil {
+		return x.Moving
+	}
+	return false
 }
 
 // What a member has noticed of itself: the figures behind the alerts.
@@ -2501,7 +2510,7 @@ const file_grove_v1_cluster_proto_rawDesc = "" +
 	"\x02id\x18\x01 \x01(\tR\x02id\"f\n" +
 	"\x1aTransferLeadershipResponse\x120\n" +
 	"\x06header\x18\x01 \x01(\v2\x18.grove.v1.ResponseHeaderR\x06header\x12\x16\n" +
-	"\x06leader\x18\x02 \x01(\tR\x06leader\"\xf7\x06\n" +
+	"\x06leader\x18\x02 \x01(\tR\x06leader\"\x8f\a\n" +
 	"\x11GetStatusResponse\x120\n" +
 	"\x06header\x18\x01 \x01(\v2\x18.grove.v1.ResponseHeaderR\x06header\x12*\n" +
 	"\amembers\x18\x02 \x03(\v2\x10.grove.v1.MemberR\amembers\x12\"\n" +
@@ -2529,7 +2538,8 @@ const file_grove_v1_cluster_proto_rawDesc = "" +
 	"\vstate_bytes\x18\x16 \x01(\x03R\n" +
 	"stateBytes\x12&\n" +
 	"\x0fstate_bytes_max\x18\x17 \x01(\x03R\rstateBytesMax\x12\x16\n" +
-	"\x06commit\x18\x18 \x01(\tR\x06commit\"\xe7\x04\n" +
+	"\x06commit\x18\x18 \x01(\tR\x06commit\x12\x16\n" +
+	"\x06moving\x18\x19 \x01(\bR\x06moving\"\xe7\x04\n" +
 	"\x06Health\x121\n" +
 	"\x06period\x18\x01 \x01(\v2\x19.google.protobuf.DurationR\x06period\x12\x1c\n" +
 	"\telections\x18\x02 \x01(\x05R\telections\x12\x1b\n" +

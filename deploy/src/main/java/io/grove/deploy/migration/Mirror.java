@@ -42,6 +42,7 @@ final class Mirror implements ForeignTree.Listener {
     private static final long AHEAD_MS_MAX = 30_000;
 
     private final ForeignTree tree;
+    private final boolean isQuotaEnforced;
     private final Ticker ticker;
     /** Sorted, so that parents come first. */
     private final SortedMap<String, ForeignZnode> changed = new TreeMap<>();
@@ -64,7 +65,8 @@ final class Mirror implements ForeignTree.Listener {
         void add(MoveEdit edit) throws IOException;
     }
 
-    Mirror(ForeignTree tree, Ticker ticker) {
+    Mirror(ForeignTree tree, boolean isQuotaEnforced, Ticker ticker) {
+        this.isQuotaEnforced = isQuotaEnforced;
         this.tree = tree;
         this.ticker = ticker;
         tree.tell(this);
@@ -174,7 +176,8 @@ final class Mirror implements ForeignTree.Listener {
     private void putQuota(String path, byte @Nullable [] data, Target target) throws IOException {
         var meant = QuotaZnodes.quota(path, data);
         if (meant != null) {
-            MoveEdit.PutQuota put = new MoveEdit.PutQuota(meant.path(), meant.quota());
+            MoveEdit.PutQuota put =
+                    new MoveEdit.PutQuota(meant.path(), (isQuotaEnforced ? meant : QuotaZnodes.warning(meant)).quota());
             long term = StateDigest.moved(put);
             groveDigest += term - Objects.requireNonNullElse(quotaTerms.put(put.path(), term), 0L);
             target.add(put);

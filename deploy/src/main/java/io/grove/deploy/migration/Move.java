@@ -75,7 +75,11 @@ final class Move {
         instruction = "";
         isReady = false;
         copiedZnodes = 0;
-        copy = new Copy(tree, Voters.in(tree), new Transactions(tree, tree.zxid()), new Mirror(tree, ticker));
+        copy = new Copy(
+                tree,
+                Voters.in(tree),
+                new Transactions(tree, tree.zxid()),
+                new Mirror(tree, steps.isQuotaEnforced(), ticker));
         steps.at(tree.zxid());
         steps.begin();
         copy.mirror().copy(edit -> {

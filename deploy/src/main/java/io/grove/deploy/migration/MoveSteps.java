@@ -40,6 +40,7 @@ final class MoveSteps implements Mirror.Target, AutoCloseable {
     private final List<MoveEdit> edits = new ArrayList<>();
     private long bytes = STEP_BYTES;
     private long bytesMax;
+    private boolean isQuotaEnforced;
     private long run;
     private long step;
     private long sourceZxid;
@@ -54,7 +55,13 @@ final class MoveSteps implements Mirror.Target, AutoCloseable {
     MoveCalls.Progress ask(Duration waiting) {
         MoveCalls.Progress answer = patiently(calls::ask, waiting);
         bytesMax = answer.stepBytesMax();
+        isQuotaEnforced = answer.isQuotaEnforced();
         return answer;
+    }
+
+    /** Whether hard quotas refuse writes, by the last answer. */
+    boolean isQuotaEnforced() {
+        return isQuotaEnforced;
     }
 
     /** Empties Grove's copy. From now on Grove serves no client. */

@@ -101,7 +101,7 @@ public final class Diagnosis {
     /** All findings, the worst first. */
     public List<Finding> findings() {
         Stream<Finding> warnings = answers.values().stream().flatMap(MemberRules::findings);
-        return Stream.of(outage().stream(), defects(), spare(), warnings, versions())
+        return Stream.of(outage().stream(), move(), defects(), spare(), warnings, versions())
                 .flatMap(Function.identity())
                 .toList();
     }
@@ -197,6 +197,19 @@ public final class Diagnosis {
                         "GroveMemberNotReady",
                         name(answer) + " is not ready: " + answer.getValue().getNotReady(),
                         MEMBERS));
+    }
+
+    /** The members' probes stay good meanwhile, so that no load balancer delays the clients when the move finishes. */
+    private Stream<Finding> move() {
+        return answers.values().stream()
+                .max(Comparator.comparingLong(GetStatusResponse::getAppliedIndex))
+                .filter(GetStatusResponse::getMoving)
+                .stream()
+                .map(status -> new Finding(
+                        "GroveMemberNotReady",
+                        Severity.OUTAGE,
+                        "no client is served until a move from ZooKeeper has finished",
+                        Next.grove("move ZOO.CFG")));
     }
 
     private Stream<Finding> lags() {

@@ -24,6 +24,14 @@ class DiagnosisTest {
     }
 
     @Test
+    void aMoveHasNotFinished() {
+        answer("m1", "m2", "m3");
+        answers.values().forEach(status -> status.setMoving(true));
+
+        assertThat(found()).containsExactly("outage GroveMemberNotReady");
+    }
+
+    @Test
     void aMemberIsGone() {
         answer("m1", "m3");
 

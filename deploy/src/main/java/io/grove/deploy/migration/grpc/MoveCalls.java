@@ -20,8 +20,9 @@ public final class MoveCalls implements AutoCloseable {
      * @param isFinished whether the ensemble serves after a move
      * @param sourceZxid ZooKeeper's zxid at the last applied step
      * @param stepBytesMax the largest step that the member takes
+     * @param isQuotaEnforced whether hard quotas refuse writes there
      */
-    public record Progress(boolean isFinished, long sourceZxid, long stepBytesMax) {}
+    public record Progress(boolean isFinished, long sourceZxid, long stepBytesMax, boolean isQuotaEnforced) {}
 
     /** Connects with the first call. */
     public MoveCalls(ClientConfig config) {
@@ -42,7 +43,8 @@ public final class MoveCalls implements AutoCloseable {
         try {
             MoveResponse answer =
                     calls.call(MoveServiceGrpc.getMoveMethod(), request).join();
-            return new Progress(answer.getFinished(), answer.getSourceZxid(), answer.getStepBytesMax());
+            return new Progress(
+                    answer.getFinished(), answer.getSourceZxid(), answer.getStepBytesMax(), answer.getQuotaEnforced());
         } catch (CompletionException e) {
             throw e.getCause() instanceof GroveException refused ? refused : e;
         }

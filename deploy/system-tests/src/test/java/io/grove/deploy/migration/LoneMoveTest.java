@@ -9,6 +9,7 @@ import io.grove.server.testing.TestEnsemble;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.BlockingQueue;
@@ -46,7 +47,7 @@ final class LoneMoveTest {
     @Test
     void sessionsWatchesAndNumbersContinue() throws Exception {
         LeadingZooKeeper old = LeadingZooKeeper.start(folder);
-        try (TestEnsemble grove = TestEnsemble.start(folder.resolve("grove"), 1);
+        try (TestEnsemble grove = TestEnsemble.start(folder.resolve("grove"), 1, "--zookeeper.quota.enforced=false");
                 Client client = new Client("127.0.0.1:" + old.clientPort())) {
             ZooKeeper zk = client.zk;
             CompletableFuture<Integer> moved;
@@ -58,6 +59,7 @@ final class LoneMoveTest {
                         .until(() -> moved.isDone() || output.toString().contains("next: stop"));
                 zk.setData("/app", new byte[2], 0);
                 zk.delete("/box/last", -1);
+                assertThat(grove.status("m1").getMoving()).isTrue();
                 abandonSession(old.clientPort());
                 assertThat(moved).as(output.toString()).isNotDone();
                 assertThat(zk.exists("/app", true).getVersion()).isOne();
@@ -108,6 +110,10 @@ final class LoneMoveTest {
         zk.create("/app", new byte[1], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         zk.create("/app/lock", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
         zk.create("/app/n-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
+        zk.create("/zookeeper/quota/app", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        // It only warns, here as at a ZooKeeper with its defaults.
+        byte[] limit = "count=-1,bytes=-1=;countHardLimit=1".getBytes(StandardCharsets.UTF_8);
+        zk.create("/zookeeper/quota/app/zookeeper_limits", limit, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         zk.create("/box", null, Ids.OPEN_ACL_UNSAFE, CreateMode.CONTAINER);
         zk.create("/box/last", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
     }

@@ -35,7 +35,7 @@ class MirrorTest {
         for (int history = 0; history < 20; history++) {
             ForeignTree tree = ForeignTree.initial();
             change(tree, 60);
-            Mirror mirror = new Mirror(tree, new SystemTicker());
+            Mirror mirror = new Mirror(tree, true, new SystemTicker());
             long run = history;
             step(run, 1, List.of(), OptionalLong.empty());
             Mirror.Target target = edit -> step(run, state.move().step() + 1, List.of(edit), OptionalLong.empty());

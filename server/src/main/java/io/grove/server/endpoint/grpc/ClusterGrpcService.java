@@ -143,6 +143,7 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                         ManagementFactory.getRuntimeMXBean().getUptime()))
                 .setVersion(version)
                 .setCommit(SourceCommit.NAME)
+                .setMoving(state.move().isRunning())
                 .setFeatureLevel(state.featureLevel())
                 .setKnownFeatureLevel(services.digests().ownFeatureLevel())
                 .setNotReady(services.notReadyReason().get())

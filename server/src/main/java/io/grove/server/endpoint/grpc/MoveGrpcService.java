@@ -8,6 +8,7 @@ import io.grove.move.v1.MoveRequest;
 import io.grove.move.v1.MoveResponse;
 import io.grove.move.v1.MoveServiceGrpc;
 import io.grove.server.config.Settings;
+import io.grove.server.config.ZooKeeperSettings;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.grpc.mapping.RefusedException;
 import io.grove.server.pipeline.RequestPipeline;
@@ -50,6 +51,7 @@ final class MoveGrpcService extends MoveServiceGrpc.MoveServiceImplBase {
         return MoveResponse.newBuilder()
                 .setFinished(move.isFinished())
                 .setSourceZxid(move.sourceZxid())
+                .setQuotaEnforced(services.config().get(ZooKeeperSettings.QUOTA_ENFORCED))
                 .setStepBytesMax(services.config().get(Settings.REQUEST_BYTES_MAX))
                 .build();
     }

@@ -30,7 +30,7 @@ public final class QuotaZnodes {
     private QuotaZnodes() {}
 
     /** The same quota with the hard limits as soft ones, which only warn. */
-    private static Command.SetQuota warning(Command.SetQuota set) {
+    public static Command.SetQuota warning(Command.SetQuota set) {
         Quota quota = set.quota();
         return new Command.SetQuota(
                 set.path(),
