@@ -142,7 +142,7 @@ public final class MoveCheck {
         BufferedReader lines = command.inputReader();
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
             System.out.println("move: " + line);
-            if (line.startsWith("next: stop the servers")) {
+            if (line.matches("next: stop the servers .*, but not yet the leader \\d")) {
                 isStopping = true;
                 String leader = line.substring(line.lastIndexOf(' ') + 1);
                 SERVERS.stream()
@@ -152,6 +152,8 @@ public final class MoveCheck {
                 SERVERS.forEach(n -> processes.get("zookeeper" + n).destroy());
             } else if (line.startsWith("next: do not stop the rest")) {
                 startServers();
+            } else if (line.startsWith("next: ")) {
+                throw new IllegalStateException("a script can't follow this instruction: " + line);
             }
         }
         require(command.waitFor() == 0, "the command has let Grove serve");

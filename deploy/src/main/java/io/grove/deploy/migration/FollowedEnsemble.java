@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -257,17 +258,21 @@ final class FollowedEnsemble implements Source, ServerWatch.Listener, LeaderLink
                     : "do not stop the rest of ZooKeeper: the leader gave up before it had answered."
                             + " Start the other servers again";
         }
-        Set<Long> unknown = standing.unknown();
-        String doubt = unknown.isEmpty()
-                ? ""
-                : ". The servers " + unknown + " do not answer, which does not count as stopped; see --stopped";
         if (folders.isEnoughFor(voters)) {
-            return "stop all servers of ZooKeeper, at once or with the leader " + leader + " last" + doubt;
+            return "stop all servers of ZooKeeper, at once or with the leader " + leader + " last";
         }
         return standing.canProve()
-                ? "stop the servers " + standing.followers() + ", but not yet the leader " + leader + doubt
+                ? "stop the servers " + standing.followers() + ", but not yet the leader " + leader
                 : "do not stop ZooKeeper: for this ensemble, the command has to be repeated with the"
                         + " folders of its servers";
+    }
+
+    @Override
+    public Optional<String> doubt() {
+        return Optional.of(standing.unknown())
+                .filter(unknown -> !unknown.isEmpty())
+                .map(unknown ->
+                        "the servers " + unknown + " do not answer, which does not count as stopped; see --stopped");
     }
 
     @Override

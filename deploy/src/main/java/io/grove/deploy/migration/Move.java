@@ -124,9 +124,11 @@ final class Move {
             isReady = true;
             instruction = now;
             progress.accept(state(copy, transactions, lagMs));
+            source.doubt().ifPresent(progress);
             progress.accept("next: " + now);
         } else if (isReportDue()) {
             progress.accept(copy == null || now.isEmpty() ? "waiting for ZooKeeper" : state(copy, transactions, lagMs));
+            source.doubt().ifPresent(progress);
         }
     }
 

@@ -2,6 +2,7 @@ package io.grove.deploy.migration;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /** Where a move takes ZooKeeper's state from, until ZooKeeper has stopped. */
 interface Source extends AutoCloseable {
@@ -37,6 +38,11 @@ interface Source extends AutoCloseable {
 
     /** What the operator has to do to end the move; empty while the source is not in contact with ZooKeeper. */
     String instruction();
+
+    /** What may keep the move from ending. It is no part of the instruction, which scripts read, and may pass. */
+    default Optional<String> doubt() {
+        return Optional.empty();
+    }
 
     @Override
     void close();

@@ -48,8 +48,7 @@ final class Frames {
     }
 
     /** The next four bytes, which stay; null if they have not come yet. */
-    @Nullable
-    Integer peek() {
+    @Nullable Integer peek() {
         return bytes.readableBytes() < Integer.BYTES ? null : Integer.valueOf(bytes.getInt(bytes.readerIndex()));
     }
 

@@ -351,20 +351,17 @@ final class RequestIntake {
     }
 
     /** The request that has ended the session, if any has. */
-    @Nullable
-    RequestInProgress closing() {
+    @Nullable RequestInProgress closing() {
         return closing;
     }
 
     /** The oldest proof of an identity without an answer; it is what a refusal of the whole stream is about. */
-    @Nullable
-    RequestInProgress authenticating() {
+    @Nullable RequestInProgress authenticating() {
         return oldest(request -> request.opCode() == OpCode.AUTH);
     }
 
     /** The request whose answer the client expects next, if there is one. */
-    @Nullable
-    RequestInProgress awaited() {
+    @Nullable RequestInProgress awaited() {
         return oldest(request -> request.opCode() != OpCode.AUTH && !request.isOwn());
     }
 
