@@ -148,16 +148,17 @@ final class MovingZooKeeper implements AutoCloseable {
         return servers.get(server);
     }
 
-    /** Waits until all running servers serve. */
+    /** Waits until all running servers serve. A leader that has lost its quorum still says for a tick that it leads. */
     int awaitLeader() throws Exception {
         return Distribution.patience().awaitValue("a leader of ZooKeeper", () -> {
             List<Integer> running =
                     SERVERS.stream().filter(server -> server(server).isAlive()).toList();
-            return running.stream().allMatch(server -> report(server).contains("Mode: "))
-                    ? running.stream()
-                            .filter(server -> report(server).contains("Mode: leader"))
-                            .findFirst()
-                    : Optional.empty();
+            boolean isServing =
+                    running.stream().allMatch(server -> report(server).contains("Mode: "));
+            List<Integer> leaders = running.stream()
+                    .filter(server -> report(server).contains("Mode: leader"))
+                    .toList();
+            return isServing && leaders.size() == 1 ? Optional.of(leaders.get(0)) : Optional.empty();
         });
     }
 
