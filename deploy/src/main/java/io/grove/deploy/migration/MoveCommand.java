@@ -68,7 +68,7 @@ public final class MoveCommand implements Callable<Integer> {
 
     @Option(
             names = "--ignore-digest",
-            description = "Goes on although the digests in ZooKeeper's transactions differ from its tree.")
+            description = "Continues although the digests in ZooKeeper's transactions differ from its tree.")
     private boolean isDigestIgnored;
 
     @Mixin
