@@ -597,7 +597,7 @@
                   <jazzer.max_duration>${fuzz.seconds}s</jazzer.max_duration>
                   <jazzer.instrument>io.grove.**</jazzer.instrument>
                   <!-- Generated code would take half a minute to instrument, and halve the inputs per second. -->
-                  <jazzer.instrumentation_excludes>io.grove.api.v1.**:io.grove.log.v1.**:io.grove.move.v1.**:io.grove.peer.v1.**</jazzer.instrumentation_excludes>
+                  <jazzer.instrumentation_excludes>io.grove.api.v1.**:io.grove.history.v1.**:io.grove.log.v1.**:io.grove.move.v1.**:io.grove.peer.v1.**</jazzer.instrumentation_excludes>
                   <!-- For libFuzzer: an input that takes longer than so many seconds is a finding. -->
                   <jazzer.internal.arg.0>grove</jazzer.internal.arg.0>
                   <jazzer.internal.arg.1>-timeout=30</jazzer.internal.arg.1>

@@ -1025,7 +1025,9 @@ type GetStatusResponse struct {
 	// members of earlier versions.
 	Commit string `protobuf:"bytes,24,opt,name=commit,proto3" json:"commit,omitempty"`
 	// Whether a move from ZooKeeper has begun and not finished, so that the ensemble serves no client.
-	Moving        bool `protobuf:"varint,25,opt,name=moving,proto3" json:"moving,omitempty"`
+	Moving bool `protobuf:"varint,25,opt,name=moving,proto3" json:"moving,omitempty"`
+	// How far back the past reaches that this member keeps. Not set before the first write, and by earlier versions.
+	History       *HistoryReach `protobuf:"bytes,26,opt,name=history,proto3" json:"history,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1235,6 +1237,77 @@ func (x *GetStatusResponse) GetMoving() bool {
 	return false
 }
 
+func (x *GetStatusResponse) GetHistory() *HistoryReach {
+	if x != nil {
+		return x.History
+	}
+	return nil
+}
+
+// The oldest state from which a member's history has no gap.
+type HistoryReach struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Its zxid.
+	Zxid int64 `protobuf:"varint,1,opt,name=zxid,proto3" json:"zxid,omitempty"`
+	// Its time, in milliseconds since 1970; that of the first write, if the history reaches back to the beginning.
+	TimeMs int64 `protobuf:"varint,2,opt,name=time_ms,json=timeMs,proto3" json:"time_ms,omitempty"`
+	// Size of the files that the member keeps only for its history.
+	Bytes         int64 `protobuf:"varint,3,opt,name=bytes,proto3" json:"bytes,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *HistoryReach) Reset() {
+	*x = HistoryReach{}
+	mi := &file_grove_v1_cluster_proto_msgTypes[16]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *HistoryReach) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*HistoryReach) ProtoMessage() {}
+
+func (x *HistoryReach) ProtoReflect() protoreflect.Message {
+	mi := &file_grove_v1_cluster_proto_msgTypes[16]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use HistoryReach.ProtoReflect.Descriptor instead.
+func (*HistoryReach) Descriptor() ([]byte, []int) {
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{16}
+}
+
+func (x *HistoryReach) GetZxid() int64 {
+	if x != nil {
+		return x.Zxid
+	}
+	return 0
+}
+
+func (x *HistoryReach) GetTimeMs() int64 {
+	if x != nil {
+		return x.TimeMs
+	}
+	return 0
+}
+
+func (x *HistoryReach) GetBytes() int64 {
+	if x != nil {
+		return x.Bytes
+	}
+	return 0
+}
+
 // What a member has noticed of itself: the figures behind the alerts.
 type Health struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -1268,7 +1341,7 @@ type Health struct {
 
 func (x *Health) Reset() {
 	*x = Health{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[16]
+	mi := &file_grove_v1_cluster_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1280,7 +1353,7 @@ func (x *Health) String() string {
 func (*Health) ProtoMessage() {}
 
 func (x *Health) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[16]
+	mi := &file_grove_v1_cluster_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1293,7 +1366,7 @@ func (x *Health) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Health.ProtoReflect.Descriptor instead.
 func (*Health) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{16}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Health) GetPeriod() *durationpb.Duration {
@@ -1389,7 +1462,7 @@ type GetLoadRequest struct {
 
 func (x *GetLoadRequest) Reset() {
 	*x = GetLoadRequest{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[17]
+	mi := &file_grove_v1_cluster_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1401,7 +1474,7 @@ func (x *GetLoadRequest) String() string {
 func (*GetLoadRequest) ProtoMessage() {}
 
 func (x *GetLoadRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[17]
+	mi := &file_grove_v1_cluster_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1414,7 +1487,7 @@ func (x *GetLoadRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetLoadRequest.ProtoReflect.Descriptor instead.
 func (*GetLoadRequest) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{17}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{18}
 }
 
 // The causes of load at one member, each list with the largest number of requests first.
@@ -1438,7 +1511,7 @@ type GetLoadResponse struct {
 
 func (x *GetLoadResponse) Reset() {
 	*x = GetLoadResponse{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[18]
+	mi := &file_grove_v1_cluster_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1450,7 +1523,7 @@ func (x *GetLoadResponse) String() string {
 func (*GetLoadResponse) ProtoMessage() {}
 
 func (x *GetLoadResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[18]
+	mi := &file_grove_v1_cluster_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1463,7 +1536,7 @@ func (x *GetLoadResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetLoadResponse.ProtoReflect.Descriptor instead.
 func (*GetLoadResponse) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{18}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *GetLoadResponse) GetHeader() *ResponseHeader {
@@ -1527,7 +1600,7 @@ type LoadShare struct {
 
 func (x *LoadShare) Reset() {
 	*x = LoadShare{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[19]
+	mi := &file_grove_v1_cluster_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1539,7 +1612,7 @@ func (x *LoadShare) String() string {
 func (*LoadShare) ProtoMessage() {}
 
 func (x *LoadShare) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[19]
+	mi := &file_grove_v1_cluster_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1552,7 +1625,7 @@ func (x *LoadShare) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LoadShare.ProtoReflect.Descriptor instead.
 func (*LoadShare) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{19}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *LoadShare) GetName() string {
@@ -1618,7 +1691,7 @@ type ListAuditRecordsRequest struct {
 
 func (x *ListAuditRecordsRequest) Reset() {
 	*x = ListAuditRecordsRequest{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[20]
+	mi := &file_grove_v1_cluster_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1630,7 +1703,7 @@ func (x *ListAuditRecordsRequest) String() string {
 func (*ListAuditRecordsRequest) ProtoMessage() {}
 
 func (x *ListAuditRecordsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[20]
+	mi := &file_grove_v1_cluster_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1643,7 +1716,7 @@ func (x *ListAuditRecordsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListAuditRecordsRequest.ProtoReflect.Descriptor instead.
 func (*ListAuditRecordsRequest) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{20}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *ListAuditRecordsRequest) GetPath() string {
@@ -1729,7 +1802,7 @@ type ListAuditRecordsResponse struct {
 
 func (x *ListAuditRecordsResponse) Reset() {
 	*x = ListAuditRecordsResponse{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[21]
+	mi := &file_grove_v1_cluster_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1741,7 +1814,7 @@ func (x *ListAuditRecordsResponse) String() string {
 func (*ListAuditRecordsResponse) ProtoMessage() {}
 
 func (x *ListAuditRecordsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[21]
+	mi := &file_grove_v1_cluster_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1754,7 +1827,7 @@ func (x *ListAuditRecordsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListAuditRecordsResponse.ProtoReflect.Descriptor instead.
 func (*ListAuditRecordsResponse) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{21}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *ListAuditRecordsResponse) GetHeader() *ResponseHeader {
@@ -1831,7 +1904,7 @@ type AuditRecord struct {
 
 func (x *AuditRecord) Reset() {
 	*x = AuditRecord{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[22]
+	mi := &file_grove_v1_cluster_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1843,7 +1916,7 @@ func (x *AuditRecord) String() string {
 func (*AuditRecord) ProtoMessage() {}
 
 func (x *AuditRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[22]
+	mi := &file_grove_v1_cluster_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1856,7 +1929,7 @@ func (x *AuditRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditRecord.ProtoReflect.Descriptor instead.
 func (*AuditRecord) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{22}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *AuditRecord) GetTimeMs() int64 {
@@ -1956,7 +2029,7 @@ type LimitReached struct {
 
 func (x *LimitReached) Reset() {
 	*x = LimitReached{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[23]
+	mi := &file_grove_v1_cluster_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1968,7 +2041,7 @@ func (x *LimitReached) String() string {
 func (*LimitReached) ProtoMessage() {}
 
 func (x *LimitReached) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[23]
+	mi := &file_grove_v1_cluster_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1981,7 +2054,7 @@ func (x *LimitReached) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LimitReached.ProtoReflect.Descriptor instead.
 func (*LimitReached) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{23}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *LimitReached) GetLimit() string {
@@ -2014,7 +2087,7 @@ type OpenPort struct {
 
 func (x *OpenPort) Reset() {
 	*x = OpenPort{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[24]
+	mi := &file_grove_v1_cluster_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2026,7 +2099,7 @@ func (x *OpenPort) String() string {
 func (*OpenPort) ProtoMessage() {}
 
 func (x *OpenPort) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[24]
+	mi := &file_grove_v1_cluster_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2039,7 +2112,7 @@ func (x *OpenPort) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenPort.ProtoReflect.Descriptor instead.
 func (*OpenPort) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{24}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *OpenPort) GetName() string {
@@ -2075,7 +2148,7 @@ type BackupRequest struct {
 
 func (x *BackupRequest) Reset() {
 	*x = BackupRequest{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[25]
+	mi := &file_grove_v1_cluster_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2087,7 +2160,7 @@ func (x *BackupRequest) String() string {
 func (*BackupRequest) ProtoMessage() {}
 
 func (x *BackupRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[25]
+	mi := &file_grove_v1_cluster_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2100,7 +2173,7 @@ func (x *BackupRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupRequest.ProtoReflect.Descriptor instead.
 func (*BackupRequest) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{25}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *BackupRequest) GetStale() bool {
@@ -2127,7 +2200,7 @@ type BackupResponse struct {
 
 func (x *BackupResponse) Reset() {
 	*x = BackupResponse{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[26]
+	mi := &file_grove_v1_cluster_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2139,7 +2212,7 @@ func (x *BackupResponse) String() string {
 func (*BackupResponse) ProtoMessage() {}
 
 func (x *BackupResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[26]
+	mi := &file_grove_v1_cluster_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2152,7 +2225,7 @@ func (x *BackupResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupResponse.ProtoReflect.Descriptor instead.
 func (*BackupResponse) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{26}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *BackupResponse) GetPart() isBackupResponse_Part {
@@ -2231,7 +2304,7 @@ type BackupSummary struct {
 
 func (x *BackupSummary) Reset() {
 	*x = BackupSummary{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[27]
+	mi := &file_grove_v1_cluster_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2243,7 +2316,7 @@ func (x *BackupSummary) String() string {
 func (*BackupSummary) ProtoMessage() {}
 
 func (x *BackupSummary) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[27]
+	mi := &file_grove_v1_cluster_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2256,7 +2329,7 @@ func (x *BackupSummary) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupSummary.ProtoReflect.Descriptor instead.
 func (*BackupSummary) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{27}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *BackupSummary) GetBytes() int64 {
@@ -2296,7 +2369,7 @@ type FinishUpgradeRequest struct {
 
 func (x *FinishUpgradeRequest) Reset() {
 	*x = FinishUpgradeRequest{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[28]
+	mi := &file_grove_v1_cluster_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2308,7 +2381,7 @@ func (x *FinishUpgradeRequest) String() string {
 func (*FinishUpgradeRequest) ProtoMessage() {}
 
 func (x *FinishUpgradeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[28]
+	mi := &file_grove_v1_cluster_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2321,7 +2394,7 @@ func (x *FinishUpgradeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FinishUpgradeRequest.ProtoReflect.Descriptor instead.
 func (*FinishUpgradeRequest) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{28}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{29}
 }
 
 // The state of an upgrade.
@@ -2341,7 +2414,7 @@ type FinishUpgradeResponse struct {
 
 func (x *FinishUpgradeResponse) Reset() {
 	*x = FinishUpgradeResponse{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[29]
+	mi := &file_grove_v1_cluster_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2353,7 +2426,7 @@ func (x *FinishUpgradeResponse) String() string {
 func (*FinishUpgradeResponse) ProtoMessage() {}
 
 func (x *FinishUpgradeResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[29]
+	mi := &file_grove_v1_cluster_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2366,7 +2439,7 @@ func (x *FinishUpgradeResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FinishUpgradeResponse.ProtoReflect.Descriptor instead.
 func (*FinishUpgradeResponse) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{29}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *FinishUpgradeResponse) GetHeader() *ResponseHeader {
@@ -2410,7 +2483,7 @@ type KnownLevel struct {
 
 func (x *KnownLevel) Reset() {
 	*x = KnownLevel{}
-	mi := &file_grove_v1_cluster_proto_msgTypes[30]
+	mi := &file_grove_v1_cluster_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2422,7 +2495,7 @@ func (x *KnownLevel) String() string {
 func (*KnownLevel) ProtoMessage() {}
 
 func (x *KnownLevel) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_cluster_proto_msgTypes[30]
+	mi := &file_grove_v1_cluster_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2435,7 +2508,7 @@ func (x *KnownLevel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KnownLevel.ProtoReflect.Descriptor instead.
 func (*KnownLevel) Descriptor() ([]byte, []int) {
-	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{30}
+	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *KnownLevel) GetMember() string {
@@ -2510,7 +2583,7 @@ const file_grove_v1_cluster_proto_rawDesc = "" +
 	"\x02id\x18\x01 \x01(\tR\x02id\"f\n" +
 	"\x1aTransferLeadershipResponse\x120\n" +
 	"\x06header\x18\x01 \x01(\v2\x18.grove.v1.ResponseHeaderR\x06header\x12\x16\n" +
-	"\x06leader\x18\x02 \x01(\tR\x06leader\"\x8f\a\n" +
+	"\x06leader\x18\x02 \x01(\tR\x06leader\"\xc1\a\n" +
 	"\x11GetStatusResponse\x120\n" +
 	"\x06header\x18\x01 \x01(\v2\x18.grove.v1.ResponseHeaderR\x06header\x12*\n" +
 	"\amembers\x18\x02 \x03(\v2\x10.grove.v1.MemberR\amembers\x12\"\n" +
@@ -2539,7 +2612,12 @@ const file_grove_v1_cluster_proto_rawDesc = "" +
 	"stateBytes\x12&\n" +
 	"\x0fstate_bytes_max\x18\x17 \x01(\x03R\rstateBytesMax\x12\x16\n" +
 	"\x06commit\x18\x18 \x01(\tR\x06commit\x12\x16\n" +
-	"\x06moving\x18\x19 \x01(\bR\x06moving\"\xe7\x04\n" +
+	"\x06moving\x18\x19 \x01(\bR\x06moving\x120\n" +
+	"\ahistory\x18\x1a \x01(\v2\x16.grove.v1.HistoryReachR\ahistory\"Q\n" +
+	"\fHistoryReach\x12\x12\n" +
+	"\x04zxid\x18\x01 \x01(\x03R\x04zxid\x12\x17\n" +
+	"\atime_ms\x18\x02 \x01(\x03R\x06timeMs\x12\x14\n" +
+	"\x05bytes\x18\x03 \x01(\x03R\x05bytes\"\xe7\x04\n" +
 	"\x06Health\x121\n" +
 	"\x06period\x18\x01 \x01(\v2\x19.google.protobuf.DurationR\x06period\x12\x1c\n" +
 	"\telections\x18\x02 \x01(\x05R\telections\x12\x1b\n" +
@@ -2677,7 +2755,7 @@ func file_grove_v1_cluster_proto_rawDescGZIP() []byte {
 }
 
 var file_grove_v1_cluster_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_grove_v1_cluster_proto_msgTypes = make([]protoimpl.MessageInfo, 31)
+var file_grove_v1_cluster_proto_msgTypes = make([]protoimpl.MessageInfo, 32)
 var file_grove_v1_cluster_proto_goTypes = []any{
 	(Role)(0),                          // 0: grove.v1.Role
 	(*GetStatusRequest)(nil),           // 1: grove.v1.GetStatusRequest
@@ -2696,97 +2774,99 @@ var file_grove_v1_cluster_proto_goTypes = []any{
 	(*TransferLeadershipRequest)(nil),  // 14: grove.v1.TransferLeadershipRequest
 	(*TransferLeadershipResponse)(nil), // 15: grove.v1.TransferLeadershipResponse
 	(*GetStatusResponse)(nil),          // 16: grove.v1.GetStatusResponse
-	(*Health)(nil),                     // 17: grove.v1.Health
-	(*GetLoadRequest)(nil),             // 18: grove.v1.GetLoadRequest
-	(*GetLoadResponse)(nil),            // 19: grove.v1.GetLoadResponse
-	(*LoadShare)(nil),                  // 20: grove.v1.LoadShare
-	(*ListAuditRecordsRequest)(nil),    // 21: grove.v1.ListAuditRecordsRequest
-	(*ListAuditRecordsResponse)(nil),   // 22: grove.v1.ListAuditRecordsResponse
-	(*AuditRecord)(nil),                // 23: grove.v1.AuditRecord
-	(*LimitReached)(nil),               // 24: grove.v1.LimitReached
-	(*OpenPort)(nil),                   // 25: grove.v1.OpenPort
-	(*BackupRequest)(nil),              // 26: grove.v1.BackupRequest
-	(*BackupResponse)(nil),             // 27: grove.v1.BackupResponse
-	(*BackupSummary)(nil),              // 28: grove.v1.BackupSummary
-	(*FinishUpgradeRequest)(nil),       // 29: grove.v1.FinishUpgradeRequest
-	(*FinishUpgradeResponse)(nil),      // 30: grove.v1.FinishUpgradeResponse
-	(*KnownLevel)(nil),                 // 31: grove.v1.KnownLevel
-	(*durationpb.Duration)(nil),        // 32: google.protobuf.Duration
-	(*ResponseHeader)(nil),             // 33: grove.v1.ResponseHeader
-	(*Identity)(nil),                   // 34: grove.v1.Identity
+	(*HistoryReach)(nil),               // 17: grove.v1.HistoryReach
+	(*Health)(nil),                     // 18: grove.v1.Health
+	(*GetLoadRequest)(nil),             // 19: grove.v1.GetLoadRequest
+	(*GetLoadResponse)(nil),            // 20: grove.v1.GetLoadResponse
+	(*LoadShare)(nil),                  // 21: grove.v1.LoadShare
+	(*ListAuditRecordsRequest)(nil),    // 22: grove.v1.ListAuditRecordsRequest
+	(*ListAuditRecordsResponse)(nil),   // 23: grove.v1.ListAuditRecordsResponse
+	(*AuditRecord)(nil),                // 24: grove.v1.AuditRecord
+	(*LimitReached)(nil),               // 25: grove.v1.LimitReached
+	(*OpenPort)(nil),                   // 26: grove.v1.OpenPort
+	(*BackupRequest)(nil),              // 27: grove.v1.BackupRequest
+	(*BackupResponse)(nil),             // 28: grove.v1.BackupResponse
+	(*BackupSummary)(nil),              // 29: grove.v1.BackupSummary
+	(*FinishUpgradeRequest)(nil),       // 30: grove.v1.FinishUpgradeRequest
+	(*FinishUpgradeResponse)(nil),      // 31: grove.v1.FinishUpgradeResponse
+	(*KnownLevel)(nil),                 // 32: grove.v1.KnownLevel
+	(*durationpb.Duration)(nil),        // 33: google.protobuf.Duration
+	(*ResponseHeader)(nil),             // 34: grove.v1.ResponseHeader
+	(*Identity)(nil),                   // 35: grove.v1.Identity
 }
 var file_grove_v1_cluster_proto_depIdxs = []int32{
 	2,  // 0: grove.v1.MemberProgress.member:type_name -> grove.v1.Member
-	32, // 1: grove.v1.MemberProgress.silence:type_name -> google.protobuf.Duration
-	33, // 2: grove.v1.ListMembersResponse.header:type_name -> grove.v1.ResponseHeader
+	33, // 1: grove.v1.MemberProgress.silence:type_name -> google.protobuf.Duration
+	34, // 2: grove.v1.ListMembersResponse.header:type_name -> grove.v1.ResponseHeader
 	3,  // 3: grove.v1.ListMembersResponse.members:type_name -> grove.v1.MemberProgress
 	2,  // 4: grove.v1.AddMemberRequest.member:type_name -> grove.v1.Member
-	32, // 5: grove.v1.AddMemberRequest.catch_up_timeout:type_name -> google.protobuf.Duration
-	33, // 6: grove.v1.AddMemberResponse.header:type_name -> grove.v1.ResponseHeader
+	33, // 5: grove.v1.AddMemberRequest.catch_up_timeout:type_name -> google.protobuf.Duration
+	34, // 6: grove.v1.AddMemberResponse.header:type_name -> grove.v1.ResponseHeader
 	2,  // 7: grove.v1.AddMemberResponse.members:type_name -> grove.v1.Member
-	32, // 8: grove.v1.PromoteMemberRequest.catch_up_timeout:type_name -> google.protobuf.Duration
-	33, // 9: grove.v1.PromoteMemberResponse.header:type_name -> grove.v1.ResponseHeader
+	33, // 8: grove.v1.PromoteMemberRequest.catch_up_timeout:type_name -> google.protobuf.Duration
+	34, // 9: grove.v1.PromoteMemberResponse.header:type_name -> grove.v1.ResponseHeader
 	2,  // 10: grove.v1.PromoteMemberResponse.members:type_name -> grove.v1.Member
-	33, // 11: grove.v1.RemoveMemberResponse.header:type_name -> grove.v1.ResponseHeader
+	34, // 11: grove.v1.RemoveMemberResponse.header:type_name -> grove.v1.ResponseHeader
 	2,  // 12: grove.v1.RemoveMemberResponse.members:type_name -> grove.v1.Member
 	2,  // 13: grove.v1.ReplaceMemberRequest.member:type_name -> grove.v1.Member
-	32, // 14: grove.v1.ReplaceMemberRequest.catch_up_timeout:type_name -> google.protobuf.Duration
-	33, // 15: grove.v1.ReplaceMemberResponse.header:type_name -> grove.v1.ResponseHeader
+	33, // 14: grove.v1.ReplaceMemberRequest.catch_up_timeout:type_name -> google.protobuf.Duration
+	34, // 15: grove.v1.ReplaceMemberResponse.header:type_name -> grove.v1.ResponseHeader
 	2,  // 16: grove.v1.ReplaceMemberResponse.members:type_name -> grove.v1.Member
-	33, // 17: grove.v1.TransferLeadershipResponse.header:type_name -> grove.v1.ResponseHeader
-	33, // 18: grove.v1.GetStatusResponse.header:type_name -> grove.v1.ResponseHeader
+	34, // 17: grove.v1.TransferLeadershipResponse.header:type_name -> grove.v1.ResponseHeader
+	34, // 18: grove.v1.GetStatusResponse.header:type_name -> grove.v1.ResponseHeader
 	2,  // 19: grove.v1.GetStatusResponse.members:type_name -> grove.v1.Member
 	0,  // 20: grove.v1.GetStatusResponse.role:type_name -> grove.v1.Role
-	32, // 21: grove.v1.GetStatusResponse.process_cpu_time:type_name -> google.protobuf.Duration
-	32, // 22: grove.v1.GetStatusResponse.uptime:type_name -> google.protobuf.Duration
-	25, // 23: grove.v1.GetStatusResponse.open_ports:type_name -> grove.v1.OpenPort
-	17, // 24: grove.v1.GetStatusResponse.health:type_name -> grove.v1.Health
-	32, // 25: grove.v1.Health.period:type_name -> google.protobuf.Duration
-	24, // 26: grove.v1.Health.limits:type_name -> grove.v1.LimitReached
-	32, // 27: grove.v1.Health.disk_stalled:type_name -> google.protobuf.Duration
-	32, // 28: grove.v1.Health.certificate_remaining:type_name -> google.protobuf.Duration
-	32, // 29: grove.v1.Health.backup_age:type_name -> google.protobuf.Duration
-	32, // 30: grove.v1.Health.backup_interval:type_name -> google.protobuf.Duration
-	33, // 31: grove.v1.GetLoadResponse.header:type_name -> grove.v1.ResponseHeader
-	32, // 32: grove.v1.GetLoadResponse.period:type_name -> google.protobuf.Duration
-	20, // 33: grove.v1.GetLoadResponse.all:type_name -> grove.v1.LoadShare
-	20, // 34: grove.v1.GetLoadResponse.clients:type_name -> grove.v1.LoadShare
-	20, // 35: grove.v1.GetLoadResponse.paths:type_name -> grove.v1.LoadShare
-	20, // 36: grove.v1.GetLoadResponse.operations:type_name -> grove.v1.LoadShare
-	33, // 37: grove.v1.ListAuditRecordsResponse.header:type_name -> grove.v1.ResponseHeader
-	23, // 38: grove.v1.ListAuditRecordsResponse.records:type_name -> grove.v1.AuditRecord
-	34, // 39: grove.v1.AuditRecord.identities:type_name -> grove.v1.Identity
-	33, // 40: grove.v1.BackupResponse.header:type_name -> grove.v1.ResponseHeader
-	28, // 41: grove.v1.BackupResponse.summary:type_name -> grove.v1.BackupSummary
-	33, // 42: grove.v1.FinishUpgradeResponse.header:type_name -> grove.v1.ResponseHeader
-	31, // 43: grove.v1.FinishUpgradeResponse.members:type_name -> grove.v1.KnownLevel
-	1,  // 44: grove.v1.ClusterService.GetStatus:input_type -> grove.v1.GetStatusRequest
-	26, // 45: grove.v1.ClusterService.Backup:input_type -> grove.v1.BackupRequest
-	29, // 46: grove.v1.ClusterService.FinishUpgrade:input_type -> grove.v1.FinishUpgradeRequest
-	18, // 47: grove.v1.ClusterService.GetLoad:input_type -> grove.v1.GetLoadRequest
-	21, // 48: grove.v1.ClusterService.ListAuditRecords:input_type -> grove.v1.ListAuditRecordsRequest
-	4,  // 49: grove.v1.ClusterService.ListMembers:input_type -> grove.v1.ListMembersRequest
-	6,  // 50: grove.v1.ClusterService.AddMember:input_type -> grove.v1.AddMemberRequest
-	8,  // 51: grove.v1.ClusterService.PromoteMember:input_type -> grove.v1.PromoteMemberRequest
-	10, // 52: grove.v1.ClusterService.RemoveMember:input_type -> grove.v1.RemoveMemberRequest
-	12, // 53: grove.v1.ClusterService.ReplaceMember:input_type -> grove.v1.ReplaceMemberRequest
-	14, // 54: grove.v1.ClusterService.TransferLeadership:input_type -> grove.v1.TransferLeadershipRequest
-	16, // 55: grove.v1.ClusterService.GetStatus:output_type -> grove.v1.GetStatusResponse
-	27, // 56: grove.v1.ClusterService.Backup:output_type -> grove.v1.BackupResponse
-	30, // 57: grove.v1.ClusterService.FinishUpgrade:output_type -> grove.v1.FinishUpgradeResponse
-	19, // 58: grove.v1.ClusterService.GetLoad:output_type -> grove.v1.GetLoadResponse
-	22, // 59: grove.v1.ClusterService.ListAuditRecords:output_type -> grove.v1.ListAuditRecordsResponse
-	5,  // 60: grove.v1.ClusterService.ListMembers:output_type -> grove.v1.ListMembersResponse
-	7,  // 61: grove.v1.ClusterService.AddMember:output_type -> grove.v1.AddMemberResponse
-	9,  // 62: grove.v1.ClusterService.PromoteMember:output_type -> grove.v1.PromoteMemberResponse
-	11, // 63: grove.v1.ClusterService.RemoveMember:output_type -> grove.v1.RemoveMemberResponse
-	13, // 64: grove.v1.ClusterService.ReplaceMember:output_type -> grove.v1.ReplaceMemberResponse
-	15, // 65: grove.v1.ClusterService.TransferLeadership:output_type -> grove.v1.TransferLeadershipResponse
-	55, // [55:66] is the sub-list for method output_type
-	44, // [44:55] is the sub-list for method input_type
-	44, // [44:44] is the sub-list for extension type_name
-	44, // [44:44] is the sub-list for extension extendee
-	0,  // [0:44] is the sub-list for field type_name
+	33, // 21: grove.v1.GetStatusResponse.process_cpu_time:type_name -> google.protobuf.Duration
+	33, // 22: grove.v1.GetStatusResponse.uptime:type_name -> google.protobuf.Duration
+	26, // 23: grove.v1.GetStatusResponse.open_ports:type_name -> grove.v1.OpenPort
+	18, // 24: grove.v1.GetStatusResponse.health:type_name -> grove.v1.Health
+	17, // 25: grove.v1.GetStatusResponse.history:type_name -> grove.v1.HistoryReach
+	33, // 26: grove.v1.Health.period:type_name -> google.protobuf.Duration
+	25, // 27: grove.v1.Health.limits:type_name -> grove.v1.LimitReached
+	33, // 28: grove.v1.Health.disk_stalled:type_name -> google.protobuf.Duration
+	33, // 29: grove.v1.Health.certificate_remaining:type_name -> google.protobuf.Duration
+	33, // 30: grove.v1.Health.backup_age:type_name -> google.protobuf.Duration
+	33, // 31: grove.v1.Health.backup_interval:type_name -> google.protobuf.Duration
+	34, // 32: grove.v1.GetLoadResponse.header:type_name -> grove.v1.ResponseHeader
+	33, // 33: grove.v1.GetLoadResponse.period:type_name -> google.protobuf.Duration
+	21, // 34: grove.v1.GetLoadResponse.all:type_name -> grove.v1.LoadShare
+	21, // 35: grove.v1.GetLoadResponse.clients:type_name -> grove.v1.LoadShare
+	21, // 36: grove.v1.GetLoadResponse.paths:type_name -> grove.v1.LoadShare
+	21, // 37: grove.v1.GetLoadResponse.operations:type_name -> grove.v1.LoadShare
+	34, // 38: grove.v1.ListAuditRecordsResponse.header:type_name -> grove.v1.ResponseHeader
+	24, // 39: grove.v1.ListAuditRecordsResponse.records:type_name -> grove.v1.AuditRecord
+	35, // 40: grove.v1.AuditRecord.identities:type_name -> grove.v1.Identity
+	34, // 41: grove.v1.BackupResponse.header:type_name -> grove.v1.ResponseHeader
+	29, // 42: grove.v1.BackupResponse.summary:type_name -> grove.v1.BackupSummary
+	34, // 43: grove.v1.FinishUpgradeResponse.header:type_name -> grove.v1.ResponseHeader
+	32, // 44: grove.v1.FinishUpgradeResponse.members:type_name -> grove.v1.KnownLevel
+	1,  // 45: grove.v1.ClusterService.GetStatus:input_type -> grove.v1.GetStatusRequest
+	27, // 46: grove.v1.ClusterService.Backup:input_type -> grove.v1.BackupRequest
+	30, // 47: grove.v1.ClusterService.FinishUpgrade:input_type -> grove.v1.FinishUpgradeRequest
+	19, // 48: grove.v1.ClusterService.GetLoad:input_type -> grove.v1.GetLoadRequest
+	22, // 49: grove.v1.ClusterService.ListAuditRecords:input_type -> grove.v1.ListAuditRecordsRequest
+	4,  // 50: grove.v1.ClusterService.ListMembers:input_type -> grove.v1.ListMembersRequest
+	6,  // 51: grove.v1.ClusterService.AddMember:input_type -> grove.v1.AddMemberRequest
+	8,  // 52: grove.v1.ClusterService.PromoteMember:input_type -> grove.v1.PromoteMemberRequest
+	10, // 53: grove.v1.ClusterService.RemoveMember:input_type -> grove.v1.RemoveMemberRequest
+	12, // 54: grove.v1.ClusterService.ReplaceMember:input_type -> grove.v1.ReplaceMemberRequest
+	14, // 55: grove.v1.ClusterService.TransferLeadership:input_type -> grove.v1.TransferLeadershipRequest
+	16, // 56: grove.v1.ClusterService.GetStatus:output_type -> grove.v1.GetStatusResponse
+	28, // 57: grove.v1.ClusterService.Backup:output_type -> grove.v1.BackupResponse
+	31, // 58: grove.v1.ClusterService.FinishUpgrade:output_type -> grove.v1.FinishUpgradeResponse
+	20, // 59: grove.v1.ClusterService.GetLoad:output_type -> grove.v1.GetLoadResponse
+	23, // 60: grove.v1.ClusterService.ListAuditRecords:output_type -> grove.v1.ListAuditRecordsResponse
+	5,  // 61: grove.v1.ClusterService.ListMembers:output_type -> grove.v1.ListMembersResponse
+	7,  // 62: grove.v1.ClusterService.AddMember:output_type -> grove.v1.AddMemberResponse
+	9,  // 63: grove.v1.ClusterService.PromoteMember:output_type -> grove.v1.PromoteMemberResponse
+	11, // 64: grove.v1.ClusterService.RemoveMember:output_type -> grove.v1.RemoveMemberResponse
+	13, // 65: grove.v1.ClusterService.ReplaceMember:output_type -> grove.v1.ReplaceMemberResponse
+	15, // 66: grove.v1.ClusterService.TransferLeadership:output_type -> grove.v1.TransferLeadershipResponse
+	56, // [56:67] is the sub-list for method output_type
+	45, // [45:56] is the sub-list for method input_type
+	45, // [45:45] is the sub-list for extension type_name
+	45, // [45:45] is the sub-list for extension extendee
+	0,  // [0:45] is the sub-list for field type_name
 }
 
 func init() { file_grove_v1_cluster_proto_init() }
@@ -2796,8 +2876,8 @@ func file_grove_v1_cluster_proto_init() {
 	}
 	file_grove_v1_common_proto_init()
 	file_grove_v1_cluster_proto_msgTypes[2].OneofWrappers = []any{}
-	file_grove_v1_cluster_proto_msgTypes[16].OneofWrappers = []any{}
-	file_grove_v1_cluster_proto_msgTypes[26].OneofWrappers = []any{
+	file_grove_v1_cluster_proto_msgTypes[17].OneofWrappers = []any{}
+	file_grove_v1_cluster_proto_msgTypes[27].OneofWrappers = []any{
 		(*BackupResponse_Header)(nil),
 		(*BackupResponse_Data)(nil),
 		(*BackupResponse_Summary)(nil),
@@ -2808,7 +2888,7 @@ func file_grove_v1_cluster_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_grove_v1_cluster_proto_rawDesc), len(file_grove_v1_cluster_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   31,
+			NumMessages:   32,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -1,6 +1,7 @@
 package io.grove.client;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -25,6 +26,7 @@ import java.util.Set;
  * @param health signs of trouble that it has noticed of itself
  * @param ensemble random id of its ensemble; empty while the member does not know it, and from old versions
  * @param commit commit from which its program was built, or {@code unknown}; empty from old versions
+ * @param history how far back the past reaches that it keeps; empty if it does not say
  */
 public record MemberStatus(
         String cluster,
@@ -38,7 +40,8 @@ public record MemberStatus(
         List<OpenPort> openPorts,
         Health health,
         String ensemble,
-        String commit) {
+        String commit,
+        Optional<History> history) {
     /** Copies the list. */
     public MemberStatus {
         openPorts = List.copyOf(openPorts);
@@ -58,6 +61,36 @@ public record MemberStatus(
             Health health,
             String ensemble) {
         this(cluster, group, id, version, raft, state, usage, notReady, openPorts, health, ensemble, "");
+    }
+
+    /** The same without a history. */
+    public MemberStatus(
+            String cluster,
+            String group,
+            String id,
+            String version,
+            Raft raft,
+            State state,
+            Usage usage,
+            String notReady,
+            List<OpenPort> openPorts,
+            Health health,
+            String ensemble,
+            String commit) {
+        this(
+                cluster,
+                group,
+                id,
+                version,
+                raft,
+                state,
+                usage,
+                notReady,
+                openPorts,
+                health,
+                ensemble,
+                commit,
+                Optional.empty());
     }
 
     /** Without the id of the ensemble. */
@@ -239,4 +272,13 @@ public record MemberStatus(
             refused = Map.copyOf(refused);
         }
     }
+
+    /**
+     * The oldest state from which the history of a member has no gap.
+     *
+     * @param zxid its zxid
+     * @param time its time; that of the first write, if the history reaches back to the beginning
+     * @param bytes size of the files that the member keeps only for its history
+     */
+    public record History(long zxid, Instant time, long bytes) {}
 }

@@ -43,6 +43,9 @@ final class DiskProbe {
     void run() {
         isProbing = true;
         try {
+            if (store().getUsableSpace() < 2 * settings.freeBytesMin()) {
+                member.pruneHistory();
+            }
             member.memory().write(folder);
             freeBytes = store().getUsableSpace();
             checkSpace();

@@ -56,6 +56,9 @@ final class DiskWatch implements AutoCloseable {
 
         /** Frees space, if possible. */
         void purge();
+
+        /** Deletes at once the history that the free space no longer allows. */
+        default void pruneHistory() {}
     }
 
     DiskWatch(RatisSettings.Disk settings, Path folder, Member member, FailStop failStop) {

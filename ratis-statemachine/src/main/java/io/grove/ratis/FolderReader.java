@@ -1,5 +1,6 @@
 package io.grove.ratis;
 
+import io.grove.codec.FormatException;
 import io.grove.codec.NewerVersionException;
 import io.grove.command.FeatureLevel;
 import io.grove.machine.MachineState;
@@ -7,6 +8,8 @@ import io.grove.ratis.folder.FileFault;
 import io.grove.ratis.folder.FolderLock;
 import io.grove.ratis.folder.FolderRefusedException;
 import io.grove.ratis.folder.FolderRefusedException.Reason;
+import io.grove.ratis.folder.HistoryFiles;
+import io.grove.ratis.folder.HistoryWalk;
 import io.grove.ratis.folder.LogCheck;
 import io.grove.ratis.folder.LogCheck.Checked;
 import io.grove.ratis.folder.LogCheck.Rest;
@@ -19,11 +22,16 @@ import io.grove.ratis.folder.Quarantine;
 import io.grove.ratis.folder.SnapshotFiles;
 import io.grove.ratis.folder.SnapshotName;
 import io.grove.ratis.transport.LogCut;
+import io.grove.replay.HistoryException;
+import io.grove.replay.Moment;
+import io.grove.replay.Replay;
+import io.grove.replication.EnsembleId;
 import io.grove.snapshot.HeapTooSmallException;
 import io.grove.snapshot.SnapshotReader;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -68,19 +76,54 @@ final class FolderReader {
     }
 
     static StoppedMember read(Path folder) throws FolderRefusedException {
+        return locked(folder, FolderReader::read);
+    }
+
+    /** Replays the history up to the last entry that the member knew as committed; returns the id of the ensemble. */
+    static Optional<EnsembleId> replay(Path folder, Moment from, Replay replay)
+            throws FolderRefusedException, IOException {
+        try {
+            return locked(folder, reader -> reader.replay(from, replay));
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    private Optional<EnsembleId> replay(Moment from, Replay replay) throws IOException, FolderRefusedException {
+        HistoryFiles files = new HistoryFiles(folder, group());
+        long last = files.list().bases().stream()
+                .mapToLong(base -> base.mark().index())
+                .max()
+                .orElse(-1);
+        last = Math.max(last, memory.committedIndex());
+        try {
+            if (new HistoryWalk(files, last, null, replay).from(from)) {
+                replay.trust(last);
+            }
+        } catch (HistoryException | FormatException e) {
+            throw new UncheckedIOException(e);
+        }
+        return marker.flatMap(own -> own.affiliation().ensemble());
+    }
+
+    private interface Work<T> {
+        T run(FolderReader reader) throws IOException, FolderRefusedException;
+    }
+
+    private static <T> T locked(Path folder, Work<T> work) throws FolderRefusedException {
         Path lock = folder.resolve(FolderLock.FILE);
         try {
             // Files.exists would also deny the lock file of a folder that this user may not enter.
             if (Files.notExists(lock) || Files.isRegularFile(folder)) {
                 // A copy of the folder may lack the lock file.
-                return new FolderReader(folder).read();
+                return work.run(new FolderReader(folder));
             }
             try (FileChannel file = FileChannel.open(lock, StandardOpenOption.READ)) {
                 if (!isFree(file)) {
                     throw new FolderRefusedException(
                             Reason.FOLDER_IN_USE, "data folder " + folder + " is in use: stop its member first");
                 }
-                return new FolderReader(folder).read();
+                return work.run(new FolderReader(folder));
             }
         } catch (IOException e) {
             throw new FolderRefusedException(

@@ -1,6 +1,7 @@
 package io.grove.ratis;
 
 import io.grove.command.Batch;
+import io.grove.replay.KeptHistory;
 import io.grove.replication.Identity;
 import io.grove.replication.LogEnd;
 import io.grove.replication.MemberId;
@@ -57,6 +58,10 @@ interface LocalLog {
 
     default CompletableFuture<Long> takeSnapshot() {
         return CompletableFuture.failedFuture(new IOException(NOT_RUNNING));
+    }
+
+    default KeptHistory history() {
+        return KeptHistory.NONE;
     }
 
     default Membership membership() {

@@ -1,5 +1,6 @@
 package io.grove.ratis;
 
+import io.grove.ratis.folder.HistoryFolder;
 import io.grove.ratis.folder.LogFiles;
 import io.grove.ratis.folder.RatisSettings;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class LogPurge {
     private final RatisSettings.Log logSettings;
     private final long freeBytesMin;
+    private final HistoryFolder history;
 
     /** Log index up to which each follower has the log that receives a snapshot, or the entries after it. */
     private final Map<RaftPeerId, Long> sentUpTo = new ConcurrentHashMap<>();
@@ -25,7 +27,11 @@ final class LogPurge {
     /** The index that Ratis knows for the newest snapshot. It must not decrease, or Ratis stops the member. */
     private volatile long knownToRatis = RaftLog.INVALID_LOG_INDEX;
 
-    LogPurge(RatisSettings.Storage storage) {
+    /** No log is kept before this index, for any follower. */
+    private volatile long purgedBefore;
+
+    LogPurge(RatisSettings.Storage storage, HistoryFolder history) {
+        this.history = history;
         this.logSettings = storage.log();
         this.freeBytesMin = storage.disk().freeBytesMin();
     }
@@ -48,17 +54,24 @@ final class LogPurge {
         sentUpTo.remove(follower);
     }
 
+    /** The next purge removes all files before this index that a snapshot contains. */
+    void purgeBefore(long index) {
+        purgedBefore = index;
+    }
+
     /** The answer to Ratis while the newest snapshot has this index; negative if nothing may be purged. */
     long purgeableIndex(long index) throws IOException {
         Path log = logFolder;
         long purgeable =
                 log == null || index < 0 ? index : LogFiles.purgeable(log, index, neededFrom(log), logSettings);
+        purgeable = Math.max(purgeable, Math.min(index, purgedBefore - 1));
         // Less than at the start or after an installation: the log before it is already gone, or has to be kept for
         // now.
         if (log == null || purgeable < knownToRatis) {
             return RaftLog.INVALID_LOG_INDEX;
         }
         knownToRatis = purgeable;
+        history.keepLog(purgeable);
         return purgeable;
     }
 

@@ -90,6 +90,15 @@ record MemberDisk(
     }
 
     @Override
+    public void pruneHistory() {
+        try {
+            snapshots.history().prune();
+        } catch (IOException e) {
+            snapshots.history().failed(e);
+        }
+    }
+
+    @Override
     public void purge() {
         CompletableFuture<Long> unused = snapshots.request();
     }

@@ -1,5 +1,6 @@
 package io.grove.ratis;
 
+import io.grove.replay.KeptHistory;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.Gauge;
@@ -8,6 +9,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.ToDoubleFunction;
 import org.apache.ratis.server.RaftServer;
 
@@ -118,6 +120,26 @@ final class RatisGauges implements AutoCloseable {
                 "For how long a write has not returned, once that is too long",
                 disk,
                 d -> d.stalledMs() / 1_000.0);
+    }
+
+    void showHistory(HistoryKeeper history, LongSupplier clock) {
+        gauge(
+                "grove.history.reach.seconds",
+                "Age of the oldest state from which the history has no gap",
+                history,
+                h -> h.reach()
+                        .map(reach -> Math.max(0, clock.getAsLong() - reach.timeMs()) / 1_000.0)
+                        .orElse(0.0));
+        gauge(
+                "grove.history.disk.bytes",
+                "Size of the files that are kept only for the history",
+                history,
+                h -> h.reach().map(KeptHistory.Reach::bytes).orElse(0L));
+        counter(
+                "grove.history.failures",
+                "Times that files of the history could not be kept or deleted",
+                history,
+                HistoryKeeper::failures);
     }
 
     private <T> void gauge(String name, String meaning, T source, ToDoubleFunction<T> value) {

@@ -10,6 +10,7 @@ import io.grove.ratis.folder.StartRefusedException;
 import io.grove.ratis.folder.StorageCheck;
 import io.grove.ratis.folder.StorageGuard;
 import io.grove.ratis.transport.SocketRpcType;
+import io.grove.replay.KeptHistory;
 import io.grove.replication.AppliedListener;
 import io.grove.replication.Identity;
 import io.grove.replication.Leadership;
@@ -237,6 +238,11 @@ public final class RatisNode implements ReplicatedLog, MembershipLog, Succession
     @Override
     public CompletableFuture<Void> propose(Batch batch) {
         return log.propose(batch);
+    }
+
+    /** The past that this member keeps. */
+    public KeptHistory history() {
+        return log.history();
     }
 
     /** The streams to and from other members. They can be opened while this member runs. */

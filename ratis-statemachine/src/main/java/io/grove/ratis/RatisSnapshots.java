@@ -1,12 +1,14 @@
 package io.grove.ratis;
 
 import io.grove.machine.MachineState;
+import io.grove.ratis.folder.HistoryFolder;
 import io.grove.ratis.folder.RatisSettings;
 import io.grove.ratis.folder.Restore;
 import io.grove.ratis.folder.SnapshotFiles;
 import io.grove.ratis.transport.SnapshotSource;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
+import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
@@ -38,6 +40,7 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
     private final SnapshotStore store;
     private final SnapshotSchedule schedule;
     private final LogPurge purge;
+    private final HistoryFolder history;
     private final AtomicLong failures = new AtomicLong();
 
     private volatile @Nullable SnapshotInfo damaged;
@@ -51,9 +54,10 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
     /** The snapshot in progress. The monitor of this object guards it and its content. */
     private @Nullable Job job;
 
-    RatisSnapshots(RatisSettings settings, int knownFeatureLevel, @Nullable Restore restore) {
-        this.purge = new LogPurge(settings.storage());
-        this.store = new SnapshotStore(settings.storage(), knownFeatureLevel, restore, purge);
+    RatisSnapshots(RatisSettings settings, Path group, int knownFeatureLevel, @Nullable Restore restore) {
+        this.history = new HistoryFolder(settings.storage(), group);
+        this.purge = new LogPurge(settings.storage(), history);
+        this.store = new SnapshotStore(settings.storage(), knownFeatureLevel, restore, purge, history);
         this.schedule = new SnapshotSchedule(settings);
     }
 
@@ -103,6 +107,10 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
 
     SnapshotStore store() {
         return store;
+    }
+
+    HistoryFolder history() {
+        return history;
     }
 
     LogPurge purge() {

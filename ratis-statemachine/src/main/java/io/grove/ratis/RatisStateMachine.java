@@ -11,6 +11,7 @@ import io.grove.ratis.folder.HeapNeed;
 import io.grove.ratis.folder.LogRecords;
 import io.grove.ratis.folder.SnapshotFiles;
 import io.grove.ratis.transport.SnapshotPartner;
+import io.grove.replay.Mark;
 import io.grove.replication.AppliedListener;
 import io.grove.snapshot.HeapRoom;
 import io.grove.snapshot.HeapTooSmallException;
@@ -69,8 +70,14 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
     private long stateBytesMax;
 
     private volatile MachineState state = MachineState.EMPTY;
+
+    /** The state with its place in the log, for readers of the history. */
+    private volatile Position position = new Position(-1, MachineState.EMPTY);
+
     private volatile @Nullable RaftStorage storage;
     private volatile Runnable beforeFlush = () -> {};
+
+    private record Position(long index, MachineState state) {}
 
     RatisStateMachine(
             RatisSnapshots snapshots,
@@ -111,6 +118,7 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
      */
     @Override
     public void pause() {
+        snapshots.history().keepAll(position.index());
         try {
             SnapshotFiles.forceReceived(Objects.requireNonNull(storage, "not initialized")
                     .getStorageDir()
@@ -153,6 +161,7 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
 
     private void restore(TermIndex at, MachineState restored) {
         state = restored;
+        position = new Position(at.getIndex(), restored);
         setLastAppliedTermIndex(at);
         listener.restored(restored);
     }
@@ -203,7 +212,7 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
         LogEntryProto entry = context.getLogEntry();
         try {
             Batch batch = context.getStateMachineContext() instanceof Batch decoded ? decoded : LogRecords.batch(entry);
-            apply(batch);
+            apply(entry.getIndex(), batch);
             updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
             snapshots.applied(entry.getSerializedSize());
             requireRoom(entry.getIndex());
@@ -238,9 +247,10 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
         }
     }
 
-    private void apply(Batch batch) {
+    private void apply(long index, Batch batch) {
         List<Applied> done = apply(state, batch, knownFeatureLevel);
         state = after(state, done);
+        position = new Position(index, state);
         listener.applied(done);
     }
 
@@ -263,6 +273,12 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
     /** The state after these commands. */
     static MachineState after(MachineState before, List<Applied> done) {
         return done.isEmpty() ? before : done.get(done.size() - 1).next();
+    }
+
+    /** The last applied entry, and the state after it. */
+    Mark mark() {
+        Position now = position;
+        return Mark.of(now.index(), now.state());
     }
 
     // Snapshots
@@ -297,6 +313,13 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
     }
 
     // Notifications
+
+    /** An entry without commands was applied. A snapshot may end with it, so the history has to reach it. */
+    @Override
+    public void notifyTermIndexUpdated(long term, long index) {
+        position = new Position(Math.max(index, position.index()), state);
+        super.notifyTermIndexUpdated(term, index);
+    }
 
     /**
      * Ratis counts the votes under its lock and releases the lock before it begins to lead. If the thread is delayed in

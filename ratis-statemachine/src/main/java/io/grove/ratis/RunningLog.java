@@ -6,6 +6,7 @@ import io.grove.ratis.folder.RatisSettings;
 import io.grove.ratis.folder.StorageGuard;
 import io.grove.ratis.transport.Majority;
 import io.grove.ratis.transport.TransportSettings;
+import io.grove.replay.KeptHistory;
 import io.grove.replication.AppliedListener;
 import io.grove.replication.LogEnd;
 import io.grove.replication.MemberId;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.DivisionInfo;
@@ -30,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 /** The log of a member on a data folder that was checked, from {@link #start} to {@link #close}. */
 final class RunningLog implements LocalLog {
     private final RatisSettings.Timing timing;
+    private final LongSupplier clock;
     private final LeadershipWatch leadership;
     private final MeterRegistry meters;
     private final Majority majority = new Majority();
@@ -42,6 +45,7 @@ final class RunningLog implements LocalLog {
     private final RatisSuccession succession;
     private final MemberDisk memory;
     private final Chores chores;
+    private final HistoryKeeper history;
     private @Nullable RatisGauges gauges;
 
     /** The collaborators of a server, apart from its settings. */
@@ -58,10 +62,11 @@ final class RunningLog implements LocalLog {
     /** Builds everything; nothing runs and nothing is written before {@link #start}. */
     RunningLog(RatisSettings settings, StorageGuard guard, Collaborators collaborators) throws IOException {
         timing = settings.timing();
+        clock = settings.storage().history().clock();
         leadership = collaborators.leadership();
         meters = collaborators.meters();
         int level = collaborators.knownFeatureLevel();
-        snapshots = new RatisSnapshots(settings, level, guard.toRestore());
+        snapshots = new RatisSnapshots(settings, guard.groupFolder(), level, guard.toRestore());
         AppendsReceived appends = new AppendsReceived();
         TransportSettings transport = RatisProperties.transport(
                         settings, appends::received, collaborators.recognition())
@@ -79,6 +84,7 @@ final class RunningLog implements LocalLog {
         membership = new RatisMembership(division.getRaftServer(), division, settings.members());
         succession = new RatisSuccession(division.getRaftServer(), division, membership, settings.route());
         memory = new MemberDisk(division, membership, snapshots, timing, guard.memory());
+        history = new HistoryKeeper(memory, machine);
         chores = new Chores(settings, guard.standing(), memory, contact, majority, collaborators);
     }
 
@@ -90,7 +96,9 @@ final class RunningLog implements LocalLog {
         snapshots.connect(server::askForSnapshot);
         leadership.connect(division.getInfo());
         gauges = new RatisGauges(meters, division, snapshots, log, chores.watchdog(), chores.disk());
+        gauges.showHistory(history, clock);
         chores.start();
+        history.start();
     }
 
     private void checkLeadership() {
@@ -167,6 +175,11 @@ final class RunningLog implements LocalLog {
     }
 
     @Override
+    public KeptHistory history() {
+        return history;
+    }
+
+    @Override
     public Membership membership() {
         return membership.current();
     }
@@ -213,6 +226,7 @@ final class RunningLog implements LocalLog {
 
     @Override
     public void close() {
+        history.close();
         chores.close();
         snapshots.close();
         server.close();

@@ -2,6 +2,7 @@ package io.grove.ratis;
 
 import io.grove.machine.MachineState;
 import io.grove.ratis.folder.DurableFiles;
+import io.grove.ratis.folder.HistoryFolder;
 import io.grove.ratis.folder.LogFiles;
 import io.grove.ratis.folder.RatisSettings;
 import io.grove.ratis.folder.Restore;
@@ -28,6 +29,7 @@ final class SnapshotStore {
     private final int knownFeatureLevel;
     private final @Nullable Restore restore;
     private final LogPurge purge;
+    private final HistoryFolder history;
 
     private volatile @Nullable Path folder;
     private volatile @Nullable SingleFileSnapshotInfo latest;
@@ -35,7 +37,13 @@ final class SnapshotStore {
     /** The state in the newest snapshot, at least as long as it is the current one. */
     private volatile WeakReference<MachineState> latestState = new WeakReference<>(null);
 
-    SnapshotStore(RatisSettings.Storage storage, int knownFeatureLevel, @Nullable Restore restore, LogPurge purge) {
+    SnapshotStore(
+            RatisSettings.Storage storage,
+            int knownFeatureLevel,
+            @Nullable Restore restore,
+            LogPurge purge,
+            HistoryFolder history) {
+        this.history = history;
         this.settings = storage.snapshots();
         this.freeBytesMin = storage.disk().freeBytesMin();
         this.knownFeatureLevel = knownFeatureLevel;
@@ -51,11 +59,13 @@ final class SnapshotStore {
         return Objects.requireNonNull(folder, "not open");
     }
 
-    @Nullable SingleFileSnapshotInfo latest() {
+    @Nullable
+    SingleFileSnapshotInfo latest() {
         return latest;
     }
 
-    @Nullable MachineState latestState() {
+    @Nullable
+    MachineState latestState() {
         return latestState.get();
     }
 
@@ -154,7 +164,7 @@ final class SnapshotStore {
         if (last != null
                 && Files.getFileStore(where).getUsableSpace()
                         < freeBytesMin + last.getFile().getFileSize()) {
-            SnapshotFiles.removeOld(where, 1, 0);
+            SnapshotFiles.removeOld(where, 1, 0, file -> {});
         }
     }
 
@@ -171,7 +181,7 @@ final class SnapshotStore {
 
     void removeOld() throws IOException {
         if (isOpen()) {
-            SnapshotFiles.removeOld(folder(), settings.kept(), settings.bytesKept());
+            SnapshotFiles.removeOld(folder(), settings.kept(), settings.bytesKept(), history::keep);
         }
     }
 }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BiFunction;
 
 /**
  * Where a snapshot comes from, as its first chunk says.
@@ -22,11 +23,21 @@ public record SnapshotOrigin(Optional<UUID> ensemble, long zxid) {
      * @throws FormatException if the bytes do not begin like an intact snapshot of a known version
      */
     public static SnapshotOrigin read(InputStream in) throws IOException {
+        return read(in, (ensemble, header) -> new SnapshotOrigin(ensemble, header.zxid()));
+    }
+
+    /** The same for the header, which also has the time and the digest. */
+    public static SnapshotItem.Header header(InputStream in) throws IOException {
+        return read(in, (ensemble, header) -> header);
+    }
+
+    private static <T> T read(InputStream in, BiFunction<Optional<UUID>, SnapshotItem.Header, T> result)
+            throws IOException {
         SnapshotFormat.readPreamble(in);
         try (ChunkInputStream chunks = new ChunkInputStream(in)) {
             byte[] item = ItemReader.bytesOfNext(chunks);
             if (item != null && SnapshotCodec.decode(item) instanceof SnapshotItem.Header header) {
-                return new SnapshotOrigin(chunks.ensemble(), header.zxid());
+                return result.apply(chunks.ensemble(), header);
             }
             throw new FormatException("the snapshot does not begin with its header");
         }

@@ -116,7 +116,7 @@ final class PlayedPeers implements AppliedListener, AutoCloseable {
                         .with(() -> admission)
                         .toParameters())
                 .setStateMachine(new RatisStateMachine(
-                        new RatisSnapshots(settings, FeatureLevel.KNOWN, null),
+                        new RatisSnapshots(settings, storage.folder(), FeatureLevel.KNOWN, null),
                         this,
                         failStop,
                         () -> {},

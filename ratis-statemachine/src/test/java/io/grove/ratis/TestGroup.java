@@ -45,6 +45,7 @@ public final class TestGroup implements AutoCloseable {
     RatisSettings.Log log = new RatisSettings.Log(1 << 20, 1 << 20, 64 << 10, 0, Long.MAX_VALUE);
     RatisSettings.Disk disk = new RatisSettings.Disk(0, 10_000);
     RatisSettings.Snapshots snapshots = ON_DEMAND;
+    RatisSettings.History history = new RatisSettings.History(86_400_000, 1L << 30, () -> 0);
     RatisSettings.Timing timing;
     boolean recordsPaths = true;
     int knownFeatureLevel = FeatureLevel.KNOWN;
@@ -73,7 +74,7 @@ public final class TestGroup implements AutoCloseable {
     public RatisSettings settings(String id, boolean bootstrap) {
         MemberId self = new MemberId(id);
         RatisSettings.Storage storage =
-                new RatisSettings.Storage(folder(id), bootstrap, disk, log, snapshots, restoreFrom, START_MS);
+                new RatisSettings.Storage(folder(id), bootstrap, disk, log, snapshots, restoreFrom, START_MS, history);
         return new RatisSettings(cluster, self, view.apply(self, members), "127.0.0.1", storage, timing);
     }
 
@@ -134,7 +135,7 @@ public final class TestGroup implements AutoCloseable {
     private RatisSettings settingsOf(Member joiner) {
         List<Member> known = Stream.concat(members.stream(), Stream.of(joiner)).toList();
         RatisSettings.Storage storage = new RatisSettings.Storage(
-                folder(joiner.id().value()), false, disk, log, snapshots, restoreFrom, START_MS);
+                folder(joiner.id().value()), false, disk, log, snapshots, restoreFrom, START_MS, history);
         return new RatisSettings(cluster, joiner.id(), known, "127.0.0.1", storage, timing);
     }
 

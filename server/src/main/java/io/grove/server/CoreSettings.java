@@ -5,12 +5,14 @@ import io.grove.replication.Member;
 import io.grove.replication.PeerRoute;
 import io.grove.replication.PeerTls;
 import io.grove.server.config.GroveConfig;
+import io.grove.server.config.HistorySettings;
 import io.grove.server.config.MemberAddress;
 import io.grove.server.config.Settings;
 import io.grove.server.members.Newcomer;
 import io.grove.server.pipeline.RequestPipeline;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongSupplier;
 
 /** Converts the configuration for parts that do not know it. */
 final class CoreSettings {
@@ -19,14 +21,14 @@ final class CoreSettings {
 
     private CoreSettings() {}
 
-    static RatisSettings ratis(GroveConfig config, PeerTls tls, long startMs) {
+    static RatisSettings ratis(GroveConfig config, PeerTls tls, LongSupplier clock) {
         GroveConfig.Ensemble ensemble = config.ensemble();
         return new RatisSettings(
                 ensemble.cluster(),
                 ensemble.self(),
                 ensemble.members().stream().map(MemberAddress::member).toList(),
                 config.get(Settings.LISTEN_HOST),
-                storage(config, startMs),
+                storage(config, clock),
                 RatisSettings.Timing.ofElections(
                         Math.toIntExact(config.get(Settings.ELECTION_TIMEOUT_MIN)),
                         Math.toIntExact(config.get(Settings.ELECTION_TIMEOUT_MAX))),
@@ -67,7 +69,7 @@ final class CoreSettings {
                 RatisSettings.Log.DEFAULT.batchBytesMax() - RequestPipeline.ENVELOPE_BYTES_MAX);
     }
 
-    private static RatisSettings.Storage storage(GroveConfig config, long startMs) {
+    private static RatisSettings.Storage storage(GroveConfig config, LongSupplier clock) {
         RatisSettings.Log log = RatisSettings.Log.DEFAULT;
 
         int snapshotEntries = config.get(Settings.SNAPSHOT_ENTRIES);
@@ -83,7 +85,9 @@ final class CoreSettings {
                         .every(snapshotEntries, config.get(Settings.SNAPSHOT_LOG_BYTES))
                         .keeping(config.get(Settings.SNAPSHOTS_KEPT), config.get(Settings.SNAPSHOTS_BYTES_KEPT)),
                 config.get(Settings.RESTORE_FILE).orElse(null),
-                startMs);
+                clock.getAsLong(),
+                new RatisSettings.History(
+                        config.get(HistorySettings.AGE_MAX), config.get(HistorySettings.DISK_BYTES_MAX), clock));
     }
 
     /** A member that has not answered for this time counts as not running. */

@@ -106,6 +106,7 @@ public final class GroveServer implements AutoCloseable {
                 replication.digests(),
                 replication.membership().administration(),
                 replication::ensemble,
+                replication.log()::history,
                 observation.meters(),
                 observation.audit(replication.core()),
                 observation.spans(),

@@ -53,7 +53,7 @@ final class Replication implements AutoCloseable {
         };
         core = new MemberCore(self, () -> ConfigText.of(log().membership()), config, ports);
         log = new RatisNode(
-                CoreSettings.ratis(config, peers.tls(), ticker.wallMillis()),
+                CoreSettings.ratis(config, peers.tls(), ticker::wallMillis),
                 core.appliedListener(),
                 core.leadershipListener(),
                 observation.registry(),

@@ -34,7 +34,10 @@ record AuditText(String path) {
 
     /** Who did it, with all that is known of him. */
     static String who(AuditRecord record) {
-        AuditRecord.Client client = record.client();
+        return who(record.client());
+    }
+
+    static String who(AuditRecord.Client client) {
         List<String> parts = new ArrayList<>();
         if (client.isService()) {
             parts.add("the ensemble");
@@ -69,21 +72,24 @@ record AuditText(String path) {
 
     /** All fields. */
     static JsonLine fields(AuditRecord record) {
-        AuditRecord.Client client = record.client();
-        return new JsonLine()
+        JsonLine fields = new JsonLine()
                 .put("time", record.time().toString())
                 .put("zxid", record.zxid())
                 .put("member", record.member())
                 .put("operation", record.operation())
                 .put("outcome", record.outcome())
-                .texts("paths", record.paths())
-                .texts(
+                .texts("paths", record.paths());
+        return fields(fields, record.client()).put("detail", record.detail());
+    }
+
+    /** Adds the fields that say who it was. */
+    static JsonLine fields(JsonLine fields, AuditRecord.Client client) {
+        return fields.texts(
                         "users",
                         client.identities().stream().map(Identity::toString).toList())
                 .put("service", client.isService())
                 .put("address", client.address())
                 .put("session", client.sessionId())
-                .put("client", client.name())
-                .put("detail", record.detail());
+                .put("client", client.name());
     }
 }

@@ -17,18 +17,19 @@ final class ChangeText {
     private ChangeText() {}
 
     static void print(List<Change> changes, Output output) {
-        for (Change change : changes) {
-            JsonLine fields = new JsonLine()
-                    .put("change", change.kind().name().toLowerCase(Locale.ROOT))
-                    .put("path", change.path());
-            if (change.kind() != Change.Kind.CREATE) {
-                fields.put("before", state(change, change.before(), change.listBefore()));
-            }
-            if (change.kind() != Change.Kind.DELETE) {
-                fields.put("after", state(change, change.after(), change.listAfter()));
-            }
-            output.result(fields, change.path(), text(change));
+        changes.forEach(change -> output.result(fields(new JsonLine(), change), change.path(), text(change)));
+    }
+
+    /** Adds the fields of a change. */
+    static JsonLine fields(JsonLine fields, Change change) {
+        fields.put("change", change.kind().name().toLowerCase(Locale.ROOT)).put("path", change.path());
+        if (change.kind() != Change.Kind.CREATE) {
+            fields.put("before", state(change, change.before(), change.listBefore()));
         }
+        if (change.kind() != Change.Kind.DELETE) {
+            fields.put("after", state(change, change.after(), change.listAfter()));
+        }
+        return fields;
     }
 
     private static JsonLine state(Change change, byte @Nullable [] data, @Nullable Acl list) {
@@ -36,7 +37,7 @@ final class ChangeText {
         return list == null ? state : state.put("acl", list.toString());
     }
 
-    private static String text(Change change) {
+    static String text(Change change) {
         String before = text(change.before());
         String after = text(change.after());
         return switch (change.kind()) {

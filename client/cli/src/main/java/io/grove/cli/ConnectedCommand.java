@@ -1,5 +1,6 @@
 package io.grove.cli;
 
+import io.grove.cli.past.Histories;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
 import io.grove.client.internal.EnsembleSurvey;
@@ -68,6 +69,14 @@ abstract class ConnectedCommand implements Callable<Integer> {
         return EnsembleSurvey.of(
                 connection().clientConfig().withRequestTimeout(SURVEY_LIMIT),
                 connection().hasServers());
+    }
+
+    /** Opens the past; only a program that contains the server can. */
+    final Histories histories() {
+        if (source() instanceof GroveCli program && program.folders() != null) {
+            return program.folders().histories();
+        }
+        throw wrongUsage("this program does not contain the server, and can't replay the past");
     }
 
     /** A usage error that picocli cannot detect. */

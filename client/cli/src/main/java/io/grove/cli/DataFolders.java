@@ -1,5 +1,6 @@
 package io.grove.cli;
 
+import io.grove.cli.past.Histories;
 import io.grove.client.AuditOptions;
 import io.grove.client.AuditRecord;
 import java.io.IOException;
@@ -23,6 +24,11 @@ public interface DataFolders {
      */
     default List<AuditRecord> auditRecords(Path folder, AuditOptions options, int limit) throws RefusedException {
         throw new UnsupportedOperationException("auditRecords");
+    }
+
+    /** Opens the past of ensembles. */
+    default Histories histories() {
+        throw new UnsupportedOperationException("histories");
     }
 
     /**

@@ -72,7 +72,7 @@ final class GetCommand extends ReaderCommand {
     }
 
     /** The bytes themselves, unless they would control a terminal. */
-    private static byte[] forStandardOutput(byte[] bytes) {
+    static byte[] forStandardOutput(byte[] bytes) {
         byte[] shown = SafeText.lines(Output.forPeople(bytes)).getBytes(StandardCharsets.UTF_8);
         return Arrays.equals(shown, bytes) || Terminals.isOutput() ? shown : bytes;
     }

@@ -4,6 +4,7 @@ import io.grove.Grove;
 import io.grove.cli.Reachability.ConnectionRefused;
 import io.grove.cli.file.UserPath;
 import io.grove.cli.http.QuickReader;
+import io.grove.cli.past.PastException;
 import io.grove.client.ClientConfig;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
@@ -192,6 +193,10 @@ public final class GroveCli implements ClientSource {
                 client.output().failure("NO_CONNECTION", String.valueOf(unreachable.getMessage()), Optional.empty());
                 return NO_CONNECTION;
             }
+            if (failure instanceof PastException missing) {
+                client.output().failure(missing.reason(), String.valueOf(missing.getMessage()), Optional.empty());
+                return REFUSED;
+            }
             if (failure instanceof GroveException refused) {
                 GroveException explained = client.explained(refused);
                 client.output().failure(explained);
@@ -221,7 +226,8 @@ public final class GroveCli implements ClientSource {
     }
 
     /** Reads the data folders of members; null when this program cannot. */
-    @Nullable DataFolders folders() {
+    @Nullable
+    DataFolders folders() {
         return folders;
     }
 

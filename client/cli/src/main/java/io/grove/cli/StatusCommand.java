@@ -3,6 +3,8 @@ package io.grove.cli;
 import io.grove.client.MemberStatus;
 import io.grove.client.internal.EnsembleSurvey;
 import io.grove.client.internal.EnsembleSurvey.Entry;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -45,7 +47,8 @@ final class StatusCommand extends SurveyCommand {
                         "STREAMS",
                         "VERSION",
                         "LEVEL",
-                        "COMMIT");
+                        "COMMIT",
+                        "HISTORY");
         for (Entry member : survey.members()) {
             listing.add(
                     fields(member),
@@ -73,7 +76,7 @@ final class StatusCommand extends SurveyCommand {
     private static Object[] unasked(Entry member) {
         String id = member.id().isEmpty() ? "?" : member.id();
         String role = member.lag().isPresent() ? "connected" : "unreachable";
-        return new Object[] {id, member.address(), role, "-", "-", "-", "-", "-", "-", "-", "-", "-"};
+        return new Object[] {id, member.address(), role, "-", "-", "-", "-", "-", "-", "-", "-", "-", "-"};
     }
 
     private static Object[] cells(String address, MemberStatus status) {
@@ -89,11 +92,18 @@ final class StatusCommand extends SurveyCommand {
             status.state().connections(),
             status.version(),
             level(status.state()),
-            status.commit().isEmpty() ? "-" : status.commit()
+            status.commit().isEmpty() ? "-" : status.commit(),
+            status.history().map(history -> age(history.time())).orElse("-")
         };
     }
 
     /** The feature level, with the one that the program knows if that is higher: then an upgrade is not finished. */
+    /** How far back a history reaches, rounded down. */
+    private static String age(Instant oldest) {
+        long seconds = Math.max(0, Duration.between(oldest, Instant.now()).toSeconds());
+        return seconds < 120 ? seconds + "s" : seconds < 7_200 ? seconds / 60 + "m" : seconds / 3_600 + "h";
+    }
+
     private static String level(MemberStatus.State state) {
         if (state.featureLevel() == 0) {
             return "-"; // Of a version that had none.
@@ -139,6 +149,14 @@ final class StatusCommand extends SurveyCommand {
                         .put("commit", status.commit())
                         .put("feature_level", status.state().featureLevel())
                         .put("known_feature_level", status.state().knownFeatureLevel()));
+        member.status()
+                .flatMap(MemberStatus::history)
+                .ifPresent(history -> line.put(
+                        "history",
+                        new JsonLine()
+                                .put("zxid", history.zxid())
+                                .put("time", history.time().toString())
+                                .put("bytes", history.bytes())));
         return line;
     }
 

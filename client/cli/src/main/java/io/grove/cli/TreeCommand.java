@@ -8,9 +8,7 @@ import io.grove.client.BlockingReader;
 import io.grove.client.GroveReader;
 import io.grove.client.ScanOptions;
 import io.grove.client.ScannedZnode;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,9 +35,6 @@ final class TreeCommand extends ReaderCommand {
     @Option(names = "--data", description = "With their data.")
     private boolean withData;
 
-    /** A znode with its children by name. */
-    private record Branch(ScannedZnode znode, Map<String, Branch> children) {}
-
     @Override
     int run(GroveReader reader) throws InterruptedException {
         if (depth < 0) {
@@ -56,48 +51,9 @@ final class TreeCommand extends ReaderCommand {
         if (output().format() == OutputFormat.VALUE) {
             subtree.znodes().values().forEach(znode -> output().result(new JsonLine(), znode.path(), ""));
         } else {
-            Branch top = branches(subtree);
-            output().line(line(read.path(), top));
-            draw(top, "");
+            new TreeText(output(), withData).draw(subtree);
         }
         return output().unread(subtree.gaps().failures(reader.blocking(), "the tree is incomplete"), 0);
-    }
-
-    private static Branch branches(Subtree subtree) {
-        Map<String, Branch> all = new LinkedHashMap<>();
-        subtree.znodes().forEach((end, znode) -> {
-            Branch branch = new Branch(znode, new LinkedHashMap<>());
-            all.put(end, branch);
-            if (!end.isEmpty()) {
-                int slash = end.lastIndexOf('/');
-                Branch parent = all.get(end.substring(0, slash));
-                if (parent != null) {
-                    parent.children().put(end.substring(slash + 1), branch);
-                }
-            }
-        });
-        Branch top = all.get("");
-        if (top == null) {
-            throw new IllegalStateException("a scan has not returned its top");
-        }
-        return top;
-    }
-
-    private String line(String name, Branch branch) {
-        String kind = Output.kind(branch.znode().stat());
-        String remark = kind.equals("persistent") ? "" : "  (" + kind.toLowerCase(Locale.ROOT) + ")";
-        byte[] data = branch.znode().data();
-        boolean hasData = withData && data != null && data.length > 0;
-        return name + remark + (hasData ? "  " + Output.forPeople(data) : "");
-    }
-
-    private void draw(Branch branch, String indent) {
-        int left = branch.children().size();
-        for (Map.Entry<String, Branch> child : branch.children().entrySet()) {
-            boolean isLast = --left == 0;
-            output().line(indent + (isLast ? "└── " : "├── ") + line(child.getKey(), child.getValue()));
-            draw(child.getValue(), indent + (isLast ? "    " : "│   "));
-        }
     }
 
     private void describe(Subtree subtree, BlockingReader reader) throws InterruptedException {

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Unary calls of services that are no API, for Grove's own commands. They go to any member that answers. */
+/** Calls of services that are no API, for Grove's own commands. They go to any member that answers. */
 public final class InternalCalls implements AutoCloseable {
     private final UnaryCaller caller;
 
@@ -32,6 +32,11 @@ public final class InternalCalls implements AutoCloseable {
                         request,
                         UnaryCall.observer(answered, failed)),
                 Function.identity());
+    }
+
+    /** Begins a call with many answers. */
+    public <Q extends MessageLite, A> BlockingStream<Q, A> stream(MethodDescriptor<Q, A> method, Q request) {
+        return new BlockingStream<>(caller, method, request);
     }
 
     @Override

@@ -4,11 +4,11 @@ package io.grove.client.internal;
  * What makes a path valid: ZooKeeper's rules, which the ensemble uses, too. The client checks them, so that an invalid
  * path costs neither a request nor a write number.
  */
-final class PathRules {
+public final class PathRules {
     private PathRules() {}
 
     /** Throws {@link IllegalArgumentException} for an invalid path. */
-    static void check(String path) {
+    public static void check(String path) {
         if (path.isEmpty() || path.charAt(0) != '/') {
             throw new IllegalArgumentException("path '" + path + "' does not start with '/'");
         }

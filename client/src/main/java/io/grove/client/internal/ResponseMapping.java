@@ -16,6 +16,7 @@ import io.grove.client.ReadResult;
 import io.grove.client.SessionDescription;
 import io.grove.client.WatchEvent;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -180,7 +181,11 @@ final class ResponseMapping {
                         .toList(),
                 health(status.getHealth()),
                 status.getEnsemble(),
-                status.getCommit());
+                status.getCommit(),
+                Optional.of(status.getHistory())
+                        .filter(reach -> status.hasHistory())
+                        .map(reach -> new MemberStatus.History(
+                                reach.getZxid(), Instant.ofEpochMilli(reach.getTimeMs()), reach.getBytes())));
     }
 
     private static MemberStatus.Health health(Health health) {

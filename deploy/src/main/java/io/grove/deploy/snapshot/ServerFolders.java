@@ -1,8 +1,10 @@
 package io.grove.deploy.snapshot;
 
 import io.grove.cli.DataFolders;
+import io.grove.cli.past.Histories;
 import io.grove.client.AuditOptions;
 import io.grove.client.AuditRecord;
+import io.grove.deploy.history.ReplayedHistories;
 import io.grove.ratis.StoppedMember;
 import io.grove.ratis.folder.FolderRefusedException;
 import io.grove.replication.EnsembleId;
@@ -39,6 +41,11 @@ public final class ServerFolders implements DataFolders {
                         found.state(),
                         found.ensemble().map(EnsembleId::value),
                         new BufferedOutputStream(out, BUFFER_BYTES)));
+    }
+
+    @Override
+    public Histories histories() {
+        return new ReplayedHistories();
     }
 
     @Override

@@ -82,6 +82,7 @@ class ArchitectureTest {
         "io.grove.server.peer..",
         "io.grove.client.internal..",
         "io.grove.client.grpc..",
+        "io.grove.deploy.history.grpc..",
         "io.grove.deploy.migration.grpc.."
     };
 
@@ -108,8 +109,8 @@ class ArchitectureTest {
             .withImportOption(new ImportOption.DoNotIncludeTests())
             // The option above knows folders only; the fixtures of other modules come as jars.
             .withImportOption(location -> !location.matches(Pattern.compile(".*-tests\\.jar!.*")))
-            .withImportOption(location ->
-                    Stream.of("api", "log", "move", "peer").noneMatch(generated -> isGenerated(location, generated)))
+            .withImportOption(location -> Stream.of("api", "history", "log", "move", "peer")
+                    .noneMatch(generated -> isGenerated(location, generated)))
             .importPackages("io.grove");
 
     private static boolean isGenerated(Location location, String topic) {
@@ -242,7 +243,12 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(
-                        "io.grpc..", "io.grove.api.v1..", "io.grove.move..", "io.grove.peer..", "com.google.rpc..")
+                        "io.grpc..",
+                        "io.grove.api.v1..",
+                        "io.grove.history..",
+                        "io.grove.move..",
+                        "io.grove.peer..",
+                        "com.google.rpc..")
                 .because("an endpoint translates, and everything behind it speaks the core's records"));
     }
 
@@ -275,7 +281,12 @@ class ArchitectureTest {
         check(noClasses()
                 .that()
                 .resideInAnyPackage(concat(
-                        PURE, "io.grove.snapshot..", "io.grove.codec..", "io.grove.replication..", "io.grove.ratis.."))
+                        PURE,
+                        "io.grove.snapshot..",
+                        "io.grove.replay..",
+                        "io.grove.codec..",
+                        "io.grove.replication..",
+                        "io.grove.ratis.."))
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("io.grove.server..", "io.grove.client..", "io.grove.cli.."));

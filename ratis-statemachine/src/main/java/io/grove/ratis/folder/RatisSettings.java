@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,7 +74,8 @@ public record RatisSettings(
                 log,
                 storage.snapshots(),
                 storage.restoreFrom(),
-                storage.startMs());
+                storage.startMs(),
+                storage.history());
         return new RatisSettings(cluster, self, members, listenHost, roomy, timing, security, route);
     }
 
@@ -107,6 +109,7 @@ public record RatisSettings(
      * @param snapshots the snapshots
      * @param restoreFrom a backup with which the ensemble begins when the folder is initialised; null for none
      * @param startMs the time of this start, in milliseconds since 1970. It dates a new folder, and a restore
+     * @param history what is kept of the files that are purged
      */
     public record Storage(
             Path folder,
@@ -115,15 +118,32 @@ public record RatisSettings(
             Log log,
             Snapshots snapshots,
             @Nullable Path restoreFrom,
-            long startMs) {
-        /** Without a backup and a time. */
+            long startMs,
+            History history) {
+        /** Without a backup, a time and a history. */
         public Storage(Path folder, boolean bootstrap, Disk disk, Log log, Snapshots snapshots) {
-            this(folder, bootstrap, disk, log, snapshots, null, 0);
+            this(folder, bootstrap, disk, log, snapshots, null, 0, History.OFF);
         }
 
         /** The defaults, in this folder. */
         public static Storage of(Path folder, boolean bootstrap) {
             return new Storage(folder, bootstrap, Disk.DEFAULT, Log.DEFAULT, Snapshots.DEFAULT);
+        }
+    }
+
+    /**
+     * How much of the past a member keeps.
+     *
+     * @param ageMs older states are deleted; 0 keeps nothing
+     * @param bytesMax limit of the files that are kept only for the history
+     * @param clock gives the time, in milliseconds since 1970
+     */
+    public record History(long ageMs, long bytesMax, LongSupplier clock) {
+        /** Nothing is kept. */
+        public static final History OFF = new History(0, 0, () -> 0);
+
+        boolean isOff() {
+            return ageMs == 0 || bytesMax == 0;
         }
     }
 

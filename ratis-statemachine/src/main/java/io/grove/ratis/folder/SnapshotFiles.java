@@ -24,6 +24,7 @@ import java.security.MessageDigest;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
 import org.apache.ratis.io.MD5Hash;
@@ -207,7 +208,8 @@ public final class SnapshotFiles {
      * Removes all but the newest files: of the number to keep, the third and older ones stay only while all fit into
      * the size limit.
      */
-    public static void removeOld(Path folder, int kept, long bytesKept) throws IOException {
+    public static void removeOld(Path folder, int kept, long bytesKept, Consumer<Path> beforeDeletion)
+            throws IOException {
         List<SingleFileSnapshotInfo> all = list(folder);
         int left = 0;
         long bytes = 0;
@@ -220,6 +222,7 @@ public final class SnapshotFiles {
         }
         for (SingleFileSnapshotInfo old : all.subList(left, all.size())) {
             Path file = old.getFile().getPath();
+            beforeDeletion.accept(file);
             Files.deleteIfExists(file);
             Files.deleteIfExists(MD5FileUtil.getDigestFileForFile(file.toFile()).toPath());
         }

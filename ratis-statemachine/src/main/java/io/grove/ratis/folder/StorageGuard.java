@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
  * member that has forgotten its vote can elect a second leader; so a marker names the owner and says that the folder
  * was in use. The guard also prepares an empty folder, to begin an ensemble or to join one.
  *
- * <p>The folder contains {@code grove.lock}, {@code grove.member} (the {@link MemberMarker}) and {@code raft/} (Ratis's
- * files).
+ * <p>The folder contains {@code grove.lock}, {@code grove.member} (the {@link MemberMarker}), {@code raft/} (Ratis's
+ * files) and {@code history/} (the {@link HistoryFolder}).
  */
 public final class StorageGuard implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StorageGuard.class);
@@ -192,6 +192,9 @@ public final class StorageGuard implements AutoCloseable {
     }
 
     private static void checkFreeSpace(Path folder, long freeBytesMin) throws IOException, StartRefusedException {
+        if (Files.getFileStore(folder).getUsableSpace() < freeBytesMin) {
+            HistoryFolder.clear(folder);
+        }
         long free = Files.getFileStore(folder).getUsableSpace();
         if (free < freeBytesMin) {
             throw new StartRefusedException(
@@ -216,6 +219,7 @@ public final class StorageGuard implements AutoCloseable {
     private void checkMarker() throws IOException, StartRefusedException {
         if (!Files.exists(folder.resolve(MemberMarker.FILE))) {
             requireNoLog();
+            HistoryFolder.clear(folder);
             // Recorded before the member answers any question, so that others recognise a folder that is lost later.
             long number = FolderNumber.at(settings.storage().startMs());
             standing.write(waiting(Map.of(settings.self(), number)));
@@ -295,6 +299,7 @@ public final class StorageGuard implements AutoCloseable {
                             + "' already, whose data is not in data folder " + folder
                             + ": remove it first, or join with another id");
         }
+        HistoryFolder.clear(folder);
         DurableFiles.deleteTree(raftFolder());
         MemberMemory.forget(folder);
         List<Member> listeners = Stream.concat(

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * The records of an applied command. They name what has really changed: a commit has one record for what it created,
  * one for what it set, and one for what it deleted.
  */
-record ChangeRecords(String member) {
+public record ChangeRecords(String member) {
     /** A longer list continues in a further record. */
     private static final int PATHS_MAX = 100;
 
@@ -158,7 +158,7 @@ record ChangeRecords(String member) {
     }
 
     /** Who has sent the command; null if it is an affair of the members. */
-    private static @Nullable Client client(MachineState before, Applied applied) {
+    public static @Nullable Client client(MachineState before, Applied applied) {
         CommandEnvelope envelope = applied.envelope();
         Command command = envelope.command();
         if (command instanceof Command.OpenSession open) {

@@ -392,6 +392,11 @@ public final class Settings {
             600_000,
             "How long a write to the data folder may take. After that, a leader hands over to another member,"
                     + " and ends after twice the time if it could not; a follower only reports it."));
+
+    static {
+        ROWS.add(HistorySettings.ROWS);
+    }
+
     public static final Setting<Optional<Path>> BACKUP_FOLDER = ROWS.add(optionalFolder(
             "backup.folder",
             "An existing folder for backups by schedule, on another disk than `data`. Nothing: none are made. See"

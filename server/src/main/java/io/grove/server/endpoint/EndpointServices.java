@@ -1,5 +1,6 @@
 package io.grove.server.endpoint;
 
+import io.grove.replay.KeptHistory;
 import io.grove.replication.ReplicatedLog;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.OpenPort;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param digests the comparison of states between members
  * @param members the membership, and changes of it
  * @param ensemble the id of the ensemble, if it has one
+ * @param history the past that this member keeps
  * @param meters records the requests
  * @param audit records who did what
  * @param spans begins the spans of requests; null when tracing is off
@@ -45,6 +47,7 @@ public record EndpointServices(
         DigestExchange digests,
         MemberAdministration members,
         Supplier<Optional<UUID>> ensemble,
+        Supplier<KeptHistory> history,
         ServerMeters meters,
         AuditedRequests audit,
         @Nullable Spans spans,

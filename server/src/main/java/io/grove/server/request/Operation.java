@@ -69,6 +69,10 @@ public enum Operation {
     WHO_AM_I(Kind.INQUIRY),
     /** Streams a backup. */
     BACKUP(Kind.OTHER),
+    /** Streams the past. */
+    READ_HISTORY(Kind.OTHER),
+    /** Deletes the past. */
+    PURGE_HISTORY(Kind.OTHER),
     /** Raises the feature level. */
     FINISH_UPGRADE(Kind.ADMIN_COMMAND, Command.RaiseFeatureLevel.class),
     /** Names the causes of load. */

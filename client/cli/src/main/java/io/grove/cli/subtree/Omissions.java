@@ -30,6 +30,11 @@ public final class Omissions {
      */
     public static List<String> of(Subtree subtree, Map<String, Acl> lists, int depth, BlockingReader reader)
             throws InterruptedException {
+        return of(subtree, lists, depth, Quotas.pathsBelow(reader, subtree.top()));
+    }
+
+    /** The same with the paths of the quotas. */
+    public static List<String> of(Subtree subtree, Map<String, Acl> lists, int depth, List<String> quotas) {
         Omissions omissions = new Omissions(subtree);
         omissions.add("the description lacks ephemerals", ofKind(NodeKind.EPHEMERAL));
         omissions.add("the description lacks znodes with a time to live, and what is below them", ofKind(NodeKind.TTL));
@@ -50,7 +55,7 @@ public final class Omissions {
         omissions.add(
                 "the description lacks the next sequence numbers of parents, which continue after their highest child",
                 znode -> Counters.of(znode.stat()) > counters.getOrDefault(znode.path(), Long.MAX_VALUE));
-        omissions.add("the description lacks quotas", Quotas.pathsBelow(reader, subtree.top()));
+        omissions.add("the description lacks quotas", quotas);
         return omissions.sentences;
     }
 

@@ -6,7 +6,9 @@ import io.grove.client.ReadOptions;
 import io.grove.client.ScanOptions;
 import io.grove.client.ScannedZnode;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * A znode and its descendants in their state at one zxid, with their data.
@@ -35,6 +37,13 @@ public record Subtree(String top, Map<String, ScannedZnode> znodes, Gaps gaps) {
             }
             return new Subtree(top, znodes, scan.gaps());
         }
+    }
+
+    /** A subtree without gaps, of znodes whose parents come before their children. */
+    public static Subtree of(String top, List<ScannedZnode> all) {
+        Map<String, ScannedZnode> znodes = new LinkedHashMap<>();
+        all.forEach(znode -> znodes.put(end(top, znode.path()), znode));
+        return new Subtree(top, znodes, new Gaps(new TreeMap<>(), true, ReadOptions.linearizable()));
     }
 
     static String end(String top, String path) {
@@ -68,6 +77,6 @@ public record Subtree(String top, Map<String, ScannedZnode> znodes, Gaps gaps) {
         while (!above.isEmpty() && !znodes.containsKey(above)) {
             above = above.substring(0, above.lastIndexOf('/'));
         }
-        return !above.equals(end) && !gaps.isAt(join(top, above));
+        return (!above.equals(end) || znodes.isEmpty()) && !gaps.isAt(join(top, above));
     }
 }

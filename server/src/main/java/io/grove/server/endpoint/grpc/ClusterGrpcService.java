@@ -12,6 +12,7 @@ import io.grove.api.v1.GetLoadRequest;
 import io.grove.api.v1.GetLoadResponse;
 import io.grove.api.v1.GetStatusRequest;
 import io.grove.api.v1.GetStatusResponse;
+import io.grove.api.v1.HistoryReach;
 import io.grove.api.v1.KnownLevel;
 import io.grove.api.v1.ListAuditRecordsRequest;
 import io.grove.api.v1.ListAuditRecordsResponse;
@@ -151,6 +152,13 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                         services.config(),
                         services.meters().recent(),
                         services.ticker().nanos()));
+        services.history()
+                .get()
+                .reach()
+                .ifPresent(reach -> status.setHistory(HistoryReach.newBuilder()
+                        .setZxid(reach.zxid())
+                        .setTimeMs(reach.timeMs())
+                        .setBytes(reach.bytes())));
         Description members = services.members().describe();
         for (OpenPort open : services.openPorts().get()) {
             status.addOpenPorts(io.grove.api.v1.OpenPort.newBuilder()

@@ -72,6 +72,7 @@ public final class GrpcEndpoint implements AutoCloseable {
     private final UnaryAnswers calls;
     private final WatchGrpcService watches;
     private final Workers backupWriter = new Workers("grove-backup", 1);
+    private final Workers historyWriters = new Workers("grove-history-read", HistoryGrpcService.CALLS_MAX);
     private final ClusterGrpcService cluster;
 
     private final JsonCalls consoleCalls;
@@ -129,6 +130,7 @@ public final class GrpcEndpoint implements AutoCloseable {
                 .addTransportFilter(limits)
                 .addService(LateParsing.of(health.getHealthService()))
                 .addService(LateParsing.of(new MoveGrpcService(services, calls)))
+                .addService(LateParsing.of(new HistoryGrpcService(services, executor, historyWriters)))
                 .build();
         reflection.describe(server);
     }
@@ -280,6 +282,7 @@ public final class GrpcEndpoint implements AutoCloseable {
         server.shutdownNow();
         parsers.close();
         backupWriter.close();
+        historyWriters.close();
         executor.close();
         lifeExecutor.close();
         loops.close();

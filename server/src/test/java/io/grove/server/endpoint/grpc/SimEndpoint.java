@@ -1,6 +1,7 @@
 package io.grove.server.endpoint.grpc;
 
 import io.grove.command.FeatureLevel;
+import io.grove.replay.KeptHistory;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
 import io.grove.replication.ReplicatedLog;
@@ -92,6 +93,7 @@ final class SimEndpoint {
                 noPeers(),
                 alone(member.log(), member.time(), member.time()),
                 Optional::empty,
+                () -> KeptHistory.NONE,
                 METERS,
                 audit(CONFIG, member.core(), member.time()),
                 null,

@@ -2,6 +2,7 @@ package io.grove.server.endpoint.grpc;
 
 import io.grove.api.v1.ConnectRequest;
 import io.grove.api.v1.ConnectResponse;
+import io.grove.replay.KeptHistory;
 import io.grove.server.config.ConfigException;
 import io.grove.server.config.ConfigLoader;
 import io.grove.server.config.GroveConfig;
@@ -39,6 +40,7 @@ public final class SimSessionEndpoint {
                 SimEndpoint.noPeers(),
                 SimEndpoint.alone(node.log(), clock, clock),
                 Optional::empty,
+                () -> KeptHistory.NONE,
                 METERS,
                 SimEndpoint.audit(CONFIG, node.core(), clock),
                 null,

@@ -1,0 +1,61 @@
+package io.grove.cli;
+
+import io.grove.cli.past.Past;
+import io.grove.cli.past.PastPoint;
+import io.grove.client.internal.PathRules;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** A command that reads the past of a subtree. */
+abstract class PastCommand extends ConnectedCommand {
+    @Parameters(index = "0", paramLabel = "PATH", description = "The znode, with its descendants.")
+    private String path = "";
+
+    @Option(names = "--stale", description = "Reads the past of any member, even if the ensemble has no leader.")
+    private boolean isStale;
+
+    /** One of two ways to name a point. */
+    static final class Point {
+        @Option(
+                names = "--at",
+                paramLabel = "WHEN",
+                converter = PastPoint.Text.class,
+                description = "The state at this point: " + PastPoint.FORMS + ".")
+        private PastPoint at = PastPoint.LATEST;
+
+        @Option(
+                names = "--before",
+                paramLabel = "WHEN",
+                converter = PastPoint.Text.class,
+                description = "The state just before this point, such as the zxid of a mistake.")
+        private PastPoint before = PastPoint.LATEST;
+
+        PastPoint value() {
+            return before.equals(PastPoint.LATEST) ? at : before.before();
+        }
+    }
+
+    /** Runs the command; returns the exit code. */
+    abstract int run(Past past) throws Exception;
+
+    final String path() {
+        return path;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        try {
+            PathRules.check(path);
+        } catch (IllegalArgumentException e) {
+            throw wrongUsage(String.valueOf(e.getMessage()));
+        }
+        try (Past past = open()) {
+            return run(past);
+        }
+    }
+
+    Past open() {
+        Reachability.require(connection().servers(), connection().waiting());
+        return histories().ofEnsemble(connection().configWithoutSession(), isStale, output()::remark);
+    }
+}

@@ -1,0 +1,40 @@
+package io.grove.cli.past;
+
+import io.grove.cli.time.PastTime;
+import java.time.Duration;
+import java.time.Instant;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/** A point in the past: the state after the last write that has at most this zxid, and at most this time. */
+public record PastPoint(long zxid, long timeMs) {
+    /** The newest state. */
+    public static final PastPoint LATEST = new PastPoint(Long.MAX_VALUE, Long.MAX_VALUE);
+
+    /** The forms of a point, for the help of options. */
+    public static final String FORMS = "a zxid, 10m ago, 09:00, '2026-01-31 09:00'";
+
+    /** The point just before this one, so without the write at its zxid or time. */
+    public PastPoint before() {
+        return zxid == Long.MAX_VALUE ? new PastPoint(zxid, timeMs - 1) : new PastPoint(Math.max(0, zxid - 1), timeMs);
+    }
+
+    /** Converts an option: a number is a zxid, as commands print it, or with 0x as ZooKeeper does. */
+    public static final class Text implements ITypeConverter<PastPoint> {
+        private static final Duration CLOCKS_DIFFER = Duration.ofSeconds(1);
+
+        @Override
+        public PastPoint convert(String given) {
+            String value = given.strip();
+            if (value.matches("[0-9]{1,18}|0[xX]\\p{XDigit}{1,15}")) {
+                long zxid = value.matches("[0-9]+") ? Long.parseLong(value) : Long.decode(value);
+                return new PastPoint(zxid, Long.MAX_VALUE);
+            }
+            Instant time = new PastTime().convert(given);
+            if (time.isAfter(Instant.now().plus(CLOCKS_DIFFER))) {
+                throw new TypeConversionException("'" + value + "' is " + time + ", which is in the future");
+            }
+            return new PastPoint(Long.MAX_VALUE, time.toEpochMilli());
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package io.grove.deploy.history;
+
+import io.grove.cli.past.Past;
+import io.grove.cli.subtree.Change;
+import io.grove.cli.subtree.Change.Kind;
+import io.grove.client.AuditRecord;
+import io.grove.command.Command;
+import io.grove.machine.Applied;
+import io.grove.machine.MachineState;
+import io.grove.replay.Mark;
+import io.grove.replay.Moment;
+import io.grove.replay.Replay;
+import io.grove.server.audit.ChangeRecords;
+import io.grove.tree.Znode;
+import io.grove.tree.ZnodePath;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the changes of a subtree in a replay, and holds them back until a mark has proven them. */
+final class ChangeList implements Replay.Listener {
+    private static final AuditRecord.Client ENSEMBLE = new AuditRecord.Client(List.of(), "", 0, "", true);
+
+    private final ZnodePath top;
+    private final int depth;
+    private final Moment after;
+    private final Moment until;
+    private final Past.Timeline timeline;
+    private final List<Past.Entry> unproven = new ArrayList<>();
+
+    /** The zxid of the last step of a move among the unproven commands; 0 for none. */
+    private long movedAt;
+
+    ChangeList(ZnodePath top, int depth, Moment after, Moment until, Past.Timeline timeline) {
+        this.top = top;
+        this.depth = depth;
+        this.after = after;
+        this.until = until;
+        this.timeline = timeline;
+    }
+
+    @Override
+    public void applied(MachineState before, Applied applied) {
+        MachineState next = applied.next();
+        if (after.includes(next.zxid(), next.timeMs()) || !until.includes(next.zxid(), next.timeMs())) {
+            return;
+        }
+        if (applied.isMove()) {
+            movedAt = next.zxid();
+        }
+        Set<ZnodePath> paths = new LinkedHashSet<>();
+        applied.changes().forEach(change -> paths.add(change.path()));
+        if (applied.envelope().command() instanceof Command.SetAcl set) {
+            paths.add(set.path());
+        }
+        for (ZnodePath path : paths) {
+            if (path.isWithin(top) && path.depth() - top.depth() <= depth) {
+                var who = ChangeRecords.client(before, applied);
+                AuditRecord.Client client = who == null ? ENSEMBLE : ClientValues.client(who);
+                for (Change change : changes(
+                        path.value(), before.tree().find(path), next.tree().find(path))) {
+                    unproven.add(new Past.Entry(next.zxid(), Instant.ofEpochMilli(next.timeMs()), client, change));
+                }
+            }
+        }
+    }
+
+    /** What one command has made of a znode. A commit may write it several times, but no state shows that. */
+    private static List<Change> changes(String path, @Nullable Znode old, @Nullable Znode now) {
+        List<Change> changes = new ArrayList<>();
+        if (old != null && now != null && old.czxid() == now.czxid()) {
+            if (old.mzxid() != now.mzxid()) {
+                changes.add(new Change(Kind.SET, path, old.data(), now.data(), null, null));
+            }
+            if (old.aversion() != now.aversion()) {
+                changes.add(new Change(
+                        Kind.ACL, path, null, null, ClientValues.acl(old.acl()), ClientValues.acl(now.acl())));
+            }
+            return changes;
+        }
+        if (old != null) {
+            changes.add(new Change(Kind.DELETE, path, old.data(), null, null, null));
+        }
+        if (now != null) {
+            changes.add(new Change(
+                    Kind.CREATE,
+                    path,
+                    null,
+                    now.data(),
+                    null,
+                    now.acl().isOpen() ? null : ClientValues.acl(now.acl())));
+        }
+        return changes;
+    }
+
+    @Override
+    public boolean proven(Mark mark, MachineState state) {
+        if (movedAt != 0) {
+            timeline.gap("the writes of a move from ZooKeeper, up to zxid " + movedAt + ", are not listed");
+        }
+        boolean isWanted = unproven.stream().allMatch(timeline::changed);
+        rewound();
+        return isWanted && mark.isWithin(until) && mark.zxid() != until.zxid();
+    }
+
+    @Override
+    public void rewound() {
+        unproven.clear();
+        movedAt = 0;
+    }
+}

@@ -1,0 +1,80 @@
+package io.grove.deploy.history;
+
+import io.grove.cli.past.Histories;
+import io.grove.cli.past.Past;
+import io.grove.client.ClientConfig;
+import io.grove.client.GroveException;
+import io.grove.client.MemberAddress;
+import io.grove.client.internal.EnsembleSurvey;
+import io.grove.client.internal.MemberRoutes;
+import io.grove.deploy.history.MemberHistory.Freshness;
+import io.grove.deploy.history.grpc.HistoryCalls;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+
+/** The histories of {@code grove server}. */
+public final class ReplayedHistories implements Histories {
+    /** Longer than a member tries to purge. */
+    private static final Duration PURGE_LIMIT = Duration.ofSeconds(150);
+
+    @Override
+    public Past ofEnsemble(ClientConfig config, boolean isStale, Consumer<String> remarks) {
+        MemberHistory history = new MemberHistory(config, isStale ? Freshness.STALE : Freshness.LINEARIZABLE, remarks);
+        return new ReplayedPast(history, history::close, remarks);
+    }
+
+    @Override
+    public List<String> purge(ClientConfig config) {
+        EnsembleSurvey survey = EnsembleSurvey.of(config, true);
+        survey.outage().ifPresent(outage -> {
+            throw new GroveException(GroveException.Reason.NO_LEADER, outage + "; nothing was purged");
+        });
+        MemberRoutes routes = MemberRoutes.of(config);
+        if (!routes.problems().isEmpty()
+                || survey.answers().size() < routes.addresses().size()) {
+            // A purge that leaves a copy would only cost the history.
+            String why =
+                    routes.problems().stream().findFirst().or(survey::defect).orElse("a member does not answer");
+            return List.of(why + "; nothing was purged, because all members have to take part");
+        }
+        long term = survey.answers().stream()
+                .mapToLong(status -> status.raft().term())
+                .max()
+                .orElseThrow();
+        List<HistoryCalls> calls = new ArrayList<>();
+        try {
+            Map<MemberAddress, CompletableFuture<?>> purges = new LinkedHashMap<>();
+            for (MemberAddress member : routes.addresses()) {
+                calls.add(new HistoryCalls(config.withRequestTimeout(PURGE_LIMIT), member));
+                purges.put(member, calls.get(calls.size() - 1).purge(term));
+            }
+            return failures(purges);
+        } finally {
+            calls.forEach(HistoryCalls::close);
+        }
+    }
+
+    private static List<String> failures(Map<MemberAddress, CompletableFuture<?>> purges) {
+        List<String> failures = new ArrayList<>();
+        purges.forEach((member, purge) -> {
+            try {
+                purge.join();
+            } catch (CompletionException e) {
+                if (!(e.getCause() instanceof GroveException failure)) {
+                    throw e;
+                }
+                if (failure.reason() == GroveException.Reason.NO_AUTH) {
+                    throw failure.rethrown();
+                }
+                failures.add(member + " still has its past: " + failure.reason() + ": " + failure.getMessage());
+            }
+        });
+        return failures;
+    }
+}

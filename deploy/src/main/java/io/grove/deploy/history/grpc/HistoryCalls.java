@@ -1,0 +1,111 @@
+package io.grove.deploy.history.grpc;
+
+import io.grove.client.ClientConfig;
+import io.grove.client.GroveException;
+import io.grove.client.MemberAddress;
+import io.grove.client.internal.BlockingStream;
+import io.grove.client.internal.InternalCalls;
+import io.grove.history.v1.HistoryServiceGrpc;
+import io.grove.history.v1.PurgeRequest;
+import io.grove.history.v1.ReadRequest;
+import io.grove.history.v1.ReadResponse;
+import io.grove.replay.Mark;
+import io.grove.replay.Moment;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+/** Calls the history service of one member. Failures are thrown as {@link GroveException}. */
+public final class HistoryCalls implements AutoCloseable {
+    private final InternalCalls calls;
+
+    /** Connects with the first call. */
+    public HistoryCalls(ClientConfig config, MemberAddress member) {
+        calls = new InternalCalls(config.withLearnMembers(false).withMembers(List.of(member)));
+    }
+
+    /** Begins to read after a mark, or else with the snapshot for a moment. */
+    public Answer read(Moment from, Optional<Mark> after, boolean isStale) throws IOException {
+        ReadRequest.Builder request = ReadRequest.newBuilder()
+                .setZxid(from.zxid())
+                .setTimeMs(from.timeMs())
+                .setStale(isStale);
+        after.ifPresent(mark -> request.setAfterIndex(mark.index()));
+        return new Answer(calls.stream(HistoryServiceGrpc.getReadMethod(), request.build()));
+    }
+
+    /** Purges all up to the end of this term. */
+    public CompletableFuture<?> purge(long term) {
+        return calls.call(
+                HistoryServiceGrpc.getPurgeMethod(),
+                PurgeRequest.newBuilder().setTerm(term).build());
+    }
+
+    @Override
+    public void close() {
+        calls.close();
+    }
+
+    /** The bytes of a history, and who sends them. */
+    public static final class Answer extends InputStream {
+        private final BlockingStream<ReadRequest, ReadResponse> parts;
+        private final ReadResponse first;
+        private InputStream part = InputStream.nullInputStream();
+
+        private Answer(BlockingStream<ReadRequest, ReadResponse> parts) throws IOException {
+            this.parts = parts;
+            this.first = next(parts).orElse(ReadResponse.getDefaultInstance());
+        }
+
+        /** The id of the member's ensemble, if that has one. */
+        public Optional<UUID> ensemble() {
+            return Optional.of(first.getOrigin().getEnsemble())
+                    .filter(id -> !id.isEmpty())
+                    .map(UUID::fromString);
+        }
+
+        /** Whether the member has heard from a leader recently. */
+        public boolean isInContact() {
+            return first.getOrigin().getInContact();
+        }
+
+        @Override
+        public int read() throws IOException {
+            return hasMore() ? part.read() : -1;
+        }
+
+        @Override
+        public int read(byte[] bytes, int offset, int length) throws IOException {
+            return length == 0 ? 0 : hasMore() ? part.read(bytes, offset, length) : -1;
+        }
+
+        private boolean hasMore() throws IOException {
+            while (part.available() == 0) {
+                Optional<ReadResponse> next = next(parts);
+                if (next.isEmpty()) {
+                    return false;
+                }
+                part = next.get().getData().newInput();
+            }
+            return true;
+        }
+
+        private static Optional<ReadResponse> next(BlockingStream<ReadRequest, ReadResponse> parts) throws IOException {
+            try {
+                return Optional.ofNullable(parts.next());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException("interrupted");
+            }
+        }
+
+        @Override
+        public void close() {
+            parts.close();
+        }
+    }
+}

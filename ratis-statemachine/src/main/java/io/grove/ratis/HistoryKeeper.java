@@ -1,0 +1,136 @@
+package io.grove.ratis;
+
+import io.grove.codec.LogCodec;
+import io.grove.ratis.folder.HistoryFiles.Base;
+import io.grove.ratis.folder.HistoryFolder;
+import io.grove.ratis.folder.HistoryWalk;
+import io.grove.replay.HistorySink;
+import io.grove.replay.KeptHistory;
+import io.grove.replay.Mark;
+import io.grove.replay.Moment;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.jspecify.annotations.Nullable;
+
+/** The history of a running member: reads it, and keeps it within its limits on a thread of its own. */
+final class HistoryKeeper implements KeptHistory, AutoCloseable {
+    private static final long PRUNE_MS = 2_000;
+
+    /** The first command of an ensemble is among this many entries, unless it had as many leaders before. */
+    private static final long FIRST_ENTRIES = 100;
+
+    private final MemberDisk member;
+    private final RatisStateMachine machine;
+    private final HistoryFolder folder;
+    private final ScheduledExecutorService thread = Timers.named("grove-history");
+    private volatile @Nullable Reach reach;
+
+    /** The time of the ensemble's first command; 0 while unknown. For the thread of the keeper. */
+    private long firstTimeMs;
+
+    HistoryKeeper(MemberDisk member, RatisStateMachine machine) {
+        this.member = member;
+        this.machine = machine;
+        this.folder = member.snapshots().history();
+    }
+
+    void start() {
+        ScheduledFuture<?> unused = thread.scheduleWithFixedDelay(this::tend, 0, PRUNE_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private void tend() {
+        try {
+            long bytes = folder.prune();
+            Base oldest = folder.files().list().oldestConnected();
+            long timeMs = oldest == null ? 0 : timeOf(oldest.mark());
+            reach = oldest == null || timeMs == 0
+                    ? null
+                    : new Reach(oldest.mark().zxid(), timeMs, bytes);
+        } catch (IOException | RuntimeException e) {
+            if (!thread.isShutdown()) {
+                folder.failed(e);
+            }
+        }
+    }
+
+    private long timeOf(Mark base) throws IOException {
+        if (base.zxid() == 0 && firstTimeMs == 0) {
+            long last = Math.min(machine.mark().index(), base.index() + FIRST_ENTRIES);
+            new HistoryWalk(folder.files(), last, this::entry, new FirstTime()).after(base.index());
+        }
+        return base.zxid() == 0 ? firstTimeMs : base.timeMs();
+    }
+
+    private final class FirstTime implements HistorySink {
+        @Override
+        public void begin(Mark base, InputStream snapshot) {}
+
+        @Override
+        public void entry(long index, ByteBuffer batch) throws IOException {
+            firstTimeMs = firstTimeMs == 0 ? LogCodec.decode(batch).timeMs() : firstTimeMs;
+        }
+
+        @Override
+        public boolean mark(Mark mark) {
+            return true;
+        }
+    }
+
+    @Override
+    public Optional<Reach> reach() {
+        return Optional.ofNullable(reach);
+    }
+
+    long failures() {
+        return folder.failures();
+    }
+
+    @Override
+    public void read(Moment from, HistorySink sink) throws IOException {
+        Mark end = machine.mark();
+        if (new HistoryWalk(folder.files(), end.index(), this::entry, sink).from(from)) {
+            sink.mark(end);
+        }
+    }
+
+    @Override
+    public void readAfter(long index, HistorySink sink) throws IOException {
+        Mark end = machine.mark();
+        // A member that lags behind the reader has nothing to say.
+        if (end.index() >= index && new HistoryWalk(folder.files(), end.index(), this::entry, sink).after(index)) {
+            sink.mark(end);
+        }
+    }
+
+    private @Nullable LogEntryProto entry(long index) {
+        try {
+            return member.division().getRaftLog().get(index);
+        } catch (RaftLogIOException purgedMeanwhile) {
+            return null;
+        }
+    }
+
+    @Override
+    public CompletableFuture<Void> purge(long term) {
+        try {
+            return new HistoryPurge(member, term).runOn(thread).thenRunAsync(this::tend, thread);
+        } catch (RejectedExecutionException closed) {
+            return KeptHistory.NONE.purge(term);
+        }
+    }
+
+    @Override
+    public void close() {
+        // An interrupt would close a file that Ratis reads for this thread.
+        thread.shutdown();
+    }
+}

@@ -1,0 +1,87 @@
+package io.grove.ratis;
+
+import io.grove.ratis.folder.HistoryFolder;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Removes from the disk all that was deleted or overwritten up to a term. Ratis closes its open log file when a new
+ * term begins, and purges closed files that a snapshot contains. So the steps are: a new term, a snapshot, a purge of
+ * the log, and the deletion of older snapshots and of the history.
+ */
+final class HistoryPurge {
+    private static final Logger LOG = LoggerFactory.getLogger(HistoryPurge.class);
+    private static final long STEP_MS = 100;
+    private static final long LIMIT_MS = 120_000;
+
+    private final MemberDisk member;
+    private final HistoryFolder folder;
+    private final long term;
+    private final CompletableFuture<Void> done = new CompletableFuture<>();
+    private CompletableFuture<?> step = CompletableFuture.completedFuture(null);
+
+    /** The first index of the log that may stay; -1 until the new term has begun. */
+    private long keptFrom = -1;
+
+    HistoryPurge(MemberDisk member, long term) {
+        this.member = member;
+        this.folder = member.snapshots().history();
+        this.term = term;
+    }
+
+    CompletableFuture<Void> runOn(ScheduledExecutorService thread) {
+        ScheduledFuture<?> steps = thread.scheduleWithFixedDelay(this::tryStep, 0, STEP_MS, TimeUnit.MILLISECONDS);
+        return done.orTimeout(LIMIT_MS, TimeUnit.MILLISECONDS).whenComplete((unused, failure) -> steps.cancel(false));
+    }
+
+    private void tryStep() {
+        try {
+            if (step.isDone()) {
+                nextStep();
+            }
+        } catch (IOException | RuntimeException e) {
+            done.completeExceptionally(e);
+        }
+    }
+
+    private void nextStep() throws IOException {
+        TermIndex applied = member.division().getStateMachine().getLastAppliedTermIndex();
+        if (applied.getTerm() <= term) {
+            endTerm();
+            return;
+        }
+        if (keptFrom < 0) {
+            keptFrom = folder.openLogIndex();
+            member.snapshots().purge().purgeBefore(keptFrom);
+        }
+        long snapshot = member.snapshots().latestIndex();
+        if (snapshot < keptFrom || folder.logIndex() < keptFrom) {
+            step = member.snapshots().request();
+        } else {
+            folder.purge(snapshot);
+            LOG.info("event=history_purged before_index={}", keptFrom);
+            done.complete(null);
+        }
+    }
+
+    private void endTerm() {
+        if (leads()) {
+            member.handOver();
+        }
+        if (leads()) {
+            step = member.membership().stepDown(member.timing().requestTimeoutMs());
+        }
+    }
+
+    private boolean leads() {
+        DivisionInfo info = member.division().getInfo();
+        return info.isLeader() && info.getCurrentTerm() <= term;
+    }
+}

@@ -1,0 +1,40 @@
+package io.grove.ratis;
+
+import io.grove.ratis.folder.FolderRefusedException;
+import io.grove.replay.History;
+import io.grove.replay.HistoryException;
+import io.grove.replay.Moment;
+import io.grove.replay.Replay;
+import io.grove.replication.EnsembleId;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * The history in the data folder of a stopped member, up to the last entry that the member knew as committed. The
+ * entries after its newest snapshot are proven by their checksums only.
+ */
+public final class StoppedHistory implements History {
+    private final Path folder;
+    private Optional<UUID> ensemble = Optional.empty();
+
+    /** Reads nothing yet, and never writes. */
+    public StoppedHistory(Path folder) {
+        this.folder = folder;
+    }
+
+    @Override
+    public void read(Moment from, Replay replay) throws IOException {
+        try {
+            ensemble = FolderReader.replay(folder, from, replay).map(EnsembleId::value);
+        } catch (FolderRefusedException e) {
+            throw new HistoryException(String.valueOf(e.getMessage()), null);
+        }
+    }
+
+    @Override
+    public Optional<UUID> ensemble() {
+        return ensemble;
+    }
+}

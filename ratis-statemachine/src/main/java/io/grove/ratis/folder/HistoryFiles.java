@@ -1,0 +1,139 @@
+package io.grove.ratis.folder;
+
+import io.grove.codec.SnapshotItem;
+import io.grove.machine.MachineState;
+import io.grove.ratis.folder.LogFiles.LogFile;
+import io.grove.replay.Mark;
+import io.grove.snapshot.SnapshotOrigin;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The snapshots and log files of a member: those that Ratis has, and those that it has purged, which stay under their
+ * names in the folder {@code history}. A file moves there at any time, so each listing takes Ratis's folders first.
+ * Thread-safe.
+ */
+public final class HistoryFiles {
+    /** The name of the folder in the data folder. */
+    static final String FOLDER = "history";
+
+    private final Path kept;
+    private final Path group;
+
+    /** The headers that were read, by the name of their snapshot. */
+    private final Map<Path, Mark> marks = new ConcurrentHashMap<>();
+
+    /**
+     * A state with which a replay can begin.
+     *
+     * @param snapshot its file; null for the empty state before the first entry
+     */
+    public record Base(@Nullable Path snapshot, Mark mark) {}
+
+    /**
+     * The files at one time.
+     *
+     * @param bases the oldest first, without snapshots whose header can't be read
+     * @param logs by their first index
+     */
+    public record Listing(List<Base> bases, NavigableMap<Long, LogFile> logs) {
+        /** The file that has this entry, or would have it if it is the open one. */
+        @Nullable
+        LogFile logOf(long index) {
+            Map.Entry<Long, LogFile> file = logs.floorEntry(index);
+            return file != null && file.getValue().last().orElse(index) >= index ? file.getValue() : null;
+        }
+
+        /** Whether the files have all entries after a base, up to this index. */
+        boolean connects(Base from, long index) {
+            for (long next = from.mark().index() + 1; next <= index; ) {
+                LogFile file = logOf(next);
+                if (file == null) {
+                    return false;
+                }
+                next = file.last().orElse(index) + 1;
+            }
+            return true;
+        }
+
+        /** The oldest base from which the log has no gap up to the newest one; null without a base. */
+        public @Nullable Base oldestConnected() {
+            int at = bases.size() - 1;
+            while (at > 0 && connects(bases.get(at - 1), bases.get(at).mark().index())) {
+                at--;
+            }
+            return at < 0 ? null : bases.get(at);
+        }
+    }
+
+    /** The files in this data folder, whose Raft group has this folder. */
+    public HistoryFiles(Path folder, Path group) {
+        this.kept = folder.resolve(FOLDER);
+        this.group = group;
+    }
+
+    Path kept() {
+        return kept;
+    }
+
+    Path snapshots() {
+        return group.resolve("sm");
+    }
+
+    Path log() {
+        return group.resolve("current");
+    }
+
+    /** Lists the files. */
+    public Listing list() throws IOException {
+        List<SnapshotName> snapshots = SnapshotName.list(List.of(snapshots(), kept));
+        NavigableMap<Long, LogFile> logs = new TreeMap<>();
+        for (Path folder : List.of(log(), kept)) {
+            LogFiles.list(folder).forEach(file -> logs.put(file.first(), file));
+        }
+        NavigableMap<Long, Base> bases = new TreeMap<>();
+        if (logs.containsKey(0L)) {
+            bases.put(-1L, new Base(null, Mark.of(-1, MachineState.EMPTY)));
+        }
+        for (SnapshotName snapshot : snapshots) {
+            Mark mark = marks.computeIfAbsent(snapshot.path().getFileName(), name -> markOrNull(snapshot));
+            if (mark != null) {
+                bases.put(snapshot.index(), new Base(snapshot.path(), mark));
+            }
+        }
+        marks.keySet()
+                .retainAll(snapshots.stream()
+                        .map(snapshot -> snapshot.path().getFileName())
+                        .collect(Collectors.toSet()));
+        return new Listing(new ArrayList<>(bases.values()), logs);
+    }
+
+    private @Nullable Mark markOrNull(SnapshotName snapshot) {
+        try (InputStream in = open(snapshot.path())) {
+            SnapshotItem.Header header = SnapshotOrigin.header(in);
+            return new Mark(snapshot.index(), header.zxid(), header.timeMs(), header.digest());
+        } catch (IOException goneOrDamaged) {
+            return null; // A replay begins at an older snapshot then, or the gap is named.
+        }
+    }
+
+    /** Opens a listed snapshot, which Ratis may have purged since. */
+    InputStream open(Path snapshot) throws IOException {
+        try {
+            return Files.newInputStream(snapshot);
+        } catch (NoSuchFileException purged) {
+            return Files.newInputStream(kept.resolve(snapshot.getFileName()));
+        }
+    }
+}

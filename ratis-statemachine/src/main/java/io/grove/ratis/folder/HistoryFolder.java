@@ -1,0 +1,249 @@
+package io.grove.ratis.folder;
+
+import io.grove.file.PrivateFiles;
+import io.grove.ratis.folder.HistoryFiles.Base;
+import io.grove.ratis.folder.HistoryFiles.Listing;
+import io.grove.ratis.folder.LogFiles.LogFile;
+import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Fills and empties the folder {@code history}. Before Ratis deletes a file, the file gets a hard link there, which
+ * costs no write. A failure only leaves a gap: it is logged and counted, and never stops the member. Thread-safe;
+ * linking never waits for a deletion.
+ */
+public final class HistoryFolder {
+    private static final Logger LOG = LoggerFactory.getLogger(HistoryFolder.class);
+
+    /** The history takes at most this fraction of its volume. */
+    private static final int VOLUME_FRACTION = 10;
+
+    /** A snapshot stays if it saves the replay of this many commands, which takes a few seconds. */
+    private static final long COMMANDS_BETWEEN_SNAPSHOTS = 300_000;
+
+    /** A snapshot stays after this fraction of the age limit, because history is deleted from one to the next. */
+    private static final int AGE_FRACTION = 24;
+
+    private final HistoryFiles files;
+    private final RatisSettings.Storage storage;
+    private final AtomicLong failures = new AtomicLong();
+    private volatile String lastFailure = "";
+    private @Nullable FileStore store;
+
+    /** The folder of this member. */
+    public HistoryFolder(RatisSettings.Storage storage, Path group) {
+        this.files = new HistoryFiles(storage.folder(), group);
+        this.storage = storage;
+    }
+
+    /** All files of the history. */
+    public HistoryFiles files() {
+        return files;
+    }
+
+    /** How often a file could not be kept or deleted. */
+    public long failures() {
+        return failures.get();
+    }
+
+    /** Keeps the closed log files that end at this index or before. Their entries have to be applied. */
+    public void keepLog(long index) {
+        try {
+            for (LogFile file : LogFiles.list(files.log())) {
+                if (file.last().orElse(Long.MAX_VALUE) <= index) {
+                    keep(file.path());
+                }
+            }
+        } catch (IOException | RuntimeException e) {
+            failed(e);
+        }
+    }
+
+    /** Keeps all that is applied, before a snapshot of the leader replaces it. */
+    public void keepAll(long appliedIndex) {
+        keepLog(appliedIndex);
+        try {
+            SnapshotName.list(List.of(files.snapshots())).forEach(snapshot -> keep(snapshot.path()));
+        } catch (IOException | RuntimeException e) {
+            failed(e);
+        }
+    }
+
+    /** Keeps a file that is about to be deleted. */
+    public void keep(Path file) {
+        if (storage.history().isOff()) {
+            return;
+        }
+        try {
+            Path link = PrivateFiles.ensureFolder(files.kept()).resolve(file.getFileName());
+            if (!Files.exists(link)) {
+                Files.createLink(link, file);
+            }
+        } catch (NoSuchFileException purged) {
+            LOG.debug("event=history_file_gone file={}", file); // An earlier purge was still running.
+        } catch (IOException | RuntimeException e) {
+            failed(e);
+        }
+    }
+
+    /** Counts a failure, and logs it unless it is of the same kind as the last one. */
+    public void failed(Exception why) {
+        failures.incrementAndGet();
+        if (!why.getClass().getName().equals(lastFailure)) {
+            lastFailure = why.getClass().getName();
+            LOG.warn("event=history_failed folder={} reason=\"{}\"", files.kept(), why.toString());
+        }
+    }
+
+    /** Deletes what is needless, too old or too much, the oldest first. Returns the size of the rest, in bytes. */
+    public synchronized long prune() throws IOException {
+        long bytes = bytes();
+        if (bytes == 0) {
+            return 0;
+        }
+        Listing listing = files.list();
+        long allowed = allowedBytes(bytes, listing);
+        List<Base> bases = thin(listing);
+        long oldestMs =
+                storage.history().clock().getAsLong() - storage.history().ageMs();
+        for (int at = 0; at < bases.size(); at++) {
+            deleteBefore(bases.get(at).mark().index());
+            bytes = bytes();
+            Base after = at + 1 < bases.size() ? bases.get(at + 1) : null;
+            if (after == null
+                    || (bytes <= allowed
+                            && after.mark().timeMs() > oldestMs
+                            && listing.connects(bases.get(at), after.mark().index()))) {
+                break;
+            }
+        }
+        if (bytes > allowed) {
+            clear(storage.folder());
+        }
+        return bytes > allowed ? 0 : bytes;
+    }
+
+    /** The history leaves room for the next snapshot, and twice the free space that the member needs. */
+    private long allowedBytes(long bytes, Listing listing) throws IOException {
+        if (store == null) {
+            store = Files.getFileStore(storage.folder());
+        }
+        long snapshotBytes = listing.bases().stream()
+                .mapToLong(base -> size(base.snapshot()))
+                .max()
+                .orElse(0);
+        long reserve = 2 * (storage.disk().freeBytesMin() + snapshotBytes);
+        long limit = storage.history().isOff() ? 0 : storage.history().bytesMax();
+        return Math.min(
+                Math.min(limit, store.getTotalSpace() / VOLUME_FRACTION), bytes + store.getUsableSpace() - reserve);
+    }
+
+    /** Deletes the kept snapshots that save little time and cost more than the log before them. Returns the others. */
+    private List<Base> thin(Listing listing) throws IOException {
+        List<Base> left = new ArrayList<>();
+        for (int at = 0; at < listing.bases().size(); at++) {
+            Base base = listing.bases().get(at);
+            Path file = base.snapshot();
+            if (file != null
+                    && file.startsWith(files.kept())
+                    && at > 0
+                    && at + 1 < listing.bases().size()
+                    && isNeedless(
+                            left.get(left.size() - 1), base, listing.bases().get(at + 1), listing)) {
+                Files.deleteIfExists(file);
+            } else {
+                left.add(base);
+            }
+        }
+        return left;
+    }
+
+    private boolean isNeedless(Base before, Base base, Base after, Listing listing) {
+        long logBytes = listing
+                .logs()
+                .subMap(before.mark().index() + 1, base.mark().index() + 1)
+                .values()
+                .stream()
+                .mapToLong(file -> size(file.path()))
+                .sum();
+        return after.mark().zxid() - before.mark().zxid() <= COMMANDS_BETWEEN_SNAPSHOTS
+                && after.mark().timeMs() - before.mark().timeMs()
+                        <= storage.history().ageMs() / AGE_FRACTION
+                && logBytes < size(base.snapshot())
+                && listing.connects(before, after.mark().index());
+    }
+
+    /** Deletes the kept files that a replay from the snapshot at this index does not need. */
+    private void deleteBefore(long index) throws IOException {
+        for (SnapshotName snapshot : SnapshotName.list(List.of(files.kept()))) {
+            if (snapshot.index() < index) {
+                Files.deleteIfExists(snapshot.path());
+            }
+        }
+        for (LogFile file : LogFiles.list(files.kept())) {
+            if (file.last().orElse(index) <= index) {
+                Files.deleteIfExists(file.path());
+            }
+        }
+    }
+
+    private long bytes() throws IOException {
+        return SnapshotFiles.entries(files.kept(), "").stream()
+                .mapToLong(HistoryFolder::size)
+                .sum();
+    }
+
+    /** 0 for a file that is gone. */
+    private static long size(@Nullable Path file) {
+        return file == null ? 0 : file.toFile().length();
+    }
+
+    /** The first index of Ratis's open log file, or of none. */
+    public long openLogIndex() throws IOException {
+        return LogFiles.list(files.log()).stream()
+                .mapToLong(LogFile::first)
+                .max()
+                .orElse(0);
+    }
+
+    /** The first index of Ratis's log. */
+    public long logIndex() throws IOException {
+        return LogFiles.start(files.log());
+    }
+
+    /** Deletes the history, and all files in Ratis's folder of snapshots that are older than the one at this index. */
+    public synchronized void purge(long snapshotIndex) throws IOException {
+        for (SnapshotName snapshot : SnapshotName.list(List.of(files.snapshots()))) {
+            if (snapshot.index() < snapshotIndex) {
+                Files.deleteIfExists(snapshot.path());
+                Files.deleteIfExists(Path.of(snapshot.path() + ".md5"));
+            }
+        }
+        for (Path file : SnapshotFiles.entries(files.snapshots(), "")) {
+            if (file.toString().endsWith(".corrupt")) {
+                Files.deleteIfExists(file);
+            }
+        }
+        clear(storage.folder());
+        DurableFiles.force(files.snapshots());
+    }
+
+    /** Deletes the history in a data folder. */
+    static void clear(Path folder) throws IOException {
+        for (Path file : SnapshotFiles.entries(folder.resolve(HistoryFiles.FOLDER), "")) {
+            if (Files.isDirectory(file)) {
+                DurableFiles.deleteTree(file);
+            }
+            Files.deleteIfExists(file);
+        }
+    }
+}

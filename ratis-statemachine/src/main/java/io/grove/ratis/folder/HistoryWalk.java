@@ -1,0 +1,152 @@
+package io.grove.ratis.folder;
+
+import io.grove.machine.MachineState;
+import io.grove.ratis.folder.HistoryFiles.Base;
+import io.grove.ratis.folder.HistoryFiles.Listing;
+import io.grove.ratis.folder.LogFiles.LogFile;
+import io.grove.replay.HistoryException;
+import io.grove.replay.HistorySink;
+import io.grove.replay.Mark;
+import io.grove.replay.Moment;
+import io.grove.snapshot.SnapshotWriter;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.jspecify.annotations.Nullable;
+
+/** One read of a member's history, up to an entry that is known to be committed. */
+public final class HistoryWalk {
+    private final HistoryFiles files;
+    private final long lastIndex;
+    private final @Nullable OpenLog open;
+    private final HistorySink sink;
+
+    /** The marks of the snapshots that lie ahead. */
+    private final Deque<Mark> marks = new ArrayDeque<>();
+
+    private Listing listing;
+    private long next;
+    private boolean isWanted = true;
+
+    /** The entries of a running log, whose open file is being written. */
+    public interface OpenLog {
+        /** The entry; null if it was purged. */
+        @Nullable
+        LogEntryProto get(long index) throws IOException;
+    }
+
+    /** Without an open log, the member is stopped, and its open file is read like the others. */
+    public HistoryWalk(HistoryFiles files, long lastIndex, @Nullable OpenLog open, HistorySink sink)
+            throws IOException {
+        this.files = files;
+        this.lastIndex = lastIndex;
+        this.open = open;
+        this.sink = sink;
+        this.listing = files.list();
+    }
+
+    /** Begins with the newest base that is not after the moment. Returns whether the sink wants more at the end. */
+    public boolean from(Moment moment) throws IOException {
+        Base base = listing.bases().stream()
+                .filter(other -> other.mark().isWithin(moment) && other.mark().index() <= lastIndex)
+                .reduce((older, newer) -> newer)
+                .orElseThrow(() -> gap("the history does not reach back to " + moment, -1));
+        try (InputStream snapshot = open(base)) {
+            sink.begin(base.mark(), snapshot);
+        }
+        return after(base.mark().index());
+    }
+
+    private InputStream open(Base base) throws IOException {
+        Path snapshot = base.snapshot();
+        if (snapshot == null) {
+            ByteArrayOutputStream empty = new ByteArrayOutputStream();
+            SnapshotWriter.write(MachineState.EMPTY, empty);
+            return new ByteArrayInputStream(empty.toByteArray());
+        }
+        try {
+            return files.open(snapshot);
+        } catch (FileSystemException e) {
+            throw gap(
+                    "snapshot " + snapshot.getFileName() + " cannot be read",
+                    base.mark().index() + 1);
+        }
+    }
+
+    /** Begins after an entry. Returns whether the sink wants more at the end. */
+    public boolean after(long index) throws IOException {
+        next = index + 1;
+        listing.bases().stream()
+                .map(Base::mark)
+                .filter(mark -> mark.index() > index)
+                .forEach(marks::add);
+        while (isWanted && next <= lastIndex) {
+            if (!advance()) {
+                // Ratis may have closed or purged the file since the listing.
+                listing = files.list();
+                if (!advance()) {
+                    LogFile file = listing.logOf(next);
+                    String what = file == null
+                            ? "the history has a gap at log entry " + next
+                            : "log file " + file.path().getFileName() + " is damaged at entry " + next;
+                    throw gap(what, next);
+                }
+            }
+        }
+        return isWanted;
+    }
+
+    /** Gives the sink some entries; returns false if there is not even the next one. */
+    private boolean advance() throws IOException {
+        long before = next;
+        LogFile file = listing.logOf(next);
+        if (file != null && (open == null || !file.isOpen())) {
+            long end = Math.min(file.last().orElse(lastIndex), lastIndex) + 1;
+            try {
+                LogRecords.read(file.path(), file.first(), end, (index, bytes, from, length) -> {
+                    if (isWanted && index == next) {
+                        give(LogEntryProto.parseFrom(ByteBuffer.wrap(bytes, from, length)));
+                    }
+                });
+            } catch (NoSuchFileException | EOFException goneOrEmpty) {
+                return false;
+            }
+        } else if (file != null && open != null) {
+            LogEntryProto entry = open.get(next);
+            if (entry != null) {
+                give(entry);
+            }
+        }
+        return next > before;
+    }
+
+    private void give(LogEntryProto entry) throws IOException {
+        if (entry.hasStateMachineLogEntry()) {
+            sink.entry(next, entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
+        }
+        if (!marks.isEmpty() && marks.peek().index() == next) {
+            isWanted = sink.mark(marks.remove());
+        }
+        next++;
+    }
+
+    /** The failure for a gap at this index. */
+    private HistoryException gap(String what, long index) {
+        return listing.bases().stream()
+                .map(Base::mark)
+                .filter(mark -> mark.index() >= index)
+                .findFirst()
+                .map(mark ->
+                        new HistoryException(what + (index < 0 ? ": it begins at " : "; it resumes at ") + mark, mark))
+                .orElseGet(() -> new HistoryException(what, null));
+    }
+}

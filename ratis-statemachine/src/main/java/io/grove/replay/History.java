@@ -1,0 +1,31 @@
+package io.grove.replay;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.UUID;
+
+/** A source of the past. */
+public interface History {
+    /**
+     * Feeds a replay with the newest snapshot that is not after a moment, and with the log after it, until the replay
+     * has enough or the history ends.
+     *
+     * @throws HistoryException if a part is missing
+     */
+    void read(Moment from, Replay replay) throws IOException;
+
+    /** The id of the ensemble, if the history names one; known after a read. */
+    Optional<UUID> ensemble();
+
+    /**
+     * The state at a moment, proven by a later digest (PAST_EQUALS_THEN).
+     *
+     * @param progress receives each state on the way
+     * @throws HistoryException also if the history ends before the zxid of the moment
+     */
+    default StateAt.Found stateAt(Moment moment, Replay.Progress progress) throws IOException {
+        StateAt search = new StateAt(moment);
+        read(moment, new Replay(search, progress));
+        return search.found();
+    }
+}

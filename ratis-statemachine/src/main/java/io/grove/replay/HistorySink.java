@@ -1,0 +1,20 @@
+package io.grove.replay;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+
+/**
+ * Receives a history: a snapshot, unless it continues an earlier part, then log entries and marks in order. Only a
+ * mark proves that what came before it is right.
+ */
+public interface HistorySink {
+    /** The snapshot with which the history begins. The sink reads the stream to its end. */
+    void begin(Mark base, InputStream snapshot) throws IOException;
+
+    /** The commands of a log entry, in the format of the log. Entries without commands are left out. */
+    void entry(long index, ByteBuffer batch) throws IOException;
+
+    /** The state after the entries so far. Returns whether the sink wants more. */
+    boolean mark(Mark mark) throws IOException;
+}

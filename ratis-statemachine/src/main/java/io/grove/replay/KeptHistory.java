@@ -1,0 +1,51 @@
+package io.grove.replay;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** The past that a member keeps. Any thread may call it; reads take long. */
+public interface KeptHistory {
+    /** That of a member whose log does not run. */
+    KeptHistory NONE = new KeptHistory() {};
+
+    /** The message of all failures of {@link #NONE}. */
+    String NOT_RUNNING = "this member has not started its log";
+
+    /**
+     * How far back a history reaches without a gap.
+     *
+     * @param zxid that of the oldest state
+     * @param timeMs the time of that state; of the first command, if the state is empty
+     * @param bytes the size of the files that are kept only for the history
+     */
+    record Reach(long zxid, long timeMs, long bytes) {}
+
+    /** How far back the history reached a few seconds ago; empty if unknown. */
+    default Optional<Reach> reach() {
+        return Optional.empty();
+    }
+
+    /**
+     * Gives the newest snapshot that is not after the moment, and the entries up to the last applied one
+     * (ONLY_COMMITTED), with a mark at each later snapshot and at the end.
+     *
+     * @throws HistoryException if a part is missing
+     */
+    default void read(Moment from, HistorySink sink) throws IOException {
+        throw new HistoryException(NOT_RUNNING, null);
+    }
+
+    /** The same for the entries after a mark, without a snapshot. */
+    default void readAfter(long index, HistorySink sink) throws IOException {
+        throw new HistoryException(NOT_RUNNING, null);
+    }
+
+    /**
+     * Deletes the history, and each snapshot and log file that was written in this term or before. A member that leads
+     * in this term ends it, because only a new term closes the open log files. The future always completes.
+     */
+    default CompletableFuture<Void> purge(long term) {
+        return CompletableFuture.failedFuture(new IOException(NOT_RUNNING));
+    }
+}

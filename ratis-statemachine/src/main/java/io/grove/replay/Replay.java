@@ -1,0 +1,130 @@
+package io.grove.replay;
+
+import io.grove.codec.FormatException;
+import io.grove.codec.LogCodec;
+import io.grove.codec.NewerVersionException;
+import io.grove.command.Batch;
+import io.grove.command.CommandEnvelope;
+import io.grove.command.FeatureLevel;
+import io.grove.machine.Applied;
+import io.grove.machine.CoordinationMachine;
+import io.grove.machine.MachineState;
+import io.grove.snapshot.SnapshotReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies a history as a member did, and compares the state with each mark. A missing, foreign or uncommitted entry or
+ * snapshot changes the digest, so a listener must use nothing before the next mark has proven it. For one thread.
+ */
+public final class Replay implements HistorySink {
+    private final Listener listener;
+    private final Progress progress;
+    private MachineState state = MachineState.EMPTY;
+    private MachineState provenState = MachineState.EMPTY;
+    private @Nullable Mark proven;
+
+    /** Observes a replay. */
+    public interface Listener {
+        /** The replay begins with this state, which the next mark proves. */
+        default void begun(MachineState state) {}
+
+        /** The commands of this entry follow. The bytes do not change afterwards. */
+        default void entry(long index, ByteBuffer batch) throws IOException {}
+
+        /** A command was applied. */
+        default void applied(MachineState before, Applied applied) {}
+
+        /** All so far is right. Returns whether the replay continues. */
+        boolean proven(Mark mark, MachineState state) throws IOException;
+
+        /** All since the last proof is void, and may come again. */
+        default void rewound() {}
+    }
+
+    /** Shows how far a replay is. */
+    public interface Progress {
+        /** Shows nothing. */
+        Progress NONE = (zxid, timeMs) -> {};
+
+        /** The replay has reached this state, or reads its snapshot. Called for each entry. */
+        void reached(long zxid, long timeMs);
+    }
+
+    /** A replay that waits for a snapshot. */
+    public Replay(Listener listener, Progress progress) {
+        this.listener = listener;
+        this.progress = progress;
+    }
+
+    /** The last proven place, after which a history can continue; empty before the first proof. */
+    public Optional<Mark> proven() {
+        return Optional.ofNullable(proven);
+    }
+
+    /** Forgets all after the last proof, so that another source can continue there. */
+    public void rewind() {
+        state = provenState;
+        listener.rewound();
+    }
+
+    @Override
+    public void begin(Mark base, InputStream snapshot) throws IOException {
+        // The heap may have room for one tree only.
+        state = MachineState.EMPTY;
+        provenState = state;
+        proven = null;
+        listener.begun(state);
+        progress.reached(base.zxid(), base.timeMs());
+        state = SnapshotReader.read(snapshot);
+        require(base);
+        listener.begun(state);
+    }
+
+    @Override
+    public void entry(long index, ByteBuffer bytes) throws IOException {
+        Batch batch = LogCodec.decode(bytes);
+        listener.entry(index, bytes);
+        for (CommandEnvelope envelope : batch.envelopes()) {
+            Applied applied = apply(batch.timeMs(), envelope);
+            if (applied.next().featureLevel() > FeatureLevel.KNOWN) {
+                throw new NewerVersionException(
+                        FeatureLevel.tooHigh(applied.next().featureLevel(), FeatureLevel.KNOWN));
+            }
+            listener.applied(state, applied);
+            state = applied.next();
+        }
+        progress.reached(state.zxid(), state.timeMs());
+    }
+
+    private Applied apply(long timeMs, CommandEnvelope envelope) throws FormatException {
+        try {
+            return CoordinationMachine.apply(state, timeMs, envelope);
+        } catch (RuntimeException e) {
+            throw new FormatException("the command after zxid " + state.zxid() + " does not fit the state: " + e, e);
+        }
+    }
+
+    @Override
+    public boolean mark(Mark mark) throws IOException {
+        require(mark);
+        proven = mark;
+        provenState = state;
+        return listener.proven(mark, state);
+    }
+
+    /** Takes the entries up to this index without a proof: those at the end of a stopped member's own log. */
+    public void trust(long index) throws IOException {
+        mark(Mark.of(index, state));
+    }
+
+    private void require(Mark mark) throws FormatException {
+        if (!Mark.of(mark.index(), state).equals(mark)) {
+            throw new FormatException("the history does not lead to the digest of " + mark
+                    + ": a file before that is damaged, or of another ensemble");
+        }
+    }
+}

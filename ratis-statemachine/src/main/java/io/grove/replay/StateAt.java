@@ -1,0 +1,64 @@
+package io.grove.replay;
+
+import io.grove.machine.Applied;
+import io.grove.machine.MachineState;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/** Takes the state at a moment from a replay, and ends the replay at the first mark that proves it. */
+public final class StateAt implements Replay.Listener {
+    private final Moment moment;
+    private MachineState candidate = MachineState.EMPTY;
+    private @Nullable Found found;
+
+    /**
+     * A proven state.
+     *
+     * @param provenBy the mark that proves it. If that is not after the moment, the history ends there
+     */
+    public record Found(MachineState state, Mark provenBy) {}
+
+    /** Searches for this moment. */
+    public StateAt(Moment moment) {
+        this.moment = moment;
+    }
+
+    @Override
+    public void begun(MachineState state) {
+        candidate = state;
+        found = null;
+    }
+
+    @Override
+    public void applied(MachineState before, Applied applied) {
+        if (moment.includes(applied.next().zxid(), applied.next().timeMs())) {
+            candidate = applied.next();
+        }
+    }
+
+    @Override
+    public boolean proven(Mark mark, MachineState state) {
+        found = new Found(candidate, mark);
+        return mark.isWithin(moment) && mark.zxid() != moment.zxid();
+    }
+
+    @Override
+    public void rewound() {
+        candidate = found == null ? MachineState.EMPTY : found.state();
+    }
+
+    /**
+     * The state, after the replay.
+     *
+     * @throws HistoryException if the history ends before the zxid of the moment
+     */
+    public Found found() throws IOException {
+        if (found == null) {
+            throw new HistoryException("the history has no digest that proves the state at " + moment, null);
+        }
+        if (moment.zxid() != Long.MAX_VALUE && found.provenBy().zxid() < moment.zxid()) {
+            throw new HistoryException("there is no " + moment + ": the history ends at " + found.provenBy(), null);
+        }
+        return found;
+    }
+}

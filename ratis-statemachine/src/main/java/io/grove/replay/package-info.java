@@ -1,0 +1,8 @@
+/**
+ * The past of the state. The machine is pure, so a snapshot and the log entries after it give every later state.
+ * Members only keep and send these; a command replays them, so that no member needs memory for a second tree.
+ */
+@NullMarked
+package io.grove.replay;
+
+import org.jspecify.annotations.NullMarked;

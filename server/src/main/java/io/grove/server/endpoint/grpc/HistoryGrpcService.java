@@ -1,0 +1,121 @@
+package io.grove.server.endpoint.grpc;
+
+import io.grove.access.Duty;
+import io.grove.history.v1.HistoryServiceGrpc;
+import io.grove.history.v1.Origin;
+import io.grove.history.v1.PurgeRequest;
+import io.grove.history.v1.PurgeResponse;
+import io.grove.history.v1.ReadRequest;
+import io.grove.history.v1.ReadResponse;
+import io.grove.replay.HistoryException;
+import io.grove.replay.HistoryWriter;
+import io.grove.replay.KeptHistory;
+import io.grove.replay.Moment;
+import io.grove.server.endpoint.EndpointServices;
+import io.grove.server.request.Operation;
+import io.grove.tree.Caller;
+import io.grove.tree.SessionId;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Streams and purges the past of this member. The member only copies bytes; the client replays them. */
+final class HistoryGrpcService extends HistoryServiceGrpc.HistoryServiceImplBase {
+    /** Each needs a thread. */
+    static final int CALLS_MAX = 3;
+
+    /** A continuous backup asks every few seconds, and gets one audit record in this time. */
+    private static final long AUDIT_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+    private static final int AUDITED_CALLERS_MAX = 100;
+
+    private final EndpointServices services;
+    private final LongCalls calls;
+
+    /** When each recent caller got its last audit record. Guarded by this object. */
+    private final Map<Caller, Long> audited = new HashMap<>();
+
+    HistoryGrpcService(EndpointServices services, Executor executor, Executor threads) {
+        this.services = services;
+        this.calls =
+                new LongCalls(services, executor, threads, CALLS_MAX, "this member sends its history to other clients");
+    }
+
+    @Override
+    public void read(ReadRequest request, StreamObserver<ReadResponse> observer) {
+        calls.run(Operation.READ_HISTORY, Duty.BACKUP, request.getStale(), observer, (caller, answer) -> {
+            if (isNewRead(caller, request)) {
+                services.audit().done(caller, SessionId.NONE, Operation.READ_HISTORY);
+            }
+            answer.put(ReadResponse.newBuilder()
+                    .setOrigin(Origin.newBuilder()
+                            .setEnsemble(services.ensemble()
+                                    .get()
+                                    .map(UUID::toString)
+                                    .orElse(""))
+                            .setInContact(services.core().isInContact()))
+                    .build());
+            write(
+                    request,
+                    new HistoryWriter(answer.bytes(
+                            data -> ReadResponse.newBuilder().setData(data).build())));
+        });
+    }
+
+    private synchronized boolean isNewRead(Caller caller, ReadRequest request) {
+        long now = services.ticker().nanos();
+        audited.values().removeIf(then -> now - then > AUDIT_NANOS);
+        if (request.hasAfterIndex() && audited.containsKey(caller)) {
+            return false;
+        }
+        if (audited.size() < AUDITED_CALLERS_MAX) {
+            audited.put(caller, now);
+        }
+        return true;
+    }
+
+    private void write(ReadRequest request, HistoryWriter writer) throws IOException {
+        KeptHistory history = services.history().get();
+        try {
+            if (request.hasAfterIndex()) {
+                history.readAfter(Math.max(-1, request.getAfterIndex()), writer);
+            } else {
+                history.read(new Moment(request.getZxid(), request.getTimeMs()), writer);
+            }
+            writer.end();
+        } catch (HistoryException gap) {
+            writer.gap(gap);
+        }
+    }
+
+    @Override
+    public void purge(PurgeRequest request, StreamObserver<PurgeResponse> observer) {
+        calls.run(Operation.PURGE_HISTORY, Duty.MEMBERS, false, observer, (caller, answer) -> {
+            services.audit().done(caller, SessionId.NONE, Operation.PURGE_HISTORY);
+            try {
+                // A later term would make this member give up one leadership after the other.
+                services.history()
+                        .get()
+                        .purge(Math.min(
+                                request.getTerm(), services.log().status().term()))
+                        .get();
+            } catch (ExecutionException e) {
+                Throwable cause = e.getCause();
+                throw new IOException(
+                        "the purge has not finished" + (cause instanceof TimeoutException ? " in time" : ": " + cause),
+                        e);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException("the member stops");
+            }
+            answer.put(PurgeResponse.getDefaultInstance());
+        });
+    }
+}

@@ -1,0 +1,92 @@
+package io.grove.server.endpoint.grpc;
+
+import com.google.protobuf.ByteString;
+import io.grpc.stub.ServerCallStreamObserver;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+
+/** A long answer that waits for its client before each part. One thread sends; gRPC's threads wake it. */
+final class PacedStream<T> {
+    private static final int PART_BYTES = 256 << 10;
+
+    /** How long a client may leave a part unread. */
+    private static final long STALL_MS = 30_000;
+
+    private final ServerCallStreamObserver<T> call;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition mayHaveChanged = lock.newCondition();
+
+    /** The client has disconnected, or does not read. */
+    static final class NotReadException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        NotReadException(String message) {
+            super(message);
+        }
+    }
+
+    /** Must be created on the thread of the call, before the call returns. */
+    PacedStream(ServerCallStreamObserver<T> call) {
+        this.call = call;
+        call.setOnReadyHandler(this::check);
+        call.setOnCancelHandler(this::check);
+    }
+
+    private void check() {
+        lock.lock();
+        try {
+            mayHaveChanged.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    void put(T part) throws NotReadException {
+        awaitReady();
+        call.onNext(part);
+    }
+
+    /** A stream whose bytes are sent in such parts. It has to be flushed. */
+    OutputStream bytes(Function<ByteString, T> part) {
+        OutputStream parts = new OutputStream() {
+            @Override
+            public void write(int value) throws IOException {
+                write(new byte[] {(byte) value}, 0, 1);
+            }
+
+            @Override
+            public void write(byte[] data, int offset, int length) throws IOException {
+                for (int done = 0; done < length; done += PART_BYTES) {
+                    put(part.apply(ByteString.copyFrom(data, offset + done, Math.min(PART_BYTES, length - done))));
+                }
+            }
+        };
+        return new BufferedOutputStream(parts, PART_BYTES);
+    }
+
+    private void awaitReady() throws NotReadException {
+        long leftNanos = TimeUnit.MILLISECONDS.toNanos(STALL_MS);
+        lock.lock();
+        try {
+            while (!call.isReady() && !call.isCancelled()) {
+                if (leftNanos <= 0) {
+                    throw new NotReadException("the client has not read for " + STALL_MS + " ms");
+                }
+                leftNanos = mayHaveChanged.awaitNanos(leftNanos);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new NotReadException("the member stops");
+        } finally {
+            lock.unlock();
+        }
+        if (call.isCancelled()) {
+            throw new NotReadException("the client has gone");
+        }
+    }
+}
