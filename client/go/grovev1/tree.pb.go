@@ -454,7 +454,14 @@ type CreateRequest struct {
 	CreateParents CreateParents `protobuf:"varint,8,opt,name=create_parents,json=createParents,proto3,enum=grove.v1.CreateParents" json:"create_parents,omitempty"`
 	// On a session stream, with a sequential mode and outside of a commit, when present: watch the place of the znode
 	// among those that were created with the same path.
-	Turn          *TurnWatch `protobuf:"bytes,9,opt,name=turn,proto3" json:"turn,omitempty"`
+	Turn *TurnWatch `protobuf:"bytes,9,opt,name=turn,proto3" json:"turn,omitempty"`
+	// The version of the new znode, 0 to 999,999,999,999,999: for one that continues a deleted or moved znode. This field
+	// and the next are refused with BAD_ARGUMENTS before feature level 2. Members of earlier versions ignore both, so
+	// compare the `stat` of the answer.
+	FirstVersion int64 `protobuf:"varint,10,opt,name=first_version,json=firstVersion,proto3" json:"first_version,omitempty"`
+	// The number that its first child gets, in the same range; its cversion begins at twice this number. Not for
+	// ephemerals. A container with a number above 0 counts as used: create its first child in the same commit.
+	FirstSequence int64 `protobuf:"varint,11,opt,name=first_sequence,json=firstSequence,proto3" json:"first_sequence,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -550,6 +557,20 @@ func (x *CreateRequest) GetTurn() *TurnWatch {
 		return x.Turn
 	}
 	return nil
+}
+
+func (x *CreateRequest) GetFirstVersion() int64 {
+	if x != nil {
+		return x.FirstVersion
+	}
+	return 0
+}
+
+func (x *CreateRequest) GetFirstSequence() int64 {
+	if x != nil {
+		return x.FirstSequence
+	}
+	return 0
 }
 
 // Says when it is the turn of a new sequential znode. With ephemerals that is a lock: create one, wait for its turn,
@@ -3972,7 +3993,7 @@ var File_grove_v1_tree_proto protoreflect.FileDescriptor
 
 const file_grove_v1_tree_proto_rawDesc = "" +
 	"\n" +
-	"\x13grove/v1/tree.proto\x12\bgrove.v1\x1a\x15grove/v1/common.proto\"\xf4\x02\n" +
+	"\x13grove/v1/tree.proto\x12\bgrove.v1\x1a\x15grove/v1/common.proto\"\xc0\x03\n" +
 	"\rCreateRequest\x12\x12\n" +
 	"\x04path\x18\x01 \x01(\tR\x04path\x12\x17\n" +
 	"\x04data\x18\x02 \x01(\fH\x00R\x04data\x88\x01\x01\x12(\n" +
@@ -3982,7 +4003,10 @@ const file_grove_v1_tree_proto_rawDesc = "" +
 	"\x06ttl_ms\x18\x06 \x01(\x03R\x05ttlMs\x12/\n" +
 	"\tif_exists\x18\a \x01(\x0e2\x12.grove.v1.IfExistsR\bifExists\x12>\n" +
 	"\x0ecreate_parents\x18\b \x01(\x0e2\x17.grove.v1.CreateParentsR\rcreateParents\x12'\n" +
-	"\x04turn\x18\t \x01(\v2\x13.grove.v1.TurnWatchR\x04turnB\a\n" +
+	"\x04turn\x18\t \x01(\v2\x13.grove.v1.TurnWatchR\x04turn\x12#\n" +
+	"\rfirst_version\x18\n" +
+	" \x01(\x03R\ffirstVersion\x12%\n" +
+	"\x0efirst_sequence\x18\v \x01(\x03R\rfirstSequenceB\a\n" +
 	"\x05_data\">\n" +
 	"\tTurnWatch\x12\x19\n" +
 	"\bwatch_id\x18\x01 \x01(\x03R\awatchId\x12\x16\n" +
