@@ -84,6 +84,13 @@ public final class Replay implements HistorySink {
         listener.begun(state);
     }
 
+    /** A whole history of one state, which the digest of its snapshot has proven. */
+    public void only(MachineState whole) throws IOException {
+        state = whole;
+        listener.begun(state);
+        trust(-1);
+    }
+
     @Override
     public void entry(long index, ByteBuffer bytes) throws IOException {
         Batch batch = LogCodec.decode(bytes);

@@ -127,8 +127,8 @@ final class HistoryCommand {
                 "With -o yaml or json it prints a description for 'grove apply', with -o value the data of the znode."
             })
     static final class Show extends PastCommand {
-        @ArgGroup(multiplicity = "1")
-        private Point point = new Point();
+        @ArgGroup
+        private @Nullable Point point;
 
         @Option(names = "--depth", paramLabel = "N", description = DEPTH)
         private int depth = Integer.MAX_VALUE;
@@ -136,7 +136,7 @@ final class HistoryCommand {
         @Override
         int run(Past past) throws IOException {
             boolean isValue = output().format() == OutputFormat.VALUE;
-            Past.Then then = past.subtree(path(), isValue ? 0 : checked(depth, this), point.value());
+            Past.Then then = past.subtree(path(), isValue ? 0 : checked(depth, this), pointOf(point));
             Subtree subtree = then.subtree();
             ScannedZnode top = subtree.znodes().get("");
             if (top == null) {
@@ -168,8 +168,8 @@ final class HistoryCommand {
             description = "Compares a subtree in the past with a later one: + is new, - is deleted, ~ has changed.",
             footer = {"", "Exit codes: 0 no difference, 8 there are some; others as for all commands."})
     static final class Diff extends PastCommand {
-        @ArgGroup(multiplicity = "1")
-        private Point point = new Point();
+        @ArgGroup
+        private @Nullable Point point;
 
         @Option(
                 names = "--to",
@@ -180,8 +180,15 @@ final class HistoryCommand {
 
         @Override
         int run(Past past) {
-            Past.Then first = past.subtree(path(), Integer.MAX_VALUE, point.value());
-            Past.Then second = past.subtree(path(), Integer.MAX_VALUE, to);
+            Past.Then first = past.subtree(path(), Integer.MAX_VALUE, pointOf(point));
+            Past.Then second;
+            if (isFromFiles() && to.equals(PastPoint.LATEST)) {
+                try (Past members = ofEnsemble()) {
+                    second = members.subtree(path(), Integer.MAX_VALUE, to);
+                }
+            } else {
+                second = past.subtree(path(), Integer.MAX_VALUE, to);
+            }
             if (first.lists().isEmpty() && second.lists().isEmpty()) {
                 throw missing(path(), first);
             }

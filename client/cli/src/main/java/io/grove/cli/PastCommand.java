@@ -3,6 +3,9 @@ package io.grove.cli;
 import io.grove.cli.past.Past;
 import io.grove.cli.past.PastPoint;
 import io.grove.client.internal.PathRules;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -13,6 +16,12 @@ abstract class PastCommand extends ConnectedCommand {
 
     @Option(names = "--stale", description = "Reads the past of any member, even if the ensemble has no leader.")
     private boolean isStale;
+
+    @Option(
+            names = "--from",
+            paramLabel = "FILE",
+            description = "Reads the past from a backup instead of the ensemble; - is the standard input.")
+    private @Nullable Path from;
 
     /** One of two ways to name a point. */
     static final class Point {
@@ -54,7 +63,34 @@ abstract class PastCommand extends ConnectedCommand {
         }
     }
 
-    Past open() {
+    /** Whether the past comes from files, which end before the present. */
+    final boolean isFromFiles() {
+        return from != null;
+    }
+
+    /** The given point. Files need none: their newest state is meant. */
+    final PastPoint pointOf(@Nullable Point given) {
+        if (given == null && from == null) {
+            throw wrongUsage("the point in the past is missing: give --at WHEN or --before WHEN");
+        }
+        return given == null ? PastPoint.LATEST : given.value();
+    }
+
+    private Past open() {
+        if (from == null) {
+            return ofEnsemble();
+        }
+        if (isStale) {
+            throw wrongUsage("--stale is for the past of members, not for --from");
+        }
+        if (!from.toString().equals("-") && !Files.exists(from)) {
+            throw wrongUsage("there is no file " + from);
+        }
+        return histories().ofFiles(from, output()::remark);
+    }
+
+    /** The past that the members keep. */
+    final Past ofEnsemble() {
         Reachability.require(connection().servers(), connection().waiting());
         return histories().ofEnsemble(connection().configWithoutSession(), isStale, output()::remark);
     }

@@ -9,6 +9,7 @@ import io.grove.client.internal.EnsembleSurvey;
 import io.grove.client.internal.MemberRoutes;
 import io.grove.deploy.history.MemberHistory.Freshness;
 import io.grove.deploy.history.grpc.HistoryCalls;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,6 +28,11 @@ public final class ReplayedHistories implements Histories {
     public Past ofEnsemble(ClientConfig config, boolean isStale, Consumer<String> remarks) {
         MemberHistory history = new MemberHistory(config, isStale ? Freshness.STALE : Freshness.LINEARIZABLE, remarks);
         return new ReplayedPast(history, history::close, remarks);
+    }
+
+    @Override
+    public Past ofFiles(Path source, Consumer<String> remarks) {
+        return new ReplayedPast(new BackupHistory(source, remarks), () -> {}, remarks);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.grove.cli.past;
 
 import io.grove.client.ClientConfig;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -13,6 +14,13 @@ public interface Histories {
      * @param remarks receives progress and doubts, a line at a time, on any thread
      */
     Past ofEnsemble(ClientConfig config, boolean isStale, Consumer<String> remarks);
+
+    /**
+     * The past in files. A backup, also in gzip or in a pipe, has one state.
+     *
+     * @param source a backup; - for the standard input
+     */
+    Past ofFiles(Path source, Consumer<String> remarks);
 
     /**
      * Makes each member remove from its disk all that was deleted or overwritten so far.
