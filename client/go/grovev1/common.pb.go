@@ -726,7 +726,7 @@ type Stat struct {
 	CtimeMs int64 `protobuf:"varint,4,opt,name=ctime_ms,json=ctimeMs,proto3" json:"ctime_ms,omitempty"`
 	// Time when its data was last set, milliseconds since 1970 by the leader's clock.
 	MtimeMs int64 `protobuf:"varint,5,opt,name=mtime_ms,json=mtimeMs,proto3" json:"mtime_ms,omitempty"`
-	// How often its data has been set since it was created.
+	// How often its data has been set since it was created, plus the `first_version` of its creation.
 	Version int64 `protobuf:"varint,6,opt,name=version,proto3" json:"version,omitempty"`
 	// How often a child was created or deleted.
 	Cversion int64 `protobuf:"varint,7,opt,name=cversion,proto3" json:"cversion,omitempty"`

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param ifExists what to do when the znode exists
  * @param createParents what to do when its parent does not exist
  * @param turn with a sequential mode, when set: registers a watch for the turn of the znode; not within a commit
+ * @param firstVersion the version of the new znode, see {@link #continuing}
+ * @param firstSequence the number of its first child, see {@link #continuing}
  */
 public record CreateOptions(
         CreateMode mode,
@@ -20,7 +22,9 @@ public record CreateOptions(
         Optional<Duration> ttl,
         IfExists ifExists,
         CreateParents createParents,
-        @Nullable TurnWatch turn) {
+        @Nullable TurnWatch turn,
+        long firstVersion,
+        long firstSequence) {
 
     /**
      * Throws {@link IllegalArgumentException} for a time to live without a TTL mode, for a TTL mode without one, and
@@ -37,6 +41,17 @@ public record CreateOptions(
         if (!mode.isSequential() && turn != null) {
             throw new IllegalArgumentException(mode + " has no turn, because it is not sequential");
         }
+    }
+
+    /** With version and sequence number 0. */
+    public CreateOptions(
+            CreateMode mode,
+            Optional<Acl> acl,
+            Optional<Duration> ttl,
+            IfExists ifExists,
+            CreateParents createParents,
+            @Nullable TurnWatch turn) {
+        this(mode, acl, ttl, ifExists, createParents, turn, 0, 0);
     }
 
     /** Without a watch. */
@@ -92,21 +107,35 @@ public record CreateOptions(
 
     /** The same with this access control list. */
     public CreateOptions withAcl(Acl list) {
-        return new CreateOptions(mode, Optional.of(list), ttl, ifExists, createParents, turn);
+        return new CreateOptions(
+                mode, Optional.of(list), ttl, ifExists, createParents, turn, firstVersion, firstSequence);
     }
 
     /** The same with this action when the znode exists. */
     public CreateOptions ifExists(IfExists what) {
-        return new CreateOptions(mode, acl, ttl, what, createParents, turn);
+        return new CreateOptions(mode, acl, ttl, what, createParents, turn, firstVersion, firstSequence);
     }
 
     /** The same with this action when its parent does not exist. */
     public CreateOptions withParents(CreateParents how) {
-        return new CreateOptions(mode, acl, ttl, ifExists, how, turn);
+        return new CreateOptions(mode, acl, ttl, ifExists, how, turn, firstVersion, firstSequence);
     }
 
     /** The same with a watch for the turn of the znode. */
     public CreateOptions withTurn(TurnWatch watch) {
-        return new CreateOptions(mode, acl, ttl, ifExists, createParents, watch);
+        return new CreateOptions(mode, acl, ttl, ifExists, createParents, watch, firstVersion, firstSequence);
+    }
+
+    /**
+     * The same for a znode that continues a deleted or moved one. Each number is 0 to 999,999,999,999,999. Before
+     * feature level 2, a number above 0 is refused with BAD_ARGUMENTS; a member of an earlier version creates the znode
+     * without the numbers, and the call then fails with a message that says so.
+     *
+     * @param version the version of the new znode
+     * @param sequence the number of its first child. Not for ephemerals. A container with a number above 0 counts as
+     *     used, so create its first child in the same commit
+     */
+    public CreateOptions continuing(long version, long sequence) {
+        return new CreateOptions(mode, acl, ttl, ifExists, createParents, turn, version, sequence);
     }
 }

@@ -8,6 +8,7 @@ import io.grove.log.v1.CreateModeEntry;
 import io.grove.log.v1.CreateParentsEntry;
 import io.grove.log.v1.IfExistsEntry;
 import io.grove.tree.CreateMode;
+import io.grove.tree.FirstNumbers;
 import io.grove.tree.SessionId;
 
 /** Converts create commands to log messages and back. */
@@ -21,7 +22,9 @@ final class CreateCodec {
                 .setOwner(create.owner().value())
                 .setTtlMs(create.ttlMs())
                 .setIfExists(encode(create.ifExists()))
-                .setParents(encode(create.parents()));
+                .setParents(encode(create.parents()))
+                .setFirstVersion(create.first().version())
+                .setFirstSequence(create.first().sequence());
         byte[] data = create.data();
         if (data != null) {
             entry.setData(Strict.bytes(data));
@@ -42,7 +45,16 @@ final class CreateCodec {
                 entry.getTtlMs(),
                 AccessCodec.acl(entry.hasAcl(), entry.getAcl()),
                 ifExists(entry),
-                parents(entry));
+                parents(entry),
+                first(entry));
+    }
+
+    private static FirstNumbers first(CreateEntry entry) throws FormatException {
+        try {
+            return new FirstNumbers(entry.getFirstVersion(), entry.getFirstSequence());
+        } catch (IllegalArgumentException e) {
+            throw new FormatException(String.valueOf(e.getMessage()), e);
+        }
     }
 
     private static CreateModeEntry encode(CreateMode mode) {

@@ -4,6 +4,7 @@ import io.grove.access.AccessEdit;
 import io.grove.tree.Acl;
 import io.grove.tree.ChildFilter;
 import io.grove.tree.CreateMode;
+import io.grove.tree.FirstNumbers;
 import io.grove.tree.Quota;
 import io.grove.tree.SessionId;
 import io.grove.tree.ZnodePath;
@@ -59,6 +60,7 @@ public sealed interface Command {
      * @param acl its access control list, which may contain {@code auth}
      * @param ifExists what to do when the znode exists
      * @param parents what to do when its parent does not exist
+     * @param first the numbers with which the znode begins, if it is new
      */
     record Create(
             String path,
@@ -68,7 +70,8 @@ public sealed interface Command {
             long ttlMs,
             Acl acl,
             IfExists ifExists,
-            CreateParents parents)
+            CreateParents parents,
+            FirstNumbers first)
             implements Operation {
         @Override
         public String target() {
@@ -78,6 +81,19 @@ public sealed interface Command {
         @Override
         public long encodedBytesMax() {
             return EncodedBytes.ofText(path) + EncodedBytes.ofData(data) + EncodedBytes.of(acl);
+        }
+
+        /** With version and sequence number 0. */
+        public Create(
+                String path,
+                byte @Nullable [] data,
+                CreateMode mode,
+                SessionId owner,
+                long ttlMs,
+                Acl acl,
+                IfExists ifExists,
+                CreateParents parents) {
+            this(path, data, mode, owner, ttlMs, acl, ifExists, parents, FirstNumbers.NONE);
         }
 
         /** Open to everyone, without a time to live; refused if the znode exists or its parent does not. */

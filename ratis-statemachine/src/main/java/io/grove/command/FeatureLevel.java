@@ -11,13 +11,16 @@ public final class FeatureLevel {
     public static final int FIRST = 1;
 
     /**
-     * Adds the access policy, the schemes {@code user}, {@code sasl} and {@code jwt}, long lists, large znodes, and
-     * moves from ZooKeeper.
+     * Adds the access policy, the schemes {@code user}, {@code sasl} and {@code jwt}, long lists, large znodes, first
+     * numbers of new znodes, and moves from ZooKeeper.
      */
     public static final int ACCESS = 2;
 
     /** The highest level that this program knows. */
     public static final int KNOWN = ACCESS;
+
+    /** The message for a creation with first numbers at the first level. */
+    public static final String NO_FIRST_NUMBERS = notReached("a first version or sequence number", ACCESS);
 
     private FeatureLevel() {}
 

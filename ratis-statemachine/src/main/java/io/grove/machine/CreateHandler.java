@@ -5,11 +5,13 @@ import io.grove.command.Command;
 import io.grove.command.Command.CreateParents;
 import io.grove.command.Command.IfExists;
 import io.grove.command.ErrorCode;
+import io.grove.command.FeatureLevel;
 import io.grove.command.Result;
 import io.grove.command.Result.CreateOutcome;
 import io.grove.session.Session;
 import io.grove.tree.Acl;
 import io.grove.tree.AclSchemes;
+import io.grove.tree.FirstNumbers;
 import io.grove.tree.NodeKind;
 import io.grove.tree.Permission;
 import io.grove.tree.SessionId;
@@ -75,6 +77,12 @@ final class CreateHandler {
                     ErrorCode.BAD_ARGUMENTS,
                     "a znode of the kind " + create.mode() + " can't have a time to live of " + create.ttlMs() + " ms");
         }
+        if (!create.first().isNone() && !draft.hasAccessLevel()) {
+            return Refusal.of(ErrorCode.BAD_ARGUMENTS, FeatureLevel.NO_FIRST_NUMBERS);
+        }
+        if (create.mode().isEphemeral() && create.first().sequence() > 0) {
+            return Refusal.of(ErrorCode.BAD_ARGUMENTS, "an ephemeral has no children, and so no first sequence number");
+        }
         return create.mode().isSequential() && create.ifExists() != IfExists.FAIL
                 ? Refusal.of(ErrorCode.BAD_ARGUMENTS, "a sequential znode is always new: it can't exist before")
                 : null;
@@ -100,7 +108,7 @@ final class CreateHandler {
                 if (draft.isOneParentTooMany(ancestor)) {
                     return Refusal.of(ErrorCode.TOO_LARGE, "too many missing parents, or too deep ones: " + ancestor);
                 }
-                draft.create(ancestor, above, kind, SessionId.NONE, 0, acl, null);
+                draft.create(ancestor, above, kind, SessionId.NONE, 0, acl, null, FirstNumbers.NONE);
             }
             if (end < 0) {
                 return null;
@@ -128,7 +136,8 @@ final class CreateHandler {
         if (refusal != null) {
             return failure(refusal);
         }
-        Znode znode = draft.create(path, parent, create.mode().kind(), owner, create.ttlMs(), acl, create.data());
+        Znode znode = draft.create(
+                path, parent, create.mode().kind(), owner, create.ttlMs(), acl, create.data(), create.first());
         return new Result.Created(path.value(), znode.stat(), CreateOutcome.CREATED);
     }
 

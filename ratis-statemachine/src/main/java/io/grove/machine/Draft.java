@@ -12,6 +12,7 @@ import io.grove.session.SessionTable;
 import io.grove.session.WriteWindow;
 import io.grove.tree.Acl;
 import io.grove.tree.Caller;
+import io.grove.tree.FirstNumbers;
 import io.grove.tree.NodeKind;
 import io.grove.tree.Permission;
 import io.grove.tree.Quota;
@@ -155,7 +156,8 @@ final class Draft {
         return changes;
     }
 
-    @Nullable Znode find(ZnodePath path) {
+    @Nullable
+    Znode find(ZnodePath path) {
         return tree.find(path);
     }
 
@@ -181,12 +183,14 @@ final class Draft {
             SessionId owner,
             long ttlMs,
             Acl acl,
-            byte @Nullable [] data) {
+            byte @Nullable [] data,
+            FirstNumbers first) {
         ZnodePath parent = path.parent();
         Acl parentAcl = parentBefore.acl();
         // Use the parent's instance of an equal list: millions of znodes share it.
         Acl shared = acl.equals(parentAcl) ? parentAcl : acl;
-        Znode znode = Znode.created(kind, owner, ttlMs, shared, data, zxid, timeMs);
+        Znode znode =
+                Znode.created(kind, owner, ttlMs, shared, data, zxid, timeMs).beginningAt(first);
         contentDigest -= StateDigest.metadata(parent, parentBefore);
         tree = tree.create(path, znode, zxid);
         contentDigest += StateDigest.metadata(parent, existing(parent));

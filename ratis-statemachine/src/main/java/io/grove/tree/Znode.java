@@ -20,7 +20,7 @@ public final class Znode {
     /** The last write of the data; null while version is 0. */
     private final @Nullable Rewrite rewrite;
 
-    /** Null if it never had a child. */
+    /** Null while its create count is 0 and it has no children. */
     private final @Nullable Family family;
 
     private record Rewrite(long mzxid, long mtimeMs, long version) {}
@@ -238,6 +238,19 @@ public final class Znode {
      */
     public long createCount() {
         return family == null ? 0 : family.createCount;
+    }
+
+    /** This new znode with the numbers of a predecessor. */
+    public Znode beginningAt(FirstNumbers first) {
+        if (first.isNone()) {
+            return this;
+        }
+        return new Znode(
+                this,
+                attributes,
+                data,
+                first.version() == 0 ? null : new Rewrite(czxid, ctimeMs, first.version()),
+                first.sequence() == 0 ? null : new Family(PersistentSortedMap.empty(), czxid, first.sequence(), 0, 0));
     }
 
     /** This znode with new data. */

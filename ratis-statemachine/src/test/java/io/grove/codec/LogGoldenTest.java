@@ -33,7 +33,7 @@ final class LogGoldenTest {
     }
 
     private static List<String> goldens() {
-        return List.of("log-v1", "log-v1-feature-level", "log-v1-access", "log-v1-move");
+        return List.of("log-v1", "log-v1-feature-level", "log-v1-access", "log-v1-move", "log-v1-first-numbers");
     }
 
     @ParameterizedTest
@@ -42,6 +42,13 @@ final class LogGoldenTest {
         writeIfMissing("log-v1-feature-level", Command.RaiseFeatureLevel.class);
         writeIfMissing("log-v1-access", Command.ChangeAccess.class);
         writeIfMissing("log-v1-move", Command.Move.class);
+        Batch first = new Batch(
+                1_750_000_000_123L,
+                Samples.envelopes().stream()
+                        .filter(envelope -> envelope.command() instanceof Command.Create create
+                                && !create.first().isNone())
+                        .toList());
+        Goldens.writeIfMissing("log-v1-first-numbers", LogCodec.encode(first), Described.text(first));
 
         Goldens.assertDescribes(name, Described.text(LogCodec.decode(Goldens.bytes(name))));
     }

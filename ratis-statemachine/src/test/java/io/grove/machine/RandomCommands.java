@@ -12,6 +12,7 @@ import io.grove.tree.AclEntry;
 import io.grove.tree.Caller;
 import io.grove.tree.ChildFilter;
 import io.grove.tree.CreateMode;
+import io.grove.tree.FirstNumbers;
 import io.grove.tree.Identity;
 import io.grove.tree.NodeKind;
 import io.grove.tree.Permission;
@@ -162,7 +163,8 @@ final class RandomCommands {
                 ttlMs,
                 random.nextInt(3) == 0 ? any(ACLS) : Acl.OPEN,
                 isPlain ? IfExists.FAIL : any(IfExists.values()),
-                random.nextInt(3) > 0 ? CreateParents.NO : any(CreateParents.values()));
+                random.nextInt(3) > 0 ? CreateParents.NO : any(CreateParents.values()),
+                random.nextInt(8) > 0 ? FirstNumbers.NONE : new FirstNumbers(random.nextInt(3), random.nextInt(3)));
     }
 
     private Expected version() {

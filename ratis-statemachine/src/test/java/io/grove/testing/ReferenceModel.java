@@ -1,5 +1,8 @@
 package io.grove.testing;
 
+import static io.grove.testing.ReferencePaths.isValid;
+import static io.grove.testing.ReferencePaths.parent;
+
 import io.grove.command.Change;
 import io.grove.command.Command;
 import io.grove.command.Command.CreateParents;
@@ -245,8 +248,9 @@ public final class ReferenceModel {
         boolean isTtlGood =
                 mode.hasTtl() ? create.ttlMs() > 0 && create.ttlMs() <= 1_099_511_627_775L : create.ttlMs() == 0;
         require(isTtlGood, ErrorCode.BAD_ARGUMENTS, named);
-        boolean mayExist = create.ifExists() != IfExists.FAIL;
-        require(!mode.isSequential() || !mayExist, ErrorCode.BAD_ARGUMENTS, named);
+        require(create.first().isNone() || featureLevel > 1, ErrorCode.BAD_ARGUMENTS, named);
+        require(create.first().sequence() == 0 || !mode.isEphemeral(), ErrorCode.BAD_ARGUMENTS, named);
+        require(!mode.isSequential() || create.ifExists() == IfExists.FAIL, ErrorCode.BAD_ARGUMENTS, named);
         require(!mode.isEphemeral() || sessions.containsKey(create.owner()), ErrorCode.SESSION_EXPIRED, named);
         require(named.contains("/") && !named.contains("\0"), ErrorCode.BAD_ARGUMENTS, named);
         Acl acl = ReferenceAccess.stored(create.acl(), caller);
@@ -273,7 +277,7 @@ public final class ReferenceModel {
             long max = Objects.requireNonNull(sessions.get(owner)).terms.ephemeralsMax();
             require(max == 0 || owned(owner).size() < max, ErrorCode.QUOTA_EXCEEDED, named);
         }
-        put(path, mode.kind(), owner, create.ttlMs(), acl, create.data());
+        put(path, mode.kind(), owner, acl, create);
         return new Result.Created(path, node(path).stat(), CreateOutcome.CREATED);
     }
 
@@ -285,7 +289,7 @@ public final class ReferenceModel {
         require(may(Permission.CREATE, parent(path)), ErrorCode.NO_AUTH, create.path());
         requirePlace(path, 0, create.path());
         NodeKind kind = create.parents() == CreateParents.CONTAINER ? NodeKind.CONTAINER : NodeKind.PERSISTENT;
-        put(path, kind, SessionId.NONE, 0, acl, null);
+        put(path, kind, SessionId.NONE, acl, new Command.Create(path, null, CreateMode.PERSISTENT, SessionId.NONE));
     }
 
     private void requirePlace(String path, int length, String named) throws Refused {
@@ -462,9 +466,13 @@ public final class ReferenceModel {
         return session;
     }
 
-    private void put(String path, NodeKind kind, SessionId owner, long ttlMs, Acl acl, byte @Nullable [] data) {
-        Stat stat = new Stat(zxid, zxid, zxid, timeMs, timeMs, 0, 0, 0, owner, length(data), 0, kind, ttlMs);
-        nodes.put(path, new Node(stat, data, 0, acl));
+    private void put(String path, NodeKind kind, SessionId owner, Acl acl, Command.Create how) {
+        int length = length(how.data());
+        long version = how.first().version();
+        long count = how.first().sequence();
+        Stat stat =
+                new Stat(zxid, zxid, zxid, timeMs, timeMs, version, 2 * count, 0, owner, length, 0, kind, how.ttlMs());
+        nodes.put(path, new Node(stat, how.data(), count, acl));
         countChild(parent(path), 1);
         changes.add(new Change.NodeCreated(
                 new ZnodePath(path), acl, node(parent(path)).acl()));
@@ -549,23 +557,6 @@ public final class ReferenceModel {
 
     static int length(byte @Nullable [] data) {
         return data == null ? 0 : data.length;
-    }
-
-    private static String parent(String path) {
-        int slash = path.lastIndexOf('/');
-        return slash == 0 ? "/" : path.substring(0, slash);
-    }
-
-    /** No empty or relative name, no forbidden character. */
-    private static boolean isValid(String path) {
-        return path.equals("/")
-                || (path.matches("(/[^/]+)+")
-                        && !path.matches(".*/\\.\\.?(/.*)?")
-                        && path.chars().noneMatch(ReferenceModel::isForbidden));
-    }
-
-    private static boolean isForbidden(int c) {
-        return c < 0x20 || (c >= 0x7f && c < 0xa0) || (c >= 0xd800 && c < 0xf900) || c >= 0xfff0;
     }
 
     /** The znodes by path. */

@@ -42,6 +42,7 @@ import io.grove.tree.AclEntry;
 import io.grove.tree.Caller;
 import io.grove.tree.ChildFilter;
 import io.grove.tree.CreateMode;
+import io.grove.tree.FirstNumbers;
 import io.grove.tree.Identity;
 import io.grove.tree.NodeKind;
 import io.grove.tree.Permission;
@@ -125,6 +126,16 @@ public final class Samples {
         commands.add(new Reap(PATH, 99));
         commands.add(new PublishConfig(text("members")));
         commands.add(new PublishConfig(new byte[0]));
+        commands.add(new Create(
+                "/q",
+                null,
+                CreateMode.PERSISTENT,
+                SessionId.NONE,
+                0,
+                Acl.OPEN,
+                IfExists.FAIL,
+                CreateParents.NO,
+                new FirstNumbers(7, FirstNumbers.MAX)));
         commands.add(new RaiseFeatureLevel(1));
         commands.add(new RaiseFeatureLevel(Integer.MAX_VALUE));
         commands.add(new ChangeAccess(List.of(), OptionalLong.of(0)));

@@ -10,6 +10,7 @@ import io.grove.session.Session;
 import io.grove.tree.Acl;
 import io.grove.tree.ChildFilter;
 import io.grove.tree.CreateMode;
+import io.grove.tree.FirstNumbers;
 import io.grove.tree.SessionId;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
@@ -119,7 +120,10 @@ final class ScenarioCommands {
                     default -> IfExists.FAIL;
                 },
                 CreateParents.valueOf(Objects.requireNonNullElse(line.setting("parents"), "no")
-                        .toUpperCase(Locale.ROOT)));
+                        .toUpperCase(Locale.ROOT)),
+                new FirstNumbers(
+                        Long.parseLong(Objects.requireNonNullElse(line.setting("first-version"), "0")),
+                        Long.parseLong(Objects.requireNonNullElse(line.setting("first-sequence"), "0"))));
     }
 
     private static CreateMode mode(ScenarioLine line) {

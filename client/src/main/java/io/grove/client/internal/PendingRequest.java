@@ -143,7 +143,8 @@ final class PendingRequest<T> {
             long zxid = response.getWriteZxid() == 0 ? response.getZxid() : response.getWriteZxid();
             return failure(ErrorMapping.exception(response.getError(), zxid));
         }
-        return promise.kept(() -> mapping.apply(response));
+        GroveException ignored = FirstNumbersCheck.failure(template, response);
+        return ignored == null ? promise.kept(() -> mapping.apply(response)) : failure(ignored);
     }
 
     /** The callback with a failure. */

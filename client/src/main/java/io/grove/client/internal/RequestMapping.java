@@ -227,7 +227,9 @@ final class RequestMapping {
                 .setPath(path)
                 .setMode(EnumMapping.mode(options.mode()))
                 .setIfExists(EnumMapping.ifExists(options.ifExists()))
-                .setCreateParents(EnumMapping.parents(options.createParents()));
+                .setCreateParents(EnumMapping.parents(options.createParents()))
+                .setFirstVersion(options.firstVersion())
+                .setFirstSequence(options.firstSequence());
         if (data != null) {
             request.setData(bytes(data));
         }

@@ -38,14 +38,14 @@ final class ReapIndex {
 
     void applied(Applied applied) {
         MachineState state = applied.next();
-        boolean hasTtl = mayHaveTtl(applied.envelope().command());
+        boolean mayExpire = mayBeCandidate(applied.envelope().command());
         for (Change change : applied.changes()) {
             // Setting the data only moves the end of its life away: it is seen when it is looked at.
             if (change instanceof Change.NodeDeleted) {
                 forget(change.path());
                 follow(state, change.path().parent());
             } else if (change instanceof Change.NodeCreated) {
-                if (hasTtl) {
+                if (mayExpire) {
                     follow(state, change.path());
                 }
                 forget(change.path().parent());
@@ -53,12 +53,12 @@ final class ReapIndex {
         }
     }
 
-    /** Whether znodes that the command creates may have a time to live. Most have not, and need not be found. */
-    private static boolean mayHaveTtl(Command command) {
+    /** Whether znodes that the command creates can expire as they are. Most cannot, and need not be found. */
+    private static boolean mayBeCandidate(Command command) {
         return command instanceof Command.Create create
-                ? create.mode().hasTtl()
+                ? create.mode().hasTtl() || create.first().sequence() > 0
                 : command instanceof Command.Multi multi
-                        && multi.operations().stream().anyMatch(ReapIndex::mayHaveTtl);
+                        && multi.operations().stream().anyMatch(ReapIndex::mayBeCandidate);
     }
 
     /** Of a whole state. */

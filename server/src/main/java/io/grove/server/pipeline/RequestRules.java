@@ -199,6 +199,9 @@ final class RequestRules {
     }
 
     private Reply.@Nullable Refusal checkCreate(Command.Create create) {
+        if (!create.first().isNone() && others.featureLevel() < FeatureLevel.ACCESS) {
+            return Reply.Refusal.badArguments(FeatureLevel.NO_FIRST_NUMBERS);
+        }
         // The state machine validates this path, after the parent, as ZooKeeper does.
         String path = create.mode().isSequential() ? create.path() + SEQUENCE : create.path();
         Reply.Refusal refusal = checkPathAndData(path, create.data());
@@ -268,6 +271,7 @@ final class RequestRules {
                 create.ttlMs(),
                 create.acl(),
                 create.ifExists(),
-                create.parents());
+                create.parents(),
+                create.first());
     }
 }

@@ -20,6 +20,7 @@ import io.grove.tree.AclEntry;
 import io.grove.tree.AclSchemes;
 import io.grove.tree.Caller;
 import io.grove.tree.CreateMode;
+import io.grove.tree.FirstNumbers;
 import io.grove.tree.Identity;
 import io.grove.tree.Permission;
 import io.grove.tree.SessionId;
@@ -89,6 +90,16 @@ class RequestRulesTest {
                                 seven,
                                 seven,
                                 new Command.SetData(new ZnodePath("/a"), new byte[1 << 20], Expected.ANY))),
+                        new Command.Create(
+                                "/a",
+                                null,
+                                CreateMode.PERSISTENT,
+                                SessionId.NONE,
+                                0,
+                                Acl.OPEN,
+                                Command.IfExists.FAIL,
+                                Command.CreateParents.NO,
+                                new FirstNumbers(0, 1)),
                         create("/a", CreateMode.PERSISTENT, acl(AclSchemes.FIRST_ENTRIES_MAX + 1)))
                 .<Request>map(command -> new Request.Write(command, null))
                 .toList();

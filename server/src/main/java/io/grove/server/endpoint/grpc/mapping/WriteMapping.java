@@ -35,6 +35,7 @@ import io.grove.server.request.Request;
 import io.grove.server.watch.Turn;
 import io.grove.tree.Acl;
 import io.grove.tree.CreateMode;
+import io.grove.tree.FirstNumbers;
 import io.grove.tree.SessionId;
 import io.grove.tree.Stat;
 import io.grove.tree.Ttl;
@@ -202,7 +203,16 @@ final class WriteMapping {
                 request.getTtlMs(),
                 request.hasAcl() ? AclMapping.acl(request.getAcl()) : Acl.OPEN,
                 ifExists,
-                parents(request.getCreateParents()));
+                parents(request.getCreateParents()),
+                first(request));
+    }
+
+    private static FirstNumbers first(CreateRequest request) {
+        try {
+            return new FirstNumbers(request.getFirstVersion(), request.getFirstSequence());
+        } catch (IllegalArgumentException e) {
+            throw RefusedException.badArguments(String.valueOf(e.getMessage()));
+        }
     }
 
     private static Command.Delete deletion(DeleteRequest request) {
