@@ -90,7 +90,10 @@ final class FolderReader {
     }
 
     private Optional<EnsembleId> replay(Moment from, Replay replay) throws IOException, FolderRefusedException {
-        HistoryFiles files = new HistoryFiles(folder, group());
+        HistoryFiles files = new HistoryFiles(
+                folder,
+                group(),
+                () -> marker.map(own -> own.affiliation().ensembleText()).orElse(""));
         long last = files.list().bases().stream()
                 .mapToLong(base -> base.mark().index())
                 .max()

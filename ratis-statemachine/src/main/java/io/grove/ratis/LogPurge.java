@@ -64,7 +64,8 @@ final class LogPurge {
         Path log = logFolder;
         long purgeable =
                 log == null || index < 0 ? index : LogFiles.purgeable(log, index, neededFrom(log), logSettings);
-        purgeable = Math.max(purgeable, Math.min(index, purgedBefore - 1));
+        // A file that ends with the snapshot may still be open now, and closed when Ratis purges: it would not be kept.
+        purgeable = Math.max(Math.min(purgeable, index - 1), Math.min(index, purgedBefore - 1));
         // Less than at the start or after an installation: the log before it is already gone, or has to be kept for
         // now.
         if (log == null || purgeable < knownToRatis) {

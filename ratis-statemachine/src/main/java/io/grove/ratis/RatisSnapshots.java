@@ -1,6 +1,7 @@
 package io.grove.ratis;
 
 import io.grove.machine.MachineState;
+import io.grove.ratis.folder.HistoryFiles;
 import io.grove.ratis.folder.HistoryFolder;
 import io.grove.ratis.folder.RatisSettings;
 import io.grove.ratis.folder.Restore;
@@ -8,7 +9,6 @@ import io.grove.ratis.folder.SnapshotFiles;
 import io.grove.ratis.transport.SnapshotSource;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
-import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
@@ -54,8 +54,8 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
     /** The snapshot in progress. The monitor of this object guards it and its content. */
     private @Nullable Job job;
 
-    RatisSnapshots(RatisSettings settings, Path group, int knownFeatureLevel, @Nullable Restore restore) {
-        this.history = new HistoryFolder(settings.storage(), group);
+    RatisSnapshots(RatisSettings settings, HistoryFiles files, int knownFeatureLevel, @Nullable Restore restore) {
+        this.history = new HistoryFolder(settings.storage(), files);
         this.purge = new LogPurge(settings.storage(), history);
         this.store = new SnapshotStore(settings.storage(), knownFeatureLevel, restore, purge, history);
         this.schedule = new SnapshotSchedule(settings);
@@ -274,6 +274,8 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
         Timestamp begun = Timestamp.currentTime();
         try {
             SingleFileSnapshotInfo info = store.write(at, state, () -> mine.isCancelled);
+            // The purge does this again on the apply thread, which then finds the files in the page cache.
+            history.keepLog(at.getIndex());
             lastBytes = info.getFile().getFileSize();
             lastWriteMs = begun.elapsedTimeMs();
             written.increment();

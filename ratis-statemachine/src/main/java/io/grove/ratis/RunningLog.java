@@ -66,7 +66,7 @@ final class RunningLog implements LocalLog {
         leadership = collaborators.leadership();
         meters = collaborators.meters();
         int level = collaborators.knownFeatureLevel();
-        snapshots = new RatisSnapshots(settings, guard.groupFolder(), level, guard.toRestore());
+        snapshots = new RatisSnapshots(settings, guard.historyFiles(), level, guard.toRestore());
         AppendsReceived appends = new AppendsReceived();
         TransportSettings transport = RatisProperties.transport(
                         settings, appends::received, collaborators.recognition())

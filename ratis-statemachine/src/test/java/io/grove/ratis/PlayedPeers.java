@@ -4,6 +4,7 @@ import io.grove.codec.LogCodec;
 import io.grove.command.FeatureLevel;
 import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
+import io.grove.ratis.folder.HistoryFiles;
 import io.grove.ratis.folder.RatisSettings;
 import io.grove.ratis.transport.Admissions;
 import io.grove.replication.AppliedListener;
@@ -116,7 +117,11 @@ final class PlayedPeers implements AppliedListener, AutoCloseable {
                         .with(() -> admission)
                         .toParameters())
                 .setStateMachine(new RatisStateMachine(
-                        new RatisSnapshots(settings, storage.folder(), FeatureLevel.KNOWN, null),
+                        new RatisSnapshots(
+                                settings,
+                                new HistoryFiles(storage.folder(), storage.folder(), () -> ""),
+                                FeatureLevel.KNOWN,
+                                null),
                         this,
                         failStop,
                         () -> {},

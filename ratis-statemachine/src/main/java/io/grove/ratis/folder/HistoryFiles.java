@@ -14,14 +14,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The snapshots and log files of a member: those that Ratis has, and those that it has purged, which stay under their
- * names in the folder {@code history}. A file moves there at any time, so each listing takes Ratis's folders first.
+ * The snapshots and log files of a member: those that Ratis has, and those that it has purged, which stay as
+ * {@link KeptFile}s. A file moves there at any time, so each listing takes Ratis's folders first.
  * Thread-safe.
  */
 public final class HistoryFiles {
@@ -30,6 +32,10 @@ public final class HistoryFiles {
 
     private final Path kept;
     private final Path group;
+    private final Supplier<String> ensemble;
+
+    /** The kept files whose seals were right when they were last read. */
+    private final Set<KeptFile> sealed = ConcurrentHashMap.newKeySet();
 
     /** The headers that were read, by the name of their snapshot. */
     private final Map<Path, Mark> marks = new ConcurrentHashMap<>();
@@ -77,8 +83,9 @@ public final class HistoryFiles {
         }
     }
 
-    /** The files in this data folder, whose Raft group has this folder. */
-    public HistoryFiles(Path folder, Path group) {
+    /** The files in this data folder, whose Raft group has this folder, and whose ensemble this id or none. */
+    public HistoryFiles(Path folder, Path group, Supplier<String> ensemble) {
+        this.ensemble = ensemble;
         this.kept = folder.resolve(FOLDER);
         this.group = group;
     }
@@ -95,12 +102,29 @@ public final class HistoryFiles {
         return group.resolve("current");
     }
 
-    /** Lists the files. */
+    String ensemble() {
+        return ensemble.get();
+    }
+
+    /** Lists the files after reading their beginnings again. */
+    Listing check() throws IOException {
+        sealed.clear();
+        return list();
+    }
+
+    /** Lists the files, without those that are not the ensemble's. */
     public Listing list() throws IOException {
-        List<SnapshotName> snapshots = SnapshotName.list(List.of(snapshots(), kept));
+        List<SnapshotName> snapshots = new ArrayList<>(SnapshotName.list(List.of(snapshots())));
         NavigableMap<Long, LogFile> logs = new TreeMap<>();
-        for (Path folder : List.of(log(), kept)) {
-            LogFiles.list(folder).forEach(file -> logs.put(file.first(), file));
+        LogFiles.list(log()).forEach(file -> logs.put(file.first(), file));
+        List<KeptFile> all = KeptFile.list(kept);
+        sealed.retainAll(Set.copyOf(all));
+        for (KeptFile file : all) {
+            if (sealed.contains(file) || file.isOf(ensemble())) {
+                sealed.add(file);
+                file.log().ifPresent(log -> logs.put(log.first(), log));
+                file.snapshot().ifPresent(snapshots::add);
+            }
         }
         NavigableMap<Long, Base> bases = new TreeMap<>();
         if (logs.containsKey(0L)) {
@@ -133,7 +157,12 @@ public final class HistoryFiles {
         try {
             return Files.newInputStream(snapshot);
         } catch (NoSuchFileException purged) {
-            return Files.newInputStream(kept.resolve(snapshot.getFileName()));
+            for (KeptFile file : KeptFile.list(kept)) {
+                if (snapshot.endsWith(file.original()) && file.isOf(ensemble())) {
+                    return Files.newInputStream(file.path());
+                }
+            }
+            throw purged;
         }
     }
 }

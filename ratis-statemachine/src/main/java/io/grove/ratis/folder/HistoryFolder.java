@@ -5,6 +5,7 @@ import io.grove.ratis.folder.HistoryFiles.Base;
 import io.grove.ratis.folder.HistoryFiles.Listing;
 import io.grove.ratis.folder.LogFiles.LogFile;
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -40,8 +41,8 @@ public final class HistoryFolder {
     private @Nullable FileStore store;
 
     /** The folder of this member. */
-    public HistoryFolder(RatisSettings.Storage storage, Path group) {
-        this.files = new HistoryFiles(storage.folder(), group);
+    public HistoryFolder(RatisSettings.Storage storage, HistoryFiles files) {
+        this.files = files;
         this.storage = storage;
     }
 
@@ -84,14 +85,21 @@ public final class HistoryFolder {
             return;
         }
         try {
-            Path link = PrivateFiles.ensureFolder(files.kept()).resolve(file.getFileName());
-            if (!Files.exists(link)) {
-                Files.createLink(link, file);
-            }
+            Path link = PrivateFiles.ensureFolder(files.kept())
+                    .resolve(file.getFileName() + "." + KeptFile.seal(file, files.ensemble()));
+            link(link, file);
         } catch (NoSuchFileException purged) {
-            LOG.debug("event=history_file_gone file={}", file); // An earlier purge was still running.
+            LOG.debug("event=history_not_linked file={}", file); // An earlier purge was still running.
         } catch (IOException | RuntimeException e) {
             failed(e);
+        }
+    }
+
+    private static void link(Path link, Path file) throws IOException {
+        try {
+            Files.createLink(link, file);
+        } catch (FileAlreadyExistsException linked) {
+            LOG.debug("event=history_linked_before file={}", file);
         }
     }
 
@@ -184,13 +192,12 @@ public final class HistoryFolder {
 
     /** Deletes the kept files that a replay from the snapshot at this index does not need. */
     private void deleteBefore(long index) throws IOException {
-        for (SnapshotName snapshot : SnapshotName.list(List.of(files.kept()))) {
-            if (snapshot.index() < index) {
-                Files.deleteIfExists(snapshot.path());
-            }
-        }
-        for (LogFile file : LogFiles.list(files.kept())) {
-            if (file.last().orElse(index) <= index) {
+        for (KeptFile file : KeptFile.list(files.kept())) {
+            if (file.snapshot().filter(snapshot -> snapshot.index() < index).isPresent()
+                    || file.log()
+                            .flatMap(LogFile::last)
+                            .filter(last -> last <= index)
+                            .isPresent()) {
                 Files.deleteIfExists(file.path());
             }
         }

@@ -56,6 +56,7 @@ public final class HistoryWalk {
 
     /** Begins with the newest base that is not after the moment. Returns whether the sink wants more at the end. */
     public boolean from(Moment moment) throws IOException {
+        listing = files.check();
         Base base = listing.bases().stream()
                 .filter(other -> other.mark().isWithin(moment) && other.mark().index() <= lastIndex)
                 .reduce((older, newer) -> newer)
@@ -96,7 +97,7 @@ public final class HistoryWalk {
                 if (!advance()) {
                     LogFile file = listing.logOf(next);
                     String what = file == null
-                            ? "the history has a gap at log entry " + next
+                            ? "the file with log entry " + next + " is missing from the history, or not its own"
                             : "log file " + file.path().getFileName() + " is damaged at entry " + next;
                     throw gap(what, next);
                 }

@@ -54,7 +54,7 @@ public final class LogFiles {
         }
     }
 
-    private static Optional<LogFile> parse(Path path) {
+    static Optional<LogFile> parse(Path path) {
         Matcher name = NAME.matcher(path.getFileName().toString());
         if (!name.matches()) {
             return Optional.empty();

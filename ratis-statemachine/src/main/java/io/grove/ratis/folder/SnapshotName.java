@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 
@@ -20,14 +21,18 @@ public record SnapshotName(Path path, long term, long index) {
         List<SnapshotName> found = new ArrayList<>();
         for (Path folder : folders) {
             for (Path file : SnapshotFiles.entries(folder, "snapshot.")) {
-                Matcher name = SimpleStateMachineStorage.SNAPSHOT_REGEX.matcher(
-                        file.getFileName().toString());
-                if (name.matches()) {
-                    found.add(new SnapshotName(file, Long.parseLong(name.group(1)), Long.parseLong(name.group(2))));
-                }
+                parse(file).ifPresent(found::add);
             }
         }
         found.sort(Comparator.comparingLong(SnapshotName::index).reversed());
         return found;
+    }
+
+    static Optional<SnapshotName> parse(Path file) {
+        Matcher name = SimpleStateMachineStorage.SNAPSHOT_REGEX.matcher(
+                file.getFileName().toString());
+        return name.matches()
+                ? Optional.of(new SnapshotName(file, Long.parseLong(name.group(1)), Long.parseLong(name.group(2))))
+                : Optional.empty();
     }
 }

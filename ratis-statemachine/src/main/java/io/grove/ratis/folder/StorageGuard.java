@@ -93,6 +93,12 @@ public final class StorageGuard implements AutoCloseable {
         return raftFolder().resolve(standing.groupId().toString());
     }
 
+    /** The files of the member's history. */
+    public HistoryFiles historyFiles() {
+        return new HistoryFiles(
+                folder, groupFolder(), () -> marker().affiliation().ensembleText());
+    }
+
     /** What this member knew when it last ran. */
     public MemberMemory memory() throws IOException {
         return MemberMemory.read(folder);

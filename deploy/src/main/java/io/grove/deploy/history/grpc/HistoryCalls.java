@@ -6,9 +6,9 @@ import io.grove.client.MemberAddress;
 import io.grove.client.internal.BlockingStream;
 import io.grove.client.internal.InternalCalls;
 import io.grove.history.v1.HistoryServiceGrpc;
-import io.grove.history.v1.PurgeRequest;
-import io.grove.history.v1.ReadRequest;
-import io.grove.history.v1.ReadResponse;
+import io.grove.history.v1.PurgeHistoryRequest;
+import io.grove.history.v1.ReadHistoryRequest;
+import io.grove.history.v1.ReadHistoryResponse;
 import io.grove.replay.Mark;
 import io.grove.replay.Moment;
 import java.io.IOException;
@@ -30,19 +30,19 @@ public final class HistoryCalls implements AutoCloseable {
 
     /** Begins to read after a mark, or else with the snapshot for a moment. */
     public Answer read(Moment from, Optional<Mark> after, boolean isStale) throws IOException {
-        ReadRequest.Builder request = ReadRequest.newBuilder()
+        ReadHistoryRequest.Builder request = ReadHistoryRequest.newBuilder()
                 .setZxid(from.zxid())
                 .setTimeMs(from.timeMs())
                 .setStale(isStale);
         after.ifPresent(mark -> request.setAfterIndex(mark.index()));
-        return new Answer(calls.stream(HistoryServiceGrpc.getReadMethod(), request.build()));
+        return new Answer(calls.stream(HistoryServiceGrpc.getReadHistoryMethod(), request.build()));
     }
 
     /** Purges all up to the end of this term. */
     public CompletableFuture<?> purge(long term) {
         return calls.call(
-                HistoryServiceGrpc.getPurgeMethod(),
-                PurgeRequest.newBuilder().setTerm(term).build());
+                HistoryServiceGrpc.getPurgeHistoryMethod(),
+                PurgeHistoryRequest.newBuilder().setTerm(term).build());
     }
 
     @Override
@@ -52,13 +52,13 @@ public final class HistoryCalls implements AutoCloseable {
 
     /** The bytes of a history, and who sends them. */
     public static final class Answer extends InputStream {
-        private final BlockingStream<ReadRequest, ReadResponse> parts;
-        private final ReadResponse first;
+        private final BlockingStream<ReadHistoryRequest, ReadHistoryResponse> parts;
+        private final ReadHistoryResponse first;
         private InputStream part = InputStream.nullInputStream();
 
-        private Answer(BlockingStream<ReadRequest, ReadResponse> parts) throws IOException {
+        private Answer(BlockingStream<ReadHistoryRequest, ReadHistoryResponse> parts) throws IOException {
             this.parts = parts;
-            this.first = next(parts).orElse(ReadResponse.getDefaultInstance());
+            this.first = next(parts).orElse(ReadHistoryResponse.getDefaultInstance());
         }
 
         /** The id of the member's ensemble, if that has one. */
@@ -85,7 +85,7 @@ public final class HistoryCalls implements AutoCloseable {
 
         private boolean hasMore() throws IOException {
             while (part.available() == 0) {
-                Optional<ReadResponse> next = next(parts);
+                Optional<ReadHistoryResponse> next = next(parts);
                 if (next.isEmpty()) {
                     return false;
                 }
@@ -94,7 +94,8 @@ public final class HistoryCalls implements AutoCloseable {
             return true;
         }
 
-        private static Optional<ReadResponse> next(BlockingStream<ReadRequest, ReadResponse> parts) throws IOException {
+        private static Optional<ReadHistoryResponse> next(BlockingStream<ReadHistoryRequest, ReadHistoryResponse> parts)
+                throws IOException {
             try {
                 return Optional.ofNullable(parts.next());
             } catch (InterruptedException e) {

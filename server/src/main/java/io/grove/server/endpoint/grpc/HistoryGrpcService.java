@@ -3,10 +3,10 @@ package io.grove.server.endpoint.grpc;
 import io.grove.access.Duty;
 import io.grove.history.v1.HistoryServiceGrpc;
 import io.grove.history.v1.Origin;
-import io.grove.history.v1.PurgeRequest;
-import io.grove.history.v1.PurgeResponse;
-import io.grove.history.v1.ReadRequest;
-import io.grove.history.v1.ReadResponse;
+import io.grove.history.v1.PurgeHistoryRequest;
+import io.grove.history.v1.PurgeHistoryResponse;
+import io.grove.history.v1.ReadHistoryRequest;
+import io.grove.history.v1.ReadHistoryResponse;
 import io.grove.replay.HistoryException;
 import io.grove.replay.HistoryWriter;
 import io.grove.replay.KeptHistory;
@@ -49,12 +49,12 @@ final class HistoryGrpcService extends HistoryServiceGrpc.HistoryServiceImplBase
     }
 
     @Override
-    public void read(ReadRequest request, StreamObserver<ReadResponse> observer) {
+    public void readHistory(ReadHistoryRequest request, StreamObserver<ReadHistoryResponse> observer) {
         calls.run(Operation.READ_HISTORY, Duty.BACKUP, request.getStale(), observer, (caller, answer) -> {
             if (isNewRead(caller, request)) {
                 services.audit().done(caller, SessionId.NONE, Operation.READ_HISTORY);
             }
-            answer.put(ReadResponse.newBuilder()
+            answer.put(ReadHistoryResponse.newBuilder()
                     .setOrigin(Origin.newBuilder()
                             .setEnsemble(services.ensemble()
                                     .get()
@@ -64,12 +64,12 @@ final class HistoryGrpcService extends HistoryServiceGrpc.HistoryServiceImplBase
                     .build());
             write(
                     request,
-                    new HistoryWriter(answer.bytes(
-                            data -> ReadResponse.newBuilder().setData(data).build())));
+                    new HistoryWriter(answer.bytes(data ->
+                            ReadHistoryResponse.newBuilder().setData(data).build())));
         });
     }
 
-    private synchronized boolean isNewRead(Caller caller, ReadRequest request) {
+    private synchronized boolean isNewRead(Caller caller, ReadHistoryRequest request) {
         long now = services.ticker().nanos();
         audited.values().removeIf(then -> now - then > AUDIT_NANOS);
         if (request.hasAfterIndex() && audited.containsKey(caller)) {
@@ -81,7 +81,7 @@ final class HistoryGrpcService extends HistoryServiceGrpc.HistoryServiceImplBase
         return true;
     }
 
-    private void write(ReadRequest request, HistoryWriter writer) throws IOException {
+    private void write(ReadHistoryRequest request, HistoryWriter writer) throws IOException {
         KeptHistory history = services.history().get();
         try {
             if (request.hasAfterIndex()) {
@@ -96,7 +96,7 @@ final class HistoryGrpcService extends HistoryServiceGrpc.HistoryServiceImplBase
     }
 
     @Override
-    public void purge(PurgeRequest request, StreamObserver<PurgeResponse> observer) {
+    public void purgeHistory(PurgeHistoryRequest request, StreamObserver<PurgeHistoryResponse> observer) {
         calls.run(Operation.PURGE_HISTORY, Duty.MEMBERS, false, observer, (caller, answer) -> {
             services.audit().done(caller, SessionId.NONE, Operation.PURGE_HISTORY);
             try {
@@ -115,7 +115,7 @@ final class HistoryGrpcService extends HistoryServiceGrpc.HistoryServiceImplBase
                 Thread.currentThread().interrupt();
                 throw new InterruptedIOException("the member stops");
             }
-            answer.put(PurgeResponse.getDefaultInstance());
+            answer.put(PurgeHistoryResponse.getDefaultInstance());
         });
     }
 }

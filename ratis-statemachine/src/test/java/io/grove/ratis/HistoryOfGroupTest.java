@@ -1,0 +1,96 @@
+package io.grove.ratis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.grove.replay.History;
+import io.grove.replay.KeptHistory;
+import io.grove.replay.Moment;
+import io.grove.replay.Replay;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The pasts of members whose logs were cut or replaced. */
+@Tag("ensemble")
+@Timeout(120)
+class HistoryOfGroupTest {
+    @TempDir
+    Path folder;
+
+    /** ONLY_COMMITTED. */
+    @Test
+    void entriesThatALeaderLosesNeverAppear() throws Exception {
+        try (TestGroup group = new TestGroup(folder, 3)) {
+            TestHistory past = new TestHistory(group, 1);
+            TestMember old = group.start().awaitLeader();
+            past.fill(old, 1);
+            group.awaitEqual(10);
+            List<String> others = group.ids().stream()
+                    .filter(id -> !id.equals(group.idOf(old)))
+                    .toList();
+            others.forEach(group::kill);
+            for (int i = 0; i < 6; i++) {
+                CompletableFuture<Void> unused = old.node.propose(TestMember.batch(300 << 10, "/lost" + i));
+            }
+            await().atMost(TestGroup.LIMIT).until(() -> !old.leads());
+
+            assertThat(latestZxid(TestHistory.of(old))).isEqualTo(10);
+            group.kill(group.idOf(old));
+            assertThat(latestZxid(new StoppedHistory(group.folder(group.idOf(old)))))
+                    .isEqualTo(10);
+
+            for (String id : others) {
+                group.start(id, false);
+            }
+            past.write(group.awaitLeader());
+            TestMember back = group.start(group.idOf(old), false);
+            group.awaitEqual(12);
+            back.node.takeSnapshot().get();
+            assertThat(past.refused(TestHistory.of(back), 12, 1)).isEmpty();
+        }
+    }
+
+    private static long latestZxid(History history) throws IOException {
+        return history.stateAt(Moment.LATEST, Replay.Progress.NONE).state().zxid();
+    }
+
+    @Test
+    void anInstalledSnapshotLeavesANamedGapAndThePartBeforeIt() throws Exception {
+        try (TestGroup group = new TestGroup(folder, 3)) {
+            TestHistory past = new TestHistory(group, 1);
+            TestMember leader = group.start().awaitLeader();
+            TestMember follower = group.anyFollower();
+            past.fill(leader, 1);
+            group.awaitEqual(10);
+            follower.node.takeSnapshot().get();
+            past.fill(leader, 1);
+            group.awaitEqual(20);
+            follower.node.takeSnapshot().get();
+            group.kill(group.idOf(follower));
+            past.fill(leader, 3);
+
+            TestMember back = group.start(group.idOf(follower), false);
+            group.awaitEqual(50);
+
+            assertThat(past.refused(TestHistory.of(back), 50, 5))
+                    .contains(25L, 45L)
+                    .doesNotContain(0L, 5L, 50L);
+            assertThatThrownBy(() -> past.assertRight(TestHistory.of(back), 30))
+                    .hasMessageContaining("it resumes at zxid 50");
+            await().atMost(TestGroup.LIMIT)
+                    .until(() -> back.node
+                                    .history()
+                                    .reach()
+                                    .map(KeptHistory.Reach::zxid)
+                                    .orElse(0L)
+                            == 50);
+        }
+    }
+}
