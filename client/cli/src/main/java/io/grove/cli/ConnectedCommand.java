@@ -14,6 +14,7 @@ import picocli.CommandLine.Spec;
 /** A command that talks to an ensemble. Filled by picocli. */
 abstract class ConnectedCommand implements Callable<Integer> {
     private static final Duration SURVEY_LIMIT = Duration.ofSeconds(1);
+    private static final int FIRST_NUMBERS_LEVEL = 2;
 
     @Spec
     @SuppressWarnings("NullAway.Init") // Picocli sets it before it calls.
@@ -69,6 +70,19 @@ abstract class ConnectedCommand implements Callable<Integer> {
         return EnsembleSurvey.of(
                 connection().clientConfig().withRequestTimeout(SURVEY_LIMIT),
                 connection().hasServers());
+    }
+
+    /** Whether the ensemble has feature level 2, at which a creation can name a first version and sequence number. */
+    final boolean hasFirstNumbers() {
+        EnsembleSurvey survey = quickSurvey();
+        if (survey.answers().isEmpty()) {
+            survey = EnsembleSurvey.of(connection().clientConfig(), connection().hasServers());
+        }
+        if (survey.answers().isEmpty()) {
+            throw new GroveException(
+                    Reason.REQUEST_TIMEOUT, "no member reports its feature level; nothing was changed");
+        }
+        return survey.answers().stream().anyMatch(status -> status.state().featureLevel() >= FIRST_NUMBERS_LEVEL);
     }
 
     /** Opens the past; only a program that contains the server can. */

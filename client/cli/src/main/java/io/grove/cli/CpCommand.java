@@ -31,7 +31,8 @@ import picocli.CommandLine.Parameters;
         name = "cp",
         mixinStandardHelpOptions = true,
         description = {
-            "Copies a znode to another path, which must not exist, with its access control list and sequence numbers."
+            "Copies a znode to another path, which must not exist, with its access control list, version and"
+                    + " sequence numbers."
                     + " What the copy lacks, such as ephemerals and quotas, is named on the standard error. After an"
                     + " interruption, the same command continues.",
             "file:NAME is a file or folder: a file is a znode with data, a folder one with children. Links are"
@@ -124,7 +125,7 @@ final class CpCommand extends ClientCommand {
 
     private List<String> betweenZnodes(GroveClient client) throws InterruptedException {
         TreeCopy source = new TreeCopy(source(client), client.blocking());
-        write(source.at(to, parents()), writing.ofZnodes(client, isInParts, output()));
+        write(source.at(to, parents()), writing.ofZnodes(client, isInParts, this));
         return source.lossesAt(to);
     }
 

@@ -30,6 +30,7 @@ import picocli.CommandLine.Option;
             HistoryCommand.Ls.class,
             HistoryCommand.Show.class,
             HistoryCommand.Diff.class,
+            RestoreCommand.class,
             HistoryCommand.Purge.class
         })
 final class HistoryCommand {

@@ -15,8 +15,9 @@ import picocli.CommandLine.Parameters;
         description = {
             "Moves a znode and all its descendants to another path, which must not exist, in one step: others see it at"
                     + " one of the two paths. Refused when another client changes it meanwhile.",
-            "Access control lists and sequence numbers are kept; a parent that skips many numbers appears earlier.",
-            "Versions, zxids and times to live restart. Quotas and watches stay with the old path. After an"
+            "Access control lists, versions and sequence numbers are kept. Before feature level 2, versions restart, and"
+                    + " a parent that skips many numbers appears earlier.",
+            "Zxids and times to live restart. Quotas and watches stay with the old path. After an"
                     + " interruption, the same command continues."
         })
 final class MvCommand extends ClientCommand {
@@ -42,7 +43,7 @@ final class MvCommand extends ClientCommand {
         Move move;
         try {
             move = Move.run(
-                    writing.ofZnodes(client, false, output()),
+                    writing.ofZnodes(client, false, this),
                     from,
                     to,
                     withParents ? CreateParents.PERSISTENT : CreateParents.NO);

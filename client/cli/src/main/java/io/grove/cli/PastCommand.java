@@ -63,6 +63,10 @@ abstract class PastCommand extends ConnectedCommand {
         }
     }
 
+    final boolean isStale() {
+        return isStale;
+    }
+
     /** Whether the past comes from files, which end before the present. */
     final boolean isFromFiles() {
         return from != null;

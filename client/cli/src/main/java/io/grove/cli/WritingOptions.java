@@ -9,17 +9,17 @@ class WritingOptions {
     @Option(
             names = "--skip-max",
             paramLabel = "N",
-            description = "A new parent continues the sequence numbers of its children by skipping the used ones, up"
-                    + " to this number in all. Default: 1000000")
+            description = "Where a parent has to skip the used sequence numbers to continue them, it skips up to this"
+                    + " number in all. Default: 1000000")
     private long skipsMax = 1_000_000;
 
     /** For files. Only names hint at their sequence numbers, and may end with other numbers, so none is refused. */
     Writing ofFiles(GroveClient client, boolean isInParts, Output output) {
-        return writing(client, new Writing.Limits(isInParts, skipsMax, true), output);
+        return writing(client, new Writing.Limits(isInParts, skipsMax, true), output, false);
     }
 
-    private static Writing writing(GroveClient client, Writing.Limits limits, Output output) {
-        return new Writing(client.blocking(), limits, output::remark, output::incomplete);
+    private static Writing writing(GroveClient client, Writing.Limits limits, Output output, boolean hasFirstNumbers) {
+        return new Writing(client.blocking(), limits, output::remark, output::incomplete, hasFirstNumbers);
     }
 
     /** Those of the commands whose source may be znodes, which know their sequence numbers. */
@@ -30,8 +30,12 @@ class WritingOptions {
                         + " queue can then lose its order, or jam.")
         private boolean mayRestart;
 
-        Writing ofZnodes(GroveClient client, boolean isInParts, Output output) {
-            return writing(client, new Writing.Limits(isInParts, super.skipsMax, mayRestart), output);
+        Writing ofZnodes(GroveClient client, boolean isInParts, ConnectedCommand command) {
+            return writing(
+                    client,
+                    new Writing.Limits(isInParts, super.skipsMax, mayRestart),
+                    command.output(),
+                    command.hasFirstNumbers());
         }
     }
 }

@@ -3,6 +3,7 @@ package io.grove.deploy.history;
 import io.grove.cli.past.Past;
 import io.grove.cli.past.PastException;
 import io.grove.cli.past.PastPoint;
+import io.grove.cli.subtree.Recovery;
 import io.grove.cli.subtree.Subtree;
 import io.grove.client.Acl;
 import io.grove.client.ScannedZnode;
@@ -78,6 +79,15 @@ public record ReplayedPast(History history, Runnable closer, Consumer<String> re
         }
         return new Then(
                 state.zxid(), Instant.ofEpochMilli(state.timeMs()), Subtree.of(top.value(), znodes), lists, quotas);
+    }
+
+    @Override
+    public Recovery recovery(String path, String to, PastPoint at) {
+        try (ReplayProgress progress = new ReplayProgress(remarks)) {
+            return new RecoverySearch(new ZnodePath(path), new ZnodePath(to), moment(at)).in(history, progress);
+        } catch (IOException e) {
+            throw failure(e);
+        }
     }
 
     @Override

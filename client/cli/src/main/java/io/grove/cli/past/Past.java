@@ -1,6 +1,7 @@
 package io.grove.cli.past;
 
 import io.grove.cli.subtree.Change;
+import io.grove.cli.subtree.Recovery;
 import io.grove.cli.subtree.Subtree;
 import io.grove.client.Acl;
 import io.grove.client.AuditRecord;
@@ -39,6 +40,13 @@ public interface Past extends AutoCloseable {
 
     /** A znode and its descendants down to this number of levels, at a point. */
     Then subtree(String path, int depth, PastPoint at);
+
+    /**
+     * A subtree at a point, and all that followed up to the end of the history.
+     *
+     * @param to where it is to be restored
+     */
+    Recovery recovery(String path, String to, PastPoint at);
 
     /**
      * The changes of these znodes after one point, up to another.

@@ -1,6 +1,7 @@
 package io.grove.cli.subtree;
 
 import io.grove.client.BlockingGrove;
+import io.grove.client.CreateMode;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Facts;
 import io.grove.client.GroveException.Reason;
@@ -86,12 +87,20 @@ public final class Commits {
         long bytes = 0;
         for (Operation operation : rest) {
             bytes += size(operation);
-            if (!part.isEmpty() && (part.size() == OPERATIONS_MAX || bytes > BYTES_MAX)) {
+            boolean isFull = part.size() >= OPERATIONS_MAX || bytes > BYTES_MAX;
+            if (!part.isEmpty() && isFull && !isFirstChildOfContainer(part.get(part.size() - 1), operation)) {
                 break;
             }
             part.add(operation);
         }
         return part;
+    }
+
+    /** The ensemble would delete a container that begins with a sequence number, if its child came in the next part. */
+    private static boolean isFirstChildOfContainer(Operation last, Operation next) {
+        return last instanceof Operation.Create create
+                && create.options().mode() == CreateMode.CONTAINER
+                && create.path().equals(Subtree.parent(next.path()));
     }
 
     private static long size(Operation operation) {

@@ -13,7 +13,6 @@ import io.grove.client.ReadOptions;
 import io.grove.client.Stat;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +23,8 @@ import java.util.regex.Pattern;
 
 /**
  * Advances the counters from which parents number their sequential children. A counter is the number of children that
- * were ever created, and no operation sets it. So a number is skipped by creating and deleting a child in one commit.
+ * were ever created, and only a creation at feature level 2 sets it. Otherwise a number is skipped by creating and
+ * deleting a child in one commit.
  *
  * @param skips for each parent, how many numbers it skips
  */
@@ -56,22 +56,50 @@ record Counters(Map<String, Long> skips) {
         return counters;
     }
 
+    /**
+     * The operations with new parents that begin so that they have these counters after their children. If that is not
+     * allowed, all znodes begin at 0.
+     */
+    static List<Operation> withFirstNumbers(List<Operation> operations, Map<String, Long> wanted, boolean isAllowed) {
+        Map<String, Long> children = newChildren(operations);
+        List<Operation> all = new ArrayList<>(operations);
+        all.replaceAll(operation -> {
+            if (!(operation instanceof Operation.Create create)) {
+                return operation;
+            }
+            long first = wanted.getOrDefault(create.path(), 0L) - children.getOrDefault(create.path(), 0L);
+            CreateOptions options = isAllowed
+                    ? create.options().continuing(create.options().firstVersion(), Math.max(0, first))
+                    : create.options().continuing(0, 0);
+            return options.equals(create.options()) ? create : Operation.create(create.path(), create.data(), options);
+        });
+        return all;
+    }
+
+    /** For each parent, how many children the operations create. */
+    static Map<String, Long> newChildren(List<Operation> operations) {
+        Map<String, Long> children = new HashMap<>();
+        operations.stream()
+                .filter(Operation.Create.class::isInstance)
+                .forEach(create -> children.merge(Subtree.parent(create.path()), 1L, Long::sum));
+        return children;
+    }
+
     /** What has to be skipped besides the operations, so that parents have at least these counters. */
     static Counters toReach(Map<String, Long> wanted, List<Operation> operations, BlockingReader reader)
             throws InterruptedException {
-        Set<String> created = new HashSet<>();
-        Map<String, Long> children = new HashMap<>();
+        Map<String, Long> created = new HashMap<>();
+        Map<String, Long> children = newChildren(operations);
         for (Operation operation : operations) {
-            if (operation instanceof Operation.Create) {
-                created.add(operation.path());
-                children.merge(Subtree.parent(operation.path()), 1L, Long::sum);
+            if (operation instanceof Operation.Create create) {
+                created.put(create.path(), create.options().firstSequence());
             }
         }
         Map<String, Long> skips = new LinkedHashMap<>();
         for (Map.Entry<String, Long> counter : wanted.entrySet()) {
             String parent = counter.getKey();
-            long missing = counter.getValue() - children.getOrDefault(parent, 0L);
-            if (missing > 0 && !created.contains(parent)) {
+            long missing = counter.getValue() - children.getOrDefault(parent, 0L) - created.getOrDefault(parent, 0L);
+            if (missing > 0 && !created.containsKey(parent)) {
                 missing -= reader.exists(parent, ReadOptions.linearizable())
                         .stat()
                         .map(Counters::of)

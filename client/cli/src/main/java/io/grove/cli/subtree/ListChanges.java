@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -30,6 +31,11 @@ final class ListChanges {
 
     /** Commits the operations and sets the lists. */
     void around(List<Operation> operations, Writing writing) throws InterruptedException {
+        around(operations, Counters.afterNames(operations), writing);
+    }
+
+    /** The same with given counters. */
+    void around(List<Operation> operations, Map<String, Long> counters, Writing writing) throws InterruptedException {
         Map<String, Set<Permission>> needed = entries.isEmpty() ? Map.of() : needed(operations);
         Caller caller =
                 new Caller(entries.isEmpty() ? List.of() : writing.grove().whoAmI());
@@ -48,8 +54,8 @@ final class ListChanges {
                     afterwards.put(entry.path(), entry.after());
                 }
             }
-            if (!operations.isEmpty()) {
-                writing.run(operations);
+            if (!operations.isEmpty() || !counters.isEmpty()) {
+                writing.run(operations, counters, Optional.empty(), () -> {});
             }
         } catch (GroveException e) {
             throw done == 0 ? e : Commits.with(e, "; only access control lists were set before: " + done);

@@ -46,7 +46,8 @@ public record Subtree(String top, Map<String, ScannedZnode> znodes, Gaps gaps) {
         return new Subtree(top, znodes, new Gaps(new TreeMap<>(), true, ReadOptions.linearizable()));
     }
 
-    static String end(String top, String path) {
+    /** The end of a path after that of the top; empty for the top itself. */
+    public static String end(String top, String path) {
         return path.equals(top) ? "" : path.substring(top.equals("/") ? 0 : top.length());
     }
 
@@ -67,7 +68,8 @@ public record Subtree(String top, Map<String, ScannedZnode> znodes, Gaps gaps) {
         return !isOfTheSystem(znode.path()) && (kind == NodeKind.PERSISTENT || kind == NodeKind.CONTAINER);
     }
 
-    static boolean isOfTheSystem(String path) {
+    /** Whether the znode belongs to the ensemble itself. */
+    public static boolean isOfTheSystem(String path) {
         return (path + "/").startsWith(SYSTEM + "/");
     }
 

@@ -119,13 +119,8 @@ public final class TreeCopy {
         Set<String> restarting = new HashSet<>(emptyContainers());
         from.znodes().forEach((end, znode) -> {
             if (!isEphemeral(znode)) {
-                long ttlMs = znode.stat().ttlMs();
-                CreateOptions options = new CreateOptions(
-                        mode(znode),
-                        Optional.of(list(znode)),
-                        ttlMs == 0 ? Optional.empty() : Optional.of(Duration.ofMillis(ttlMs)),
-                        IfExists.FAIL,
-                        operations.isEmpty() ? parents : CreateParents.NO);
+                CreateOptions options =
+                        options(znode, list(znode)).withParents(operations.isEmpty() ? parents : CreateParents.NO);
                 operations.add(Operation.create(Subtree.join(to, end), znode.data(), options));
                 if (Counters.of(znode.stat()) > 0 && !restarting.contains(znode.path())) {
                     counters.put(Subtree.join(to, end), Counters.of(znode.stat()));
@@ -135,13 +130,21 @@ public final class TreeCopy {
         return new Copy(to, operations, counters);
     }
 
-    /** The used containers whose copies have no children. Skipping a number would make the ensemble delete these. */
+    /** The used containers whose copies have no children. With a number above 0, the ensemble would delete these. */
     private List<String> emptyContainers() {
         Set<String> parents = new HashSet<>();
         paths(znode -> !isEphemeral(znode)).forEach(path -> parents.add(Subtree.parent(path)));
         return paths(znode -> znode.stat().kind() == NodeKind.CONTAINER
                 && Counters.of(znode.stat()) > 0
                 && !parents.contains(znode.path()));
+    }
+
+    /** Creates a znode of the same kind, time to live and version. */
+    static CreateOptions options(ScannedZnode znode, Acl list) {
+        long ttlMs = znode.stat().ttlMs();
+        Optional<Duration> ttl = ttlMs == 0 ? Optional.empty() : Optional.of(Duration.ofMillis(ttlMs));
+        return new CreateOptions(mode(znode), Optional.of(list), ttl, IfExists.FAIL, CreateParents.NO)
+                .continuing(znode.stat().version(), 0);
     }
 
     private static CreateMode mode(ScannedZnode znode) {
@@ -152,7 +155,7 @@ public final class TreeCopy {
         };
     }
 
-    /** What a copy at this path lacks or changes, besides versions, zxids and times. */
+    /** What a copy at this path lacks or changes, besides zxids, times, and versions before feature level 2. */
     public List<String> lossesAt(String to) {
         Losses losses = new Losses()
                 .add("ephemerals are left out", ephemerals())

@@ -27,8 +27,15 @@ import java.util.stream.Stream;
  *
  * @param progress receives remarks during a long step
  * @param incomplete receives what the result lacks
+ * @param hasFirstNumbers whether the feature level lets a new znode begin with a version and a sequence number. It then
+ *     skips nothing
  */
-public record Writing(BlockingGrove grove, Limits limits, Consumer<String> progress, Consumer<String> incomplete) {
+public record Writing(
+        BlockingGrove grove,
+        Limits limits,
+        Consumer<String> progress,
+        Consumer<String> incomplete,
+        boolean hasFirstNumbers) {
     /** Up to this number, skips are part of the one commit. */
     private static final long SKIPS_IN_THE_COMMIT_MAX = 1_000;
 
@@ -61,7 +68,8 @@ public record Writing(BlockingGrove grove, Limits limits, Consumer<String> progr
     long run(List<Operation> given, Map<String, Long> wanted, Optional<String> top, Condition afterSkips)
             throws InterruptedException {
         Caller caller = new Caller(grove.whoAmI());
-        List<Operation> operations = withAncestors(given, caller, top.isPresent());
+        List<Operation> named = withAncestors(given, caller, top.isPresent());
+        List<Operation> operations = Counters.withFirstNumbers(named, wanted, hasFirstNumbers);
         Counters needed = Counters.toReach(wanted, operations, grove);
         // A copy creates all of its parents, with lists that allow the skips.
         Counters counters =
@@ -99,7 +107,9 @@ public record Writing(BlockingGrove grove, Limits limits, Consumer<String> progr
             boolean isEarly = operation instanceof Operation.Create && early.contains(operation.path());
             (isEarly ? first : rest).add(operation);
             if (isEarly && isMove && (operation.path() + "/").startsWith(top.get() + "/")) {
-                rest.add(Operation.check(operation.path(), 0));
+                rest.add(Operation.check(
+                        operation.path(),
+                        ((Operation.Create) operation).options().firstVersion()));
             }
         }
         long zxid = first.isEmpty() ? 0 : Commits.run(grove, first, true);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.grove.Grove;
 import io.grove.cli.subtree.Move;
 import io.grove.cli.subtree.Writing;
+import io.grove.client.BlockingGrove;
 import io.grove.client.ClientConfig;
 import io.grove.client.CreateOptions;
 import io.grove.client.CreateParents;
@@ -105,16 +106,45 @@ class CopiesTest {
     }
 
     @Test
-    void tooManyNumbersAreRefusedBeforeAnythingChanges() throws Exception {
+    void versionsAndNumbersContinueWithoutSkips() throws Exception {
         queue("/busy", CreateOptions.persistent(), 20, 1);
+        ann.ok("set", "/busy", "1");
+        ann.ok("set", "/busy", "2");
 
-        Outcome refused = ann.run("mv", "/busy", "/busy2", "--skip-max=19");
-        assertThat(refused.exitCode()).isEqualTo(1);
-        assertThat(refused.err()).contains("--skip-max 20", "--restart-numbers");
-        assertThat(client.blocking().exists("/busy2")).isFalse();
-        assertThat(ann.run("mv", "/busy", "/busy2", "--skip-max=19", "--restart-numbers")
-                        .err())
-                .contains("numbers below /busy2 restart");
+        stranger.ok("mv", "/busy", "/busy2", "--skip-max=0");
+        stranger.ok("cp", "-r", "/busy2", "/busy3", "--skip-max=0");
+
+        assertThat(client.blocking().get("/busy3").stat().version()).isEqualTo(2);
+        assertThat(next("/busy3")).isEqualTo(21);
+    }
+
+    @Test
+    void beforeLevelTwoNumbersAreSkippedWithinALimit() throws Exception {
+        try (FirstLevelMember member = FirstLevelMember.start(folder);
+                GroveClient old = Grove.connect(ClientConfig.of(member.address()))) {
+            Commands commands = Commands.at(member.address());
+            commands.ok("create", "/busy");
+            commands.ok("set", "/busy", "1");
+            for (int i = 0; i < 20; i++) {
+                old.blocking()
+                        .delete(old.blocking()
+                                .create("/busy/job-", null, CreateOptions.persistentSequential())
+                                .path());
+            }
+            assertThatThrownBy(() -> old.blocking()
+                            .create("/new", null, CreateOptions.persistent().continuing(1, 0)))
+                    .hasMessageContaining("needs feature level 2");
+
+            Outcome refused = commands.run("mv", "/busy", "/busy2", "--skip-max=19");
+            assertThat(refused.exitCode()).isEqualTo(1);
+            assertThat(refused.err()).contains("--skip-max 20", "--restart-numbers");
+            assertThat(old.blocking().exists("/busy2")).isFalse();
+            commands.ok("cp", "/busy", "/busy3");
+            assertThat(commands.ok("create", "-s", "/busy3/job-")).contains("job-0000000020");
+            assertThat(commands.run("mv", "/busy", "/busy2", "--skip-max=19", "--restart-numbers")
+                            .err())
+                    .contains("numbers below /busy2 restart");
+        }
     }
 
     @Test
@@ -252,7 +282,7 @@ class CopiesTest {
         assertThat(next("/live2")).isEqualTo(1_002);
     }
 
-    private static Runnable endingAfter(int writes) {
+    static Runnable endingAfter(int writes) {
         AtomicInteger left = new AtomicInteger(writes);
         return () -> {
             if (left.getAndDecrement() <= 0) {
@@ -263,22 +293,35 @@ class CopiesTest {
 
     /** Moves with an action before each write, and returns whether the action let the move end. */
     private static boolean moves(String from, String to, Runnable beforeWrite) throws InterruptedException {
+        try {
+            Move.run(
+                    new Writing(
+                            mortal(client, beforeWrite),
+                            new Writing.Limits(false, 9_999, false),
+                            x -> {},
+                            x -> {},
+                            false),
+                    from,
+                    to,
+                    CreateParents.PERSISTENT);
+            return true;
+        } catch (CancellationException killed) {
+            return false;
+        }
+    }
+
+    /** The client with an action before each write. */
+    static BlockingGrove mortal(GroveClient real, Runnable beforeWrite) {
         InvocationHandler dying = (proxy, method, arguments) -> {
             if (Set.of("commit", "setAcl").contains(method.getName())) {
                 beforeWrite.run();
             }
             return method.getName().equals("blocking")
                     ? InvocationHandler.invokeDefault(proxy, method)
-                    : method.invoke(client, arguments);
+                    : method.invoke(real, arguments);
         };
         GroveClient mortal = (GroveClient)
                 Proxy.newProxyInstance(GroveClient.class.getClassLoader(), new Class<?>[] {GroveClient.class}, dying);
-        try {
-            Writing writing = new Writing(mortal.blocking(), new Writing.Limits(false, 9_999, false), x -> {}, x -> {});
-            Move.run(writing, from, to, CreateParents.PERSISTENT);
-            return true;
-        } catch (CancellationException killed) {
-            return false;
-        }
+        return mortal.blocking();
     }
 }

@@ -1,0 +1,276 @@
+package io.grove.cli.subtree;
+
+import io.grove.cli.subtree.Change.Kind;
+import io.grove.cli.subtree.Recovery.Branch;
+import io.grove.cli.subtree.Recovery.Listed;
+import io.grove.cli.subtree.Recovery.Used;
+import io.grove.client.Acl;
+import io.grove.client.CreateOptions;
+import io.grove.client.GroveException;
+import io.grove.client.GroveException.Facts;
+import io.grove.client.GroveException.Reason;
+import io.grove.client.NodeKind;
+import io.grove.client.Operation;
+import io.grove.client.SetOptions;
+import io.grove.client.Stat;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/**
+ * The writes that bring a subtree back to a past state. Each has a condition on the znode that it changes. The plan
+ * depends only on the two states, so the same plan for a later present continues an interrupted one.
+ */
+public final class Undelete {
+    private final Recovery past;
+    private final Map<String, Listed> now;
+    private final Choice choice;
+    private final List<Change> changes = new ArrayList<>();
+    private final List<Operation> operations = new ArrayList<>();
+    private final Map<String, Long> counters = new LinkedHashMap<>();
+    private final ListChanges lists = new ListChanges();
+    private final Map<String, Acl> unfinishedLists = new LinkedHashMap<>();
+    private final Losses losses = new Losses();
+
+    /**
+     * What the user requests.
+     *
+     * @param top where the subtree is restored
+     * @param isOverwriting whether existing znodes get their old data and lists
+     * @param isPruning whether newer znodes are deleted
+     */
+    public record Choice(String top, boolean isOverwriting, boolean isPruning) {
+        private boolean covers(String path) {
+            return top.equals("/") || (path + "/").startsWith(top + "/");
+        }
+    }
+
+    /**
+     * Compares the past with the present.
+     *
+     * @throws GroveException NO_NODE if the parent of the top neither exists nor can be restored
+     */
+    public Undelete(Recovery past, Branch present, Choice choice) {
+        this.past = past;
+        this.now = present.znodes();
+        this.choice = choice;
+        // Deletions come first, so that they make room within a quota.
+        prune();
+        Set<String> filled = filled();
+        Set<String> parents = new HashSet<>(Set.of(""));
+        now.forEach((path, znode) -> {
+            if (!isEphemeral(znode)) {
+                parents.add(path);
+            }
+        });
+        past.then().znodes().forEach((path, old) -> restore(path, old, filled, parents));
+        countOnInExisting();
+        losses.add(
+                "quotas are not restored; 'grove quota set' sets them",
+                past.then().quotas().stream()
+                        .filter(path -> !present.quotas().contains(path))
+                        .toList());
+    }
+
+    private static boolean isEphemeral(Listed listed) {
+        return listed.znode().stat().kind() == NodeKind.EPHEMERAL;
+    }
+
+    private void note(String kind, String path) {
+        losses.add(kind, List.of(path));
+    }
+
+    private void prune() {
+        List<Listed> childrenFirst = new ArrayList<>(now.values());
+        Collections.reverse(childrenFirst);
+        Set<String> needed = new HashSet<>();
+        for (Listed znode : childrenFirst) {
+            String path = znode.znode().path();
+            Listed old = past.then().znodes().get(path);
+            boolean isNewer = choice.covers(path) && (old == null || isEphemeral(old));
+            if (isNewer && choice.isPruning() && !isEphemeral(znode) && !needed.contains(path)) {
+                operations.add(Plan.deletion(znode.znode()));
+                changes.add(new Change(Kind.DELETE, path, znode.znode().data(), null));
+                continue;
+            }
+            needed.add(Subtree.parent(path));
+            if (isNewer && !choice.isPruning() && !isEphemeral(znode)) {
+                note("newer znodes stay; --prune deletes them", path);
+            } else if (isNewer && choice.isPruning() && old == null) {
+                note("newer ephemerals and their ancestors stay", path);
+            }
+        }
+    }
+
+    /** The old znodes that have a restored child, or need none. The ensemble deletes a used container without one. */
+    private Set<String> filled() {
+        List<Listed> childrenFirst = new ArrayList<>(past.then().znodes().values());
+        Collections.reverse(childrenFirst);
+        Set<String> filled = new HashSet<>();
+        for (Listed old : childrenFirst) {
+            String path = old.znode().path();
+            boolean needsChild = old.znode().stat().kind() == NodeKind.CONTAINER && nextSequence(old) > 0;
+            if (!isEphemeral(old) && (!needsChild || filled.contains(path))) {
+                filled.add(path);
+                filled.add(Subtree.parent(path));
+            }
+        }
+        return filled;
+    }
+
+    private void restore(String path, Listed old, Set<String> filled, Set<String> parents) {
+        Listed present = now.get(path);
+        if (isEphemeral(old)) {
+            if (present == null || !isEphemeral(present)) {
+                note("ephemerals never return; their owners have to create them again", path);
+            }
+        } else if (present != null) {
+            compare(path, old, present);
+        } else if (!filled.contains(path)) {
+            note("empty containers are left out, because the ensemble would delete them", path);
+        } else if (parents.contains(Subtree.parent(path))) {
+            create(path, old);
+            parents.add(path);
+        } else if (path.equals(choice.top()) && !now.containsKey(Subtree.parent(path))) {
+            throw new GroveException(
+                    Reason.NO_NODE,
+                    "the parent of " + path + " does not exist, and can't be restored: create it first",
+                    Facts.ofPath(Subtree.parent(path)));
+        } else {
+            note("znodes below one that is ephemeral now are left out", path);
+        }
+    }
+
+    private void create(String path, Listed old) {
+        byte[] data = old.znode().data();
+        CreateOptions options = TreeCopy.options(old.znode(), old.list()).continuing(version(old), 0);
+        operations.add(Operation.create(path, data, options));
+        changes.add(new Change(Kind.CREATE, path, null, data, null, old.list().equals(Acl.open()) ? null : old.list()));
+        if (nextSequence(old) > 0) {
+            counters.put(path, nextSequence(old));
+        }
+        if (old.znode().stat().ttlMs() > 0) {
+            note("times to live restart", path);
+        }
+    }
+
+    /** A version that clients have cached stays valid if the data is the same, and fails their condition otherwise. */
+    private long version(Listed old) {
+        Used used = past.used().get(old.znode().path());
+        if (used == null || used.version() < old.znode().stat().version()) {
+            return old.znode().stat().version();
+        }
+        boolean isSame =
+                used.isDataKnown() && Arrays.equals(used.data(), old.znode().data());
+        return isSame ? used.version() : used.version() + 1;
+    }
+
+    /** SEQUENCE_NEVER_REUSED: also the numbers that were given out after the restored state are used. */
+    private long nextSequence(Listed old) {
+        Used used = past.used().get(old.znode().path());
+        return Math.max(Counters.of(old.znode().stat()), used == null ? 0 : used.nextSequence());
+    }
+
+    private void compare(String path, Listed old, Listed present) {
+        Optional<Acl> unfinished = InterimLists.finalOf(present.list());
+        boolean isSameList = AccessLists.areAlike(unfinished.orElse(present.list()), old.list());
+        if (unfinished.isPresent() && isSameList) {
+            unfinishedLists.put(path, old.list());
+            changes.add(Change.ofList(path, present.list(), old.list()));
+        }
+        if (!choice.covers(path)) {
+            return;
+        }
+        Stat stat = present.znode().stat();
+        if (stat.kind() != old.znode().stat().kind()
+                || stat.ttlMs() != old.znode().stat().ttlMs()) {
+            note("another kind or time to live stays; to restore it, delete the znode first", path);
+        }
+        if (isEphemeral(present)) {
+            return;
+        }
+        byte[] data = old.znode().data();
+        boolean isSameData = Arrays.equals(present.znode().data(), data);
+        if (!choice.isOverwriting()) {
+            if (!isSameData || !isSameList) {
+                note("changed data or lists stay; --overwrite restores them", path);
+            }
+            return;
+        }
+        if (!isSameData) {
+            SetOptions unchanged = new SetOptions(OptionalLong.of(stat.version()), OptionalLong.of(stat.mzxid()));
+            operations.add(Operation.set(path, data, unchanged));
+            changes.add(new Change(Kind.SET, path, present.znode().data(), data));
+        }
+        if (!isSameList) {
+            lists.add(path, stat.aversion(), present.list(), old.list());
+            changes.add(Change.ofList(path, present.list(), old.list()));
+        }
+    }
+
+    /** A parent that a client has created again counts from 0, and has to skip the numbers of its predecessor. */
+    private void countOnInExisting() {
+        Map<String, Long> children = Counters.newChildren(operations);
+        past.then().znodes().forEach((path, old) -> {
+            Listed present = now.get(path);
+            if (present == null
+                    || isEphemeral(present)
+                    || Counters.of(present.znode().stat()) >= nextSequence(old)) {
+                return;
+            }
+            boolean isLasting = choice.covers(path) && present.znode().stat().kind() == NodeKind.PERSISTENT;
+            if (isLasting || children.containsKey(path)) {
+                counters.put(path, nextSequence(old));
+            }
+        });
+    }
+
+    /** What the writes change, in their order. */
+    public List<Change> changes() {
+        return changes;
+    }
+
+    /** The existing parents whose sequence numbers advance, as a sentence; empty if there are none. */
+    public Optional<String> advance() {
+        List<String> behind =
+                counters.keySet().stream().filter(now::containsKey).toList();
+        return behind.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "Parents that were created again skip the used sequence numbers: " + Losses.first(behind));
+    }
+
+    /** What is not restored, or stays different. */
+    public List<String> losses(boolean hasFirstNumbers) {
+        List<String> sentences = new ArrayList<>(losses.sentences());
+        List<String> versioned = operations.stream()
+                .filter(operation -> operation instanceof Operation.Create create
+                        && create.options().firstVersion() > 0)
+                .map(Operation::path)
+                .toList();
+        if (!hasFirstNumbers && !versioned.isEmpty()) {
+            sentences.add("versions restart until 'grove upgrade finish': " + Losses.first(versioned));
+        }
+        sentences.addAll(past.unknown());
+        return sentences;
+    }
+
+    /** Writes. */
+    public void run(Writing writing) throws InterruptedException {
+        Map<String, Long> wanted = new LinkedHashMap<>(counters);
+        if (writing.limits().isInParts()) {
+            // Clients may add children between the parts, so a parent is beyond the used numbers from its beginning.
+            Counters.newChildren(operations)
+                    .forEach((path, count) -> wanted.computeIfPresent(path, (same, next) -> next + count));
+        }
+        lists.around(operations, wanted, writing);
+        InterimLists.set(writing.grove(), unfinishedLists);
+    }
+}
