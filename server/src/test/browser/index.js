@@ -6,6 +6,7 @@ import "./editing.test.js";
 import "./users.test.js";
 import "./access.test.js";
 import "./truth.test.js";
+import "./undelete.test.js";
 import "./deleting.test.js";
 import "./large.test.js";
 import "./faults.test.js";

@@ -74,10 +74,10 @@ export class Ensemble {
     return body;
   }
 
-  /** Runs a line that a page offers, without a login. */
+  /** Runs a line that a page offers, without a login, and returns its output. */
   shell(line) {
     const env = { ...process.env, GROVE_SERVERS: `127.0.0.1:${this.members[0].client}` };
-    execFileSync("bash", ["-c", line.replace(/^grove/, '"$GROVE"')], { env });
+    return execFileSync("bash", ["-c", line.replace(/^grove/, '"$GROVE"')], { env, encoding: "utf8" });
   }
 
   create(path, data = "", more = {}) {

@@ -229,6 +229,11 @@ class ConsoleLiveTest {
         "api/search?text=x&in=acl, 'in is path, data'",
         "api/search?text=x&path=none, path 'none' does not start",
         "api/history?path=none, path 'none' does not start",
+        "api/timeline?path=none, path 'none' does not start",
+        "api/timeline?member=none, no such member",
+        "api/timeline?token=none, token",
+        "api/undelete?path=none, path 'none' does not start",
+        "api/undelete?before=-1, before is a zxid",
         "api/locks?path=none, path 'none' does not start"
     })
     void badInputHasASentence(String path, String sentence) throws Exception {

@@ -41,7 +41,15 @@ public record AuditFilter(
      * find that out.
      */
     boolean mayMatch(String line) {
-        return !PLAIN.matcher(path).matches() || line.contains(path) || line.contains(DELETE_TREE);
+        return !PLAIN.matcher(path).matches()
+                || line.contains(path)
+                || line.contains(DELETE_TREE)
+                || (wantsLost() && line.contains(AuditRecord.RECORDS_LOST));
+    }
+
+    /** Lost records may have been about any path, so a path does not hide them from a caller who asks for them. */
+    private boolean wantsLost() {
+        return operations.contains(AuditRecord.RECORDS_LOST);
     }
 
     boolean matches(AuditRecord record) {
@@ -49,7 +57,9 @@ public record AuditFilter(
                 && record.timeMs() < untilMs
                 && (operations.isEmpty() || operations.contains(record.operation()))
                 && !(isRefused && record.outcome().equals(AuditRecord.OK))
-                && (path.isEmpty() || record.paths().stream().anyMatch(about -> isAbout(record, about)))
+                && (path.isEmpty()
+                        || (wantsLost() && record.operation().equals(AuditRecord.RECORDS_LOST))
+                        || record.paths().stream().anyMatch(about -> isAbout(record, about)))
                 && (user.isEmpty() || isBy(record.client()));
     }
 

@@ -14,7 +14,9 @@ enum Api {
     SESSIONS,
     MEMBERS,
     AUDIT,
-    HISTORY;
+    HISTORY,
+    TIMELINE,
+    UNDELETE;
 
     /** The address, relative to the console. */
     String path() {

@@ -70,6 +70,9 @@ final class ConsoleService implements HttpService, AutoCloseable {
                 case AUDIT ->
                     read(new AuditPage(core, services.members(), members, clients, peers, refusals, isAudited));
                 case HISTORY -> read(new HistoryPage(core, members, refusals, pages));
+                case TIMELINE -> read(new TimelinePage(core, services.members(), members, clients, peers, refusals));
+                case UNDELETE ->
+                    read(new UndeletePage(core, members, refusals, pages, config.get(Settings.REQUEST_BYTES_MAX)));
             };
             routes.put(api.path(), route);
         }

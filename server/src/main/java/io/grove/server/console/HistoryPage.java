@@ -33,11 +33,8 @@ final class HistoryPage implements Page {
 
     @Override
     public void answer(Visit visit, Consumer<HttpAnswer> receiver) {
-        ZnodePath path;
-        try {
-            path = new ZnodePath(visit.parameter("path", "/"));
-        } catch (IllegalArgumentException e) {
-            receiver.accept(refusals.badArguments(visit.question(), String.valueOf(e.getMessage())));
+        ZnodePath path = refusals.path(visit, receiver);
+        if (path == null) {
             return;
         }
         refusals.deliver(

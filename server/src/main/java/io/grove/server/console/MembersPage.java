@@ -13,6 +13,7 @@ import io.grove.server.http.HttpAnswer;
 import io.grove.server.members.Description;
 import io.grove.server.members.MemberAdministration;
 import io.grove.server.peer.PeerCalls;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -165,6 +166,15 @@ final class MembersPage implements Page {
         json.addProperty("commit", status.getCommit());
         json.addProperty("feature_level", status.getFeatureLevel());
         json.addProperty("known_feature_level", status.getKnownFeatureLevel());
+        if (status.hasHistory()) {
+            JsonObject history = new JsonObject();
+            history.addProperty("zxid", Long.toString(status.getHistory().getZxid()));
+            history.addProperty(
+                    "time",
+                    Instant.ofEpochMilli(status.getHistory().getTimeMs()).toString());
+            history.addProperty("bytes", status.getHistory().getBytes());
+            json.add("history", history);
+        }
         return json;
     }
 }

@@ -4,6 +4,7 @@ import io.grove.server.endpoint.grpc.json.JsonCalls;
 import io.grove.server.http.HttpAnswer;
 import io.grove.server.http.HttpQuestion;
 import io.grove.server.http.HttpRefusal;
+import io.grove.tree.ZnodePath;
 import io.grpc.Metadata;
 import io.grpc.Status.Code;
 import io.grpc.StatusRuntimeException;
@@ -11,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -121,5 +123,16 @@ final class Refusals {
         }
         LOG.error("event=defect what=console_page page={}", question.call(), cause);
         return defect(question);
+    }
+
+    /** The parameter {@code path} of a page; null if it is no path, and then the receiver has got the refusal. */
+    @Nullable
+    ZnodePath path(Visit visit, Consumer<HttpAnswer> receiver) {
+        try {
+            return new ZnodePath(visit.parameter("path", "/"));
+        } catch (IllegalArgumentException e) {
+            receiver.accept(badArguments(visit.question(), String.valueOf(e.getMessage())));
+            return null;
+        }
     }
 }

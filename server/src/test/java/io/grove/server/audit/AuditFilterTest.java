@@ -91,4 +91,15 @@ class AuditFilterTest {
         assertThat(new AuditFilter("", 0, 2_000, "", Set.of(), true).matches(record(ANN, "set", "/a", "OK")))
                 .isFalse();
     }
+
+    @Test
+    void lostRecordsConcernEveryPathIfTheyAreAskedFor() {
+        AuditRecord lost = record(Client.SERVICE, AuditRecord.RECORDS_LOST, "", "OK");
+        AuditFilter asked = new AuditFilter("/app", 0, 2_000, "", Set.of("set", AuditRecord.RECORDS_LOST), false);
+
+        assertThat(asked.mayMatch("{\"operation\":\"records_lost\"}")).isTrue();
+        assertThat(asked.matches(lost)).isTrue();
+        assertThat(asked.matches(record(ANN, "set", "/other", "OK"))).isFalse();
+        assertThat(of("/app", "").matches(lost)).isFalse();
+    }
 }

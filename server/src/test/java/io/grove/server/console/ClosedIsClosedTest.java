@@ -129,6 +129,19 @@ class ClosedIsClosedTest {
             case SEARCH -> onlyTheInsiderFinds(pages(api, "text=hid", "text=hid&in=data", "text=hid&path=/closed"));
             case LOCKS -> onlyTheInsiderFinds(pages(api, "path=/", "path=/closed"));
             case AUDIT -> onlyTheInsiderFinds(pages(api, "", "path=/closed"));
+            case TIMELINE -> {
+                onlyTheInsiderFinds(pages(api, "path=/closed/hidden"));
+                assertThat(pages(api, "path=/closed/known&token=1-1&member=none")
+                                .at(OUTSIDER))
+                        .contains("NO_AUTH")
+                        .isEqualTo(pages(api, "path=/closed/none").at(OUTSIDER));
+            }
+            case UNDELETE -> {
+                root.call("TreeService/Create", "{'path':'/closed/gone','data':'" + DATA + "'}");
+                root.call("TreeService/Delete", "{'path':'/closed/gone'}");
+                onlyTheInsiderFinds(pages(api, "path=/closed/gone", "path=/closed/gone&before=999999"));
+                assertThat(pages(api, "path=/closed/gone").at(OUTSIDER)).isEqualTo("{}");
+            }
             case HISTORY -> {
                 onlyTheInsiderFinds(pages(api, "path=/closed", "path=/closed/known"));
                 assertThat(pages(api, "path=/closed/known").at(OUTSIDER))

@@ -188,7 +188,7 @@ function subjectOf({ paths = [], detail = "", outcome }, asked) {
 }
 
 /** @param {AuditRecord} record */
-function whoOf({ identities = [], clientName = "", byService }) {
+export function whoOf({ identities = [], clientName = "", byService }) {
   if (byService) return "the ensemble itself";
   const names = identities.map(({ scheme, id }) => (scheme === "digest" ? (id ?? "") : `${scheme}:${id ?? ""}`));
   return names.map(visible).join(", ") || visible(clientName) || "no login";

@@ -27,16 +27,16 @@ export function Moment({ at }) {
 /**
  * The command that shows the same as the page.
  *
- * @param {{ command: string }} properties
+ * @param {{ command: string, label?: string }} properties
  */
-export function Command({ command }) {
+export function Command({ command, label = "Same in a shell" }) {
   const [isCopied, setCopied] = useState(false);
   useEffect(() => setCopied(false), [command]);
   const copy = () => void navigator.clipboard.writeText(command).then(() => setCopied(true));
   return h(
     "p",
     { class: "command" },
-    h("span", { class: "quiet" }, "Same in a shell: "),
+    label && h("span", { class: "quiet" }, `${label}: `),
     h("code", null, command),
     // Browsers offer the clipboard only to pages with TLS, and to those of this machine.
     navigator.clipboard &&

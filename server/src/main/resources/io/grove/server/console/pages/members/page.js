@@ -62,6 +62,7 @@ function MemberCard({ member }) {
     ["Digest", member.digest],
     ["Znodes", known(member.znodes) && count(member.znodes)],
     ["Size of the state", stateOf(member)],
+    ["History reaches back", historyOf(member)],
     ["Clients here", known(member.connections) && count(member.connections)],
     ["Runs for", known(member.uptime_ms) && duration(Number(member.uptime_ms))],
     ["Version", member.version && versionOf(member)],
@@ -95,6 +96,13 @@ function MemberCard({ member }) {
  */
 function stateOf({ state_bytes: size = 0, state_bytes_max: most = 0 }) {
   return most > 0 && `${bytes(size)} of ${bytes(most)} (${Math.floor((100 * size) / most)}\u00a0%)`;
+}
+
+/** @param {Member} member */
+function historyOf({ history }) {
+  if (!history) return undefined;
+  const age = duration(Date.now() - Date.parse(history.time));
+  return `${age}, to zxid ${history.zxid}${history.bytes ? ` (${bytes(history.bytes)})` : ""}`;
 }
 
 /** @param {unknown} value */

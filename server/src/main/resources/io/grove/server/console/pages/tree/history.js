@@ -11,6 +11,7 @@ import { choice } from "../../parts/choice.js";
 import { Difference } from "../../parts/difference.js";
 import { Command, Loading, Moment, Problem } from "../../parts/small.js";
 import { comparable, SaveDialog } from "./save.js";
+import { Timeline } from "./timeline.js";
 
 /** @import { GetResponse, PastValue } from "../../base/protocol.js" */
 /** @import { TabProperties } from "./znode.js" */
@@ -39,7 +40,7 @@ export function HistoryTab({ path, node, reload }) {
   return h(
     "div",
     { class: "tab" },
-    h("p", { class: "quiet" }, "Members keep past values for a limited time. The newest is first."),
+    value && h("p", { class: "quiet" }, "Members keep past values in memory for a short time. The newest is first."),
     value
       ? h(
           "div",
@@ -69,8 +70,9 @@ export function HistoryTab({ path, node, reload }) {
           ),
           h(Comparison, { key: value.zxid, path, node, value, before: past[at + 1], reload }),
         )
-      : h("p", null, "The member keeps no value of this znode."),
-    h(Command, { command: commandLine("get", path, ...(value && at > 0 ? ["--at-zxid", value.zxid] : [])) }),
+      : h("p", null, "The member keeps no value of this znode in memory."),
+    value && h(Command, { command: commandLine("get", path, ...(at > 0 ? ["--at-zxid", value.zxid] : [])) }),
+    h(Timeline, { key: path, path, before: Number(past.at(-1)?.zxid ?? Infinity) }),
   );
 }
 

@@ -56,7 +56,7 @@ export function SaveDialog({
     { title, onClose, isWide: true },
     h(Difference, { before, after, label: "Changes" }),
     !compared.stat && [
-      h(Notice, { kind: "warning" }, "The znode is created again: persistent, and with this list."),
+      h(Notice, { kind: "warning" }, "Only this znode is created again: persistent, and with this list."),
       fields,
     ],
     isRefused || (isOvertaken && !error)

@@ -16,6 +16,7 @@ import { CreateDialog } from "./create.js";
 import { DataTab } from "./data.js";
 import { DeleteDialog } from "./delete.js";
 import { HistoryTab } from "./history.js";
+import { Undelete } from "./undelete.js";
 
 /** @import { GetResponse } from "../../base/protocol.js" */
 /** @import { Route } from "../../base/route.js" */
@@ -84,6 +85,7 @@ export function Znode({ route }) {
           h("a", { href: address("audit", path) }, "Who deleted it?"),
         )
       : error && h(Problem, { error }),
+    isGone && h(Undelete, { key: path, path, reload }),
     // What is gone still has a history.
     node && (!error || !isGone)
       ? h(/** @type {any} */ (tab).content, { path, node, reload })

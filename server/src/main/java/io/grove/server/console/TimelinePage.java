@@ -1,0 +1,128 @@
+package io.grove.server.console;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import io.grove.access.Duty;
+import io.grove.api.v1.AuditRecord;
+import io.grove.api.v1.ListAuditRecordsRequest;
+import io.grove.api.v1.ListAuditRecordsResponse;
+import io.grove.replication.Member;
+import io.grove.server.endpoint.grpc.GrpcEndpoint;
+import io.grove.server.endpoint.grpc.json.JsonCalls;
+import io.grove.server.http.HttpAnswer;
+import io.grove.server.members.Description;
+import io.grove.server.members.MemberAdministration;
+import io.grove.server.peer.PeerCalls;
+import io.grove.server.pipeline.MemberCore;
+import io.grove.tree.ZnodePath;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/**
+ * {@code api/timeline}: one page of one member's audit records of the changes at and below a znode. The browser merges
+ * those of all members, so that each request costs no more than a page.
+ *
+ * <p>It has no values. The log holds commands, and only a replay, which needs a second tree, tells which of them
+ * succeeded and what they left behind.
+ */
+final class TimelinePage implements Page {
+    private static final int PAGE_SIZE = 1_000;
+    private static final List<String> OPERATIONS = List.of(
+            "create",
+            "set",
+            "set_acl",
+            "delete",
+            "delete_tree",
+            "expire_znode",
+            "expire_session",
+            "close_session",
+            "kill_session",
+            "records_lost");
+
+    private final MemberCore core;
+    private final MemberAdministration members;
+    private final MemberCalls calls;
+    private final GrpcEndpoint self;
+    private final PeerCalls peers;
+    private final Refusals refusals;
+
+    TimelinePage(
+            MemberCore core,
+            MemberAdministration members,
+            MemberCalls calls,
+            GrpcEndpoint self,
+            PeerCalls peers,
+            Refusals refusals) {
+        this.core = core;
+        this.members = members;
+        this.calls = calls;
+        this.self = self;
+        this.peers = peers;
+        this.refusals = refusals;
+    }
+
+    @Override
+    public void answer(Visit visit, Consumer<HttpAnswer> receiver) {
+        if (!calls.viewer(visit).has(Duty.OBSERVE, core.state())) {
+            // The refusal of a client, which is recorded, too.
+            refusals.deliver(
+                    calls.call(visit, "grove.v1.ClusterService/ListAuditRecords", new JsonObject()), visit, receiver);
+            return;
+        }
+        ZnodePath path = refusals.path(visit, receiver);
+        if (path == null) {
+            return;
+        }
+        ListAuditRecordsRequest request = ListAuditRecordsRequest.newBuilder()
+                .setPath(path.value())
+                .addAllOperations(OPERATIONS)
+                .setPageSize(PAGE_SIZE)
+                .setPageToken(visit.parameter("token", ""))
+                .build();
+        Description known = members.describe();
+        String id = visit.parameter("member", known.self().id().value());
+        Member other = known.membership()
+                .all()
+                .filter(member -> member.id().value().equals(id))
+                .findFirst()
+                .orElse(null);
+        CompletableFuture<JsonObject> page;
+        if (id.equals(known.self().id().value())) {
+            page = self.auditRecords(request).thenApply(found -> json(found, path));
+        } else if (other != null) {
+            page = peers.auditRecords(other.peerAddress(), request)
+                    .handle((found, silent) -> silent == null ? json(found, path) : new JsonObject());
+        } else {
+            receiver.accept(refusals.badArguments(visit.question(), "the ensemble has no such member"));
+            return;
+        }
+        refusals.deliver(page.thenApply(Answers::json), visit, receiver);
+    }
+
+    private static JsonObject json(ListAuditRecordsResponse page, ZnodePath path) {
+        JsonArray records = new JsonArray();
+        page.getRecordsList().stream()
+                .filter(record -> record.getOutcome().equals("OK"))
+                .forEach(record -> records.add(json(record, path.value())));
+        JsonObject json = new JsonObject();
+        json.add("records", records);
+        json.addProperty("next", page.getNextPageToken());
+        json.addProperty("enabled", page.getEnabled());
+        return json;
+    }
+
+    /** Of its paths, a record keeps the znode's, or that of the deleted tree that contained it; else none. */
+    private static JsonElement json(AuditRecord record, String path) {
+        boolean isTree = record.getOperation().equals("delete_tree");
+        List<String> own = record.getPathsList().stream()
+                .filter(about -> about.equals(path) || (isTree && path.startsWith(about + "/")))
+                .limit(1)
+                .toList();
+        return JsonParser.parseString(
+                JsonCalls.json(record.toBuilder().clearPaths().addAllPaths(own).build())
+                        .toStringUtf8());
+    }
+}

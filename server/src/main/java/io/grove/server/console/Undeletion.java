@@ -1,0 +1,211 @@
+package io.grove.server.console;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import io.grove.access.Access;
+import io.grove.command.FeatureLevel;
+import io.grove.machine.MachineState;
+import io.grove.server.past.KeptState;
+import io.grove.server.pipeline.RequestPipeline;
+import io.grove.tree.Acl;
+import io.grove.tree.AclEntry;
+import io.grove.tree.NodeKind;
+import io.grove.tree.Permission;
+import io.grove.tree.Znode;
+import io.grove.tree.ZnodePath;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Base64;
+import java.util.Deque;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Plans the commit that creates a subtree of a kept state again: all of it, or nothing. For one request. */
+final class Undeletion {
+    /** Limits the memory for a plan, also where requests may be larger. */
+    private static final int BYTES_MAX = 4 << 20;
+
+    private static final Pattern SEQUENTIAL = Pattern.compile("[0-9]{10}$");
+
+    /** Why the console cannot put all of it back. No obstacle names a znode. */
+    private enum Obstacle {
+        UNREADABLE,
+        EPHEMERAL,
+        TOO_LARGE,
+        BEGAN_EARLIER,
+        HIDDEN_HASHES,
+        FORBIDS_CHILDREN,
+        SEQUENTIAL
+    }
+
+    private final List<KeptState> steps;
+    private final KeptState kept;
+    private final Access access;
+    private final long unseenZxid;
+    private final boolean continuesNumbers;
+    private final JsonArray operations = new JsonArray();
+    private long bytesLeft;
+    private int ephemerals;
+
+    /**
+     * Creates it.
+     *
+     * @param steps the states from the one that returns to the last one that has the subtree
+     * @param unseenZxid deletions up to this zxid, which no kept state shows, may be steps of this one; -1 if none may
+     */
+    Undeletion(List<KeptState> steps, Access access, int requestBytesMax, long unseenZxid) {
+        this.steps = steps;
+        this.kept = steps.get(0);
+        this.access = access;
+        this.unseenZxid = unseenZxid;
+        bytesLeft = Math.min(BYTES_MAX, requestBytesMax);
+        continuesNumbers = kept.now().featureLevel() >= FeatureLevel.ACCESS;
+    }
+
+    /** The answer of the page, for a deletion whose first step has led to the state {@code begun}. */
+    JsonObject plan(ZnodePath path, Znode top, MachineState begun) {
+        Obstacle obstacle = addAll(path, top);
+        JsonObject json = new JsonObject();
+        // Only a complete visit shows that no step is older than the kept states.
+        if (obstacle == null
+                || obstacle == Obstacle.EPHEMERAL
+                || (obstacle != Obstacle.UNREADABLE && unseenZxid <= 0)) {
+            json.addProperty("before", Long.toString(begun.zxid()));
+            json.addProperty("time", Long.toString(begun.timeMs()));
+        }
+        if (obstacle == null) {
+            json.add("operations", operations);
+            json.addProperty("ephemerals", ephemerals);
+            json.addProperty("continuesNumbers", continuesNumbers);
+        } else {
+            json.addProperty("obstacle", obstacle.name().toLowerCase(Locale.ROOT));
+        }
+        return json;
+    }
+
+    private @Nullable Obstacle addAll(ZnodePath topPath, Znode top) {
+        if (access.ungrantedInTree(Permission.READ, topPath) != null) {
+            return Obstacle.UNREADABLE;
+        }
+        if (top.kind() == NodeKind.EPHEMERAL) {
+            return Obstacle.EPHEMERAL;
+        }
+        if (top.descendants() >= RequestPipeline.COMMIT_OPERATIONS_MAX || top.descendantBytes() > bytesLeft) {
+            return Obstacle.TOO_LARGE;
+        }
+        Obstacle obstacle = add(topPath, top);
+        Deque<Map.Entry<ZnodePath, Znode>> parents = new ArrayDeque<>();
+        parents.add(Map.entry(topPath, top));
+        while (obstacle == null && !parents.isEmpty()) {
+            Map.Entry<ZnodePath, Znode> parent = parents.remove();
+            for (Map.Entry<String, Znode> child : parent.getValue().children()) {
+                ZnodePath path = parent.getKey().child(child.getKey());
+                obstacle = addChild(parent.getValue(), path, child.getValue());
+                if (obstacle != null) {
+                    break;
+                }
+                parents.add(Map.entry(path, child.getValue()));
+            }
+        }
+        return obstacle;
+    }
+
+    private @Nullable Obstacle addChild(Znode parent, ZnodePath path, Znode child) {
+        if (!continuesNumbers && SEQUENTIAL.matcher(path.name()).find()) {
+            return Obstacle.SEQUENTIAL;
+        }
+        if (child.kind() == NodeKind.EPHEMERAL) {
+            ephemerals++;
+            return null;
+        }
+        return access.isListed(Permission.CREATE, parent.acl()) ? add(path, child) : Obstacle.FORBIDS_CHILDREN;
+    }
+
+    private @Nullable Obstacle add(ZnodePath path, Znode znode) {
+        if (!kept.allows(access, Permission.READ, path, znode)) {
+            return Obstacle.UNREADABLE;
+        }
+        if (znode.createCount() > znode.children().size() && znode.pzxid() <= unseenZxid) {
+            return Obstacle.BEGAN_EARLIER;
+        }
+        if (!znode.acl().equals(znode.acl().masked()) && !kept.allows(access, Permission.ADMIN, path, znode)) {
+            return Obstacle.HIDDEN_HASHES;
+        }
+        if (znode.dataLength() > bytesLeft) {
+            return Obstacle.TOO_LARGE;
+        }
+        JsonObject operation = new JsonObject();
+        operation.add("create", create(path, znode));
+        operations.add(operation);
+        bytesLeft -= operation.toString().getBytes(StandardCharsets.UTF_8).length + 1;
+        return bytesLeft < 0 ? Obstacle.TOO_LARGE : null;
+    }
+
+    /** A {@code CreateRequest}. */
+    private JsonObject create(ZnodePath path, Znode znode) {
+        JsonObject create = new JsonObject();
+        create.addProperty("path", path.value());
+        byte[] data = znode.data();
+        if (data != null) {
+            create.addProperty("data", Base64.getEncoder().encodeToString(data));
+        }
+        create.addProperty("mode", "CREATE_MODE_" + znode.kind().name());
+        if (znode.kind() == NodeKind.TTL) {
+            create.addProperty("ttlMs", Long.toString(znode.ttlMs()));
+        }
+        if (!znode.acl().isOpen()) {
+            create.add("acl", json(znode.acl()));
+        }
+        if (continuesNumbers) {
+            Znode last = lastOf(path, znode);
+            // A version never stands for two values.
+            long version = last.version() == znode.version() ? znode.version() : last.version() + 1;
+            create.addProperty("firstVersion", Long.toString(version));
+            create.addProperty("firstSequence", Long.toString(last.createCount()));
+        }
+        return create;
+    }
+
+    /** The znode just before it was deleted: other clients may have used numbers between the steps. */
+    private Znode lastOf(ZnodePath path, Znode znode) {
+        Znode last = znode;
+        int low = 1;
+        int high = steps.size() - 1;
+        while (low <= high) {
+            int middle = (low + high) >>> 1;
+            Znode then = steps.get(middle).state().tree().find(path);
+            if (then != null && then.czxid() == znode.czxid()) {
+                last = then;
+                low = middle + 1;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return last;
+    }
+
+    private static JsonObject json(Acl acl) {
+        JsonArray entries = new JsonArray();
+        for (AclEntry entry : acl.entries()) {
+            JsonObject identity = new JsonObject();
+            identity.addProperty("scheme", entry.identity().scheme());
+            identity.addProperty("id", entry.identity().id());
+            JsonArray permissions = new JsonArray();
+            for (Permission permission : Permission.values()) {
+                if (entry.allows(permission)) {
+                    permissions.add("PERMISSION_" + permission.name());
+                }
+            }
+            JsonObject json = new JsonObject();
+            json.add("identity", identity);
+            json.add("permissions", permissions);
+            entries.add(json);
+        }
+        JsonObject json = new JsonObject();
+        json.add("entries", entries);
+        return json;
+    }
+}

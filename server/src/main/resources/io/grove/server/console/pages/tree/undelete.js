@@ -1,0 +1,188 @@
+import { h } from "preact";
+import { useEffect, useMemo, useState } from "preact/hooks";
+import { call, get, readHere } from "../../base/api.js";
+import { fromBase64 } from "../../base/data.js";
+import { ensemble } from "../../base/ensemble.js";
+import { useLoaded } from "../../base/hooks.js";
+import { address } from "../../base/route.js";
+import { editing, mayEdit, self, useDuty } from "../../base/self.js";
+import { useStore } from "../../base/store.js";
+import { bytes, counted, parentOf, visible } from "../../base/text.js";
+import { Actions, Dialog } from "../../parts/dialog.js";
+import { Command, Loading, Moment, Notice, Problem } from "../../parts/small.js";
+import { whoOf } from "../audit.js";
+import { deletionOf, historyCommand, isBeyondHistory } from "./records.js";
+
+/** @import { AclEntry } from "../../base/protocol.js" */
+
+/**
+ * @typedef {{ path: string, data?: string, mode: string, acl?: { entries: AclEntry[] } }} Creation
+ *
+ * @typedef {{
+ *   before?: string, time?: string, obstacle?: string, operations?: { create: Creation }[], ephemerals?: number,
+ *   continuesNumbers?: boolean
+ * }} Plan empty if the member has no state with the znode that the user may read
+ */
+
+/** The time in which members write a record. */
+const RECORDING_MS = 500;
+
+/** The znodes that the dialog names. */
+const NAMED_MAX = 100;
+
+/** @type {Record<string, string>} */
+const obstacles = {
+  unkept: "The member no longer has the state before the deletion in memory, or you may not read it.",
+  unreadable: "You may not read all of it.",
+  too_large: "It is too large for one commit.",
+  began_earlier: "The deletion may have begun before the oldest state in the member's memory.",
+  hidden_hashes: "Its lists have hashes of passwords that you may not see.",
+  forbids_children: "One of its lists would not let you create the children.",
+  sequential: "It has sequential children. Their numbers can continue only after the upgrade is finished.",
+};
+
+/**
+ * The way back for a znode that does not exist.
+ *
+ * @param {{ path: string, reload: () => void }} properties
+ */
+export function Undelete({ path, reload }) {
+  const members = useStore(ensemble).value?.members ?? [];
+  const isObserver = useDuty("observe");
+  const search = useMemo(() => new AbortController(), [path]);
+  useEffect(() => () => search.abort(), [search]);
+  const { value, error } = useLoaded(() => wayBack(path, isObserver, search.signal), [path, isObserver]);
+  const list = h(Command, { label: "Find the zxid of the deletion", command: historyCommand(members, "list", path) });
+  if (!value)
+    return error ? h("div", { class: "undelete" }, h(Problem, { error }), list) : h(Loading, { what: "its past" });
+  const { plan, deletion, hasParent } = value;
+  const before = plan.before ?? deletion?.first.zxid;
+  const command = historyCommand(members, "restore", path, "--before", before ?? "ZXID");
+  const parent = parentOf(path);
+  const isKnown = !!before || !!plan.obstacle;
+  const way = () => {
+    if (!hasParent)
+      return h(
+        "p",
+        null,
+        "Its parent is missing, too. Begin at ",
+        h("a", { href: address("tree", parent) }, visible(parent)),
+        ".",
+      );
+    if (plan.obstacle === "ephemeral" || /_session$/.test(deletion?.last.operation ?? ""))
+      return h("p", null, "It was ephemeral, so only its client can create it again.");
+    if (plan.operations) return h(Offer, { path, plan, command, reload });
+    if (before && isBeyondHistory(members, Number(before) - 1))
+      return h("p", null, "The history of no member reaches back to the deletion. Only a backup can have it.");
+    return [
+      h(
+        "p",
+        null,
+        isKnown
+          ? `The console cannot put it back. ${obstacles[plan.obstacle ?? "unkept"]}`
+          : "If it was deleted, the command line can put it back.",
+      ),
+      (!before || deletion?.isSure === false) && list,
+      h(Command, { label: "Put it back, with the duty backup", command }),
+    ];
+  };
+  return h(
+    "div",
+    { class: "undelete" },
+    before &&
+      h(
+        "p",
+        null,
+        "The deletion began at ",
+        h(Moment, { at: plan.time ?? deletion?.first.timeMs }),
+        `, with zxid ${before}${deletion ? `, by ${whoOf(deletion.last)}` : ""}.`,
+        !deletion?.isSure && " This is an estimate, because audit records are missing or closed to you.",
+      ),
+    way(),
+  );
+}
+
+/**
+ * @param {string} path
+ * @param {boolean} isObserver whether the user may read the audit records
+ * @param {AbortSignal} signal
+ */
+async function wayBack(path, isObserver, signal) {
+  const planOf = (before = "0") =>
+    /** @type {Promise<Plan>} */ (get(`api/undelete?${new URLSearchParams({ path, before })}`));
+  // First, because a busy member soon drops the state.
+  let plan = await planOf();
+  const hasParent = await readHere("TreeService/Exists", { path: parentOf(path) }).then(
+    (answer) => "stat" in answer,
+    () => true,
+  );
+  let deletion = isObserver ? await deletionOf(path, signal) : undefined;
+  if (isObserver && !deletion && (plan.before ?? plan.obstacle)) {
+    await new Promise((resolve) => setTimeout(resolve, RECORDING_MS));
+    deletion = await deletionOf(path, signal);
+  }
+  // The newest deletion may not be recorded yet.
+  if (Number(deletion?.last.zxid) < Number(plan.before)) deletion = undefined;
+  // The records tell one client's deletions from those of others, which the states do not.
+  const first = deletion?.first.zxid;
+  if (first !== plan.before && (deletion?.isSure || Number(first) < Number(plan.before))) plan = await planOf(first);
+  return { plan, deletion, hasParent };
+}
+
+/** @param {{ path: string, plan: Plan, command: string, reload: () => void }} properties */
+function Offer({ path, plan, command, reload }) {
+  const [isOpen, setOpen] = useState(false);
+  const isEditing = useStore(editing);
+  const isAllowed = mayEdit(useStore(self));
+  return [
+    isEditing
+      ? h("button", { type: "button", class: "main", onClick: () => setOpen(true) }, "Put it back …")
+      : isAllowed && h("p", null, "Press Edit to put it back."),
+    h(Command, { command }),
+    isOpen && h(UndeleteDialog, { path, plan, command, reload, onClose: () => setOpen(false) }),
+  ];
+}
+
+/** @param {{ path: string, plan: Plan, command: string, reload: () => void, onClose: () => void }} properties */
+function UndeleteDialog({ path, plan, command, reload, onClose }) {
+  const { operations = [], ephemerals = 0, before, continuesNumbers } = plan;
+  const [state, setState] = useState(/** @type {{ isBusy?: boolean, error?: Error }} */ ({}));
+  const commit = () => {
+    setState({ isBusy: true });
+    call("TreeService/Commit", { operations })
+      .then(onClose, (error) => setState({ error }))
+      .finally(reload);
+  };
+  return h(
+    Dialog,
+    { title: `Put back ${visible(path)}`, onClose, isWide: true },
+    h(
+      "p",
+      null,
+      `This creates ${counted(operations.length, "znode")} in one commit, with the data, lists and kinds from before zxid ${before}.`,
+      continuesNumbers && " Versions and sequence numbers continue.",
+      ephemerals > 0 && ` It leaves out ${counted(ephemerals, "ephemeral")}.`,
+    ),
+    !continuesNumbers && h(Notice, { kind: "warning" }, "Versions and sequence numbers begin again at 0."),
+    h(
+      "ul",
+      { class: "creations", "aria-label": "Znodes", tabIndex: 0 },
+      operations
+        .slice(0, NAMED_MAX)
+        .map(({ create }) =>
+          h("li", { key: create.path }, visible(create.path), h("span", { class: "quiet" }, factsOf(create))),
+        ),
+      operations.length > NAMED_MAX && h("li", null, `and ${counted(operations.length - NAMED_MAX, "other")}`),
+    ),
+    state.error && h(Problem, { error: state.error, isWrite: true }),
+    h(Command, { command }),
+    h(Actions, { action: "Put back", isBusy: state.isBusy, onAct: commit, onClose }),
+  );
+}
+
+/** @param {Creation} creation */
+function factsOf({ data, mode, acl }) {
+  const kind = mode.replace("CREATE_MODE_", "").toLowerCase();
+  const list = acl ? `a list of ${counted(acl.entries.length, "entry", "entries")}` : "open to everyone";
+  return ` ${kind}, ${data === undefined ? "no data" : bytes(fromBase64(data).length)}, ${list}`;
+}

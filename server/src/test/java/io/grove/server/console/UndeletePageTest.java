@@ -1,0 +1,162 @@
+package io.grove.server.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import io.grove.server.testing.Browser;
+import io.grove.server.testing.TestEnsemble;
+import io.grove.testing.FreePorts;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The console plans to put back all of a deleted subtree, or says why it cannot. */
+@Tag("ensemble")
+@Timeout(120)
+class UndeletePageTest {
+    private static final int PORT = FreePorts.next();
+    private static final int STATES = 12;
+    private static final String ANYONE = "{'identity':{'scheme':'world','id':'anyone'},'permissions':[%s]}";
+    private static final String READ = "'PERMISSION_READ'";
+    private static final String OWNER = "{'identity':{'scheme':'auth'},'permissions':['PERMISSION_ADMIN']}";
+
+    @TempDir
+    static Path folder;
+
+    private static TestEnsemble member;
+    private static Policies root;
+    private static Browser user;
+
+    @BeforeAll
+    static void start() throws Exception {
+        member = TestEnsemble.start(
+                folder,
+                1,
+                "--console.port=" + PORT,
+                "--history.states.max=" + STATES,
+                "--data.bytes.max=32KiB",
+                "--request.bytes.max=64KiB",
+                Policies.SUPER);
+        root = new Policies(PORT);
+        user = new Browser(PORT);
+        user.load();
+    }
+
+    @AfterAll
+    static void stop() {
+        member.close();
+    }
+
+    private static void create(String path, String more) throws Exception {
+        root.call("TreeService/Create", "{'path':'" + path + "'" + (more.isEmpty() ? "" : ",") + more + "}");
+    }
+
+    private static String list(String... entries) {
+        return "'acl':{'entries':[" + String.join(",", entries) + "]}";
+    }
+
+    /** Returns the zxid. */
+    private static String delete(String path) throws Exception {
+        return JsonParser.parseString(root.call("TreeService/DeleteTree", "{'path':'" + path + "'}"))
+                .getAsJsonObject()
+                .getAsJsonObject("header")
+                .get("zxid")
+                .getAsString();
+    }
+
+    private static JsonObject plan(String query) throws Exception {
+        return JsonParser.parseString(user.get("api/undelete?path=" + query).body())
+                .getAsJsonObject();
+    }
+
+    private static String obstacle(String path) throws Exception {
+        delete(path);
+        JsonObject plan = plan(path);
+        assertThat(plan.toString()).doesNotContain(path, "operations");
+        return plan.get("obstacle").getAsString();
+    }
+
+    @Test
+    void aDeletionInStepsReturnsFromItsFirstStepOrFromTheGivenOne() throws Exception {
+        create("/steps", "");
+        create("/steps/a", "'data':''");
+        create("/steps/b", "'mode':'CREATE_MODE_TTL','ttlMs':'3600000'");
+        String first = delete("/steps/a");
+        String second = delete("/steps/b");
+        delete("/steps");
+
+        JsonObject plan = plan("/steps");
+        assertThat(plan.get("before").getAsString()).isEqualTo(first);
+        assertThat(plan("/steps&before=" + second).toString())
+                .contains("/steps/b")
+                .doesNotContain("/steps/a");
+        assertThat(plan("/steps&before=1").keySet()).isEmpty();
+
+        user.call("TreeService/Commit", "{\"operations\":" + plan.get("operations") + "}");
+        assertThat(root.call("TreeService/Get", "{'path':'/steps'}")).doesNotContain("\"data\"");
+        assertThat(root.call("TreeService/Get", "{'path':'/steps/a'}")).contains("\"data\":\"\"");
+        assertThat(root.call("TreeService/Get", "{'path':'/steps/b'}")).contains("NODE_KIND_TTL", "3600000");
+        assertThat(plan("/steps").keySet()).isEmpty();
+    }
+
+    @Test
+    void numbersThatWereUsedBetweenTheStepsAreNotUsedAgain() throws Exception {
+        create("/busy", "");
+        create("/busy/a", "");
+        String first = delete("/busy/a");
+        create("/busy/late", "");
+        root.call("TreeService/Set", "{'path':'/busy','data':'AAAA'}");
+        delete("/busy");
+
+        assertThat(plan("/busy&before=" + first).toString())
+                .contains("\"firstVersion\":\"2\"", "\"firstSequence\":\"2\"")
+                .doesNotContain("late");
+    }
+
+    @Test
+    void aDeletionThatBeganBeforeTheKeptStatesHasNoPlanAndNoZxid() throws Exception {
+        create("/long", "");
+        for (int i = 0; i < STATES; i++) {
+            create("/long/" + i, "");
+        }
+        for (int i = 0; i < STATES; i++) {
+            delete("/long/" + i);
+        }
+        assertThat(obstacle("/long")).isEqualTo("began_earlier");
+        assertThat(plan("/long").keySet()).containsExactly("obstacle");
+    }
+
+    @Test
+    void whatTheUserMayNotReadIsNotNamed() throws Exception {
+        create("/partly", "");
+        create("/partly/closed", list(OWNER));
+        assertThat(obstacle("/partly")).isEqualTo("unreadable");
+        assertThat(plan("/partly/closed").keySet()).isEmpty();
+    }
+
+    @Test
+    void hashesStayHidden() throws Exception {
+        create("/hashes", list(ANYONE.formatted(READ), OWNER));
+        assertThat(obstacle("/hashes")).isEqualTo("hidden_hashes");
+    }
+
+    @Test
+    void aListMayForbidItsChildren() throws Exception {
+        create("/sealed", list(ANYONE.formatted(READ)));
+        create("/sealed/child", "");
+        assertThat(obstacle("/sealed")).isEqualTo("forbids_children");
+    }
+
+    @Test
+    void aPlanFitsIntoOneRequest() throws Exception {
+        String data = "'data':'" + "A".repeat(40_000) + "'";
+        create("/heavy", data);
+        create("/heavy/child", data);
+        assertThat(obstacle("/heavy")).isEqualTo("too_large");
+    }
+}
