@@ -47,6 +47,11 @@ public final class Restoration {
         return at(state, Math.multiplyExact(state.zxid() / LIFE + 1, LIFE));
     }
 
+    /** The backup with at least this zxid, so that each ensemble that is restored from it begins above the zxid. */
+    public static MachineState above(MachineState backup, long zxid) {
+        return zxid > backup.zxid() ? at(backup, zxid) : backup;
+    }
+
     private static MachineState withoutSessions(MachineState backup) {
         // The sessions of a move that has not finished are ZooKeeper's. The next run of the move replaces them.
         if (backup.move().isRunning()) {

@@ -118,9 +118,11 @@ public final class Replay implements HistorySink {
     @Override
     public boolean mark(Mark mark) throws IOException {
         require(mark);
+        // A mark that the listener has failed to take is rewound.
+        boolean isWanted = listener.proven(mark, state);
         proven = mark;
         provenState = state;
-        return listener.proven(mark, state);
+        return isWanted;
     }
 
     /** Takes the entries up to this index without a proof: those at the end of a stopped member's own log. */

@@ -14,7 +14,7 @@ import java.util.zip.Inflater;
  * and needs memory for one chunk only, whatever the frame claims. Closing leaves the underlying stream open. Not
  * thread-safe.
  */
-final class ChunkInputStream extends InputStream {
+public final class ChunkInputStream extends InputStream {
     private final InputStream in;
     private final Inflater inflater = new Inflater();
     private final byte[] plain = new byte[Chunk.PLAIN_BYTES_MAX];
@@ -25,12 +25,13 @@ final class ChunkInputStream extends InputStream {
     private boolean isEnded;
     private Optional<UUID> ensemble = Optional.empty();
 
-    ChunkInputStream(InputStream in) {
+    /** Reads nothing yet. */
+    public ChunkInputStream(InputStream in) {
         this.in = in;
     }
 
     /** The {@link EnsembleLabel}, once a byte was read. */
-    Optional<UUID> ensemble() {
+    public Optional<UUID> ensemble() {
         return ensemble;
     }
 

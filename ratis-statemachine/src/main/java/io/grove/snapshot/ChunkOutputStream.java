@@ -11,7 +11,7 @@ import java.util.zip.Deflater;
  * Splits the written bytes into {@link Chunk}s, each with its own compression and checksum. Closing writes the last
  * chunk and leaves the underlying stream open. Not thread-safe.
  */
-final class ChunkOutputStream extends OutputStream {
+public final class ChunkOutputStream extends OutputStream {
     private final OutputStream out;
     private final Optional<UUID> ensemble;
     private final Deflater deflater = new Deflater(Deflater.BEST_SPEED);
@@ -26,7 +26,7 @@ final class ChunkOutputStream extends OutputStream {
     }
 
     /** The same with an {@link EnsembleLabel}, if there is an id. */
-    ChunkOutputStream(OutputStream out, Optional<UUID> ensemble) {
+    public ChunkOutputStream(OutputStream out, Optional<UUID> ensemble) {
         this.out = out;
         this.ensemble = ensemble;
     }

@@ -1,16 +1,23 @@
 package io.grove.cli;
 
+import io.grove.cli.past.PastBackups;
 import io.grove.client.BackupSummary;
+import io.grove.client.ClientConfig;
 import io.grove.client.GroveAdmin;
 import io.grove.client.GroveException;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -25,11 +32,18 @@ import picocli.CommandLine.Parameters;
             "Writes a backup: the whole state of the ensemble at one zxid. Writes continue meanwhile.",
             "The file appears when it is complete and on disk. 'grove snapshot verify' checks it, 'grove server' with",
             "restore.file starts a new ensemble from it. Needs ADMIN on /zookeeper, or the duty backup.",
-            "With --data it needs no ensemble: it reads all data of a stopped member, including its log."
+            "With --data it needs no ensemble: it reads all data of a stopped member, including its log.",
+            "With --at it takes a past moment. --follow writes a continuous backup, and --from reads one."
         })
 final class BackupCommand extends SessionsCommand.AdminCommand {
+    /** A member that is silent for longer is left, so that a poll and its repetition stay within 10 s. */
+    private static final Duration FOLLOW_TIMEOUT = Duration.ofSeconds(3);
+
+    private static final long ABOVE_MAX = 1L << 62;
+
     @Parameters(
             index = "0",
+            arity = "0..1",
             paramLabel = "FILE",
             description =
                     "A file that does not exist yet, a pipe, or - for the standard output. With .gz at its end, it"
@@ -51,31 +65,157 @@ final class BackupCommand extends SessionsCommand.AdminCommand {
             description = "With --data: takes the data before the damage if the folder is damaged.")
     private boolean isIncomplete;
 
+    @Option(
+            names = "--from",
+            paramLabel = "SOURCE",
+            description = "Takes the data from the folder of --follow, or from a backup; by default the newest state.")
+    private @Nullable Path from;
+
+    @ArgGroup
+    private PastCommand.Point point = new PastCommand.Point();
+
+    @Option(
+            names = "--above",
+            paramLabel = "ZXID",
+            description =
+                    "An ensemble that is restored from the backup begins above this zxid, whatever its clocks say.")
+    private long above;
+
+    @Mixin
+    private final FollowOptions following = new FollowOptions();
+
     @Override
     public Integer call() {
+        if (has("--follow")) {
+            return follow();
+        }
+        refuse(FollowOptions.DEPENDENT, "%s goes with --follow");
+        if (!spec().commandLine().getParseResult().hasMatchedPositional(0)) {
+            throw wrongUsage("Missing required parameter: 'FILE'");
+        }
         BackupPlace target = new BackupPlace(file);
         target.obstacle().ifPresent(obstacle -> {
             throw wrongUsage(obstacle);
         });
         target.remark().ifPresent(output()::remark);
         if (data == null) {
-            if (isIncomplete) {
-                throw wrongUsage("--incomplete goes with --data");
-            }
-            return super.call();
+            refuse(List.of("--incomplete"), "%s goes with --data");
+        } else {
+            refuse(List.of("--from"), "%s does not go with --data");
         }
-        List<String> ofAnEnsemble =
-                new ArrayList<>(ConnectionOptions.givenTo(spec().commandLine().getParseResult()));
-        if (isStale) {
+        if (data != null || from != null) {
+            List<String> ofAnEnsemble = new ArrayList<>(
+                    ConnectionOptions.givenTo(spec().commandLine().getParseResult()));
             ofAnEnsemble.add("--stale");
+            refuse(
+                    ofAnEnsemble,
+                    (data == null ? "--from" : "--data") + " needs no ensemble, so %s does not go with it");
         }
-        for (String option : ofAnEnsemble) {
-            throw wrongUsage("--data needs no ensemble, so " + option + " does not go with it");
+        if (from != null || has("--at") || has("--before") || has("--above")) {
+            return replay(target);
+        }
+        if (data == null) {
+            return super.call();
         }
         if (!(source() instanceof GroveCli program) || program.folders() == null) {
             throw wrongUsage("this program does not contain the server, and can't read --data");
         }
         return new FolderBackup(program.folders(), data, isIncomplete, target.resultOutput(output())).write(target);
+    }
+
+    private boolean has(String option) {
+        return spec().commandLine().getParseResult().hasMatchedOption(option);
+    }
+
+    private void refuse(List<String> options, String why) {
+        options.stream().filter(this::has).findFirst().ifPresent(option -> {
+            throw wrongUsage(why.replace("%s", option));
+        });
+    }
+
+    private int follow() {
+        refuse(
+                List.of("--stale", "--data", "--incomplete", "--from", "--at", "--before", "--above"),
+                "%s does not go with --follow");
+        if (spec().commandLine().getParseResult().hasMatchedPositional(0)) {
+            throw wrongUsage("--follow writes into its folder, so it takes no FILE");
+        }
+        PastBackups.Plan plan;
+        try {
+            plan = following.plan().orElseThrow();
+        } catch (IllegalArgumentException e) {
+            throw wrongUsage(String.valueOf(e.getMessage()));
+        }
+        PastBackups backups = histories().backups();
+        ClientConfig config = connection().configWithoutSession();
+        PrintWriter err = output().err();
+        StopSignal signal = source().takeStopSignal();
+        try {
+            backups.follow(
+                    has("--timeout") ? config : config.withRequestTimeout(FOLLOW_TIMEOUT),
+                    plan,
+                    signal.stopped(),
+                    line -> Output.say(err, line));
+            return 0;
+        } finally {
+            signal.finished();
+            source().giveBack(signal);
+        }
+    }
+
+    /** Writes a state that has to be replayed. */
+    private int replay(BackupPlace target) {
+        refuse(List.of("--incomplete"), "%s does not go with --at, --before and --above");
+        if (above < 0 || above > ABOVE_MAX) {
+            throw wrongUsage("--above is a zxid from 0 to " + ABOVE_MAX);
+        }
+        if (data != null && !has("--at") && !has("--before")) {
+            // A replay would leave out the writes that the member did not know as committed.
+            throw wrongUsage("take the backup with --data first, and then another one with --from FILE --above");
+        }
+        Path folder = data == null ? from : data;
+        if (folder != null
+                && !target.isStream()
+                && file.toAbsolutePath()
+                        .normalize()
+                        .startsWith(folder.toAbsolutePath().normalize())) {
+            throw wrongUsage("a backup can't be written into the folder that it is read from: choose another place");
+        }
+        Output output = target.resultOutput(output());
+        PastBackups.State state =
+                find(new PastBackups.Wanted(point.value(), above, line -> Output.say(output.err(), line)));
+        long bytes = FolderBackup.write(target, state.content()::write);
+        JsonLine fields = new JsonLine()
+                .put("file", file.toString())
+                .put("zxid", state.zxid())
+                .put("time_ms", state.timeMs())
+                .put("digest", state.digest())
+                .put("znodes", state.znodes())
+                .put("bytes", bytes);
+        TextTable table = new TextTable("file", file.toString())
+                .row("zxid", state.zxid())
+                .row("last write", Instant.ofEpochMilli(state.timeMs()))
+                .row("digest", state.digest())
+                .row("znodes", state.znodes())
+                .row("bytes", bytes);
+        if (has("--above")) {
+            fields.put("above", above);
+            table.row("restores above", Math.max(above, state.zxid()));
+        }
+        output.result(fields, state.zxid(), table);
+        return 0;
+    }
+
+    private PastBackups.State find(PastBackups.Wanted wanted) {
+        PastBackups backups = histories().backups();
+        if (from != null) {
+            return backups.ofFiles(from, wanted);
+        }
+        if (data != null) {
+            return backups.ofDataFolder(data, wanted);
+        }
+        Reachability.require(connection().servers(), connection().waiting());
+        return backups.ofEnsemble(connection().configWithoutSession(), isStale, wanted);
     }
 
     @Override

@@ -34,13 +34,17 @@ record FolderBackup(DataFolders folders, Path folder, boolean isIncomplete, Outp
             output.failure(e.reason(), String.valueOf(e.getMessage()), Optional.empty());
             return GroveCli.REFUSED;
         }
-        long bytes = target.write(out -> {
+        print(target, content, write(target, content.backup()));
+        return 0;
+    }
+
+    /** Writes a backup, and returns its size. */
+    static long write(BackupPlace target, DataFolders.Writer backup) {
+        return target.write(out -> {
             Counting counting = new Counting(out);
-            content.backup().write(counting);
+            backup.write(counting);
             return counting.bytes;
         });
-        print(target, content, bytes);
-        return 0;
     }
 
     /** Counts the bytes of the backup before any compression. */

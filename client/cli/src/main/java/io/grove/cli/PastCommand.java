@@ -19,8 +19,9 @@ abstract class PastCommand extends ConnectedCommand {
 
     @Option(
             names = "--from",
-            paramLabel = "FILE",
-            description = "Reads the past from a backup instead of the ensemble; - is the standard input.")
+            paramLabel = "SOURCE",
+            description =
+                    "Reads the past from a backup, or from the folder of a continuous one; - is the standard input.")
     private @Nullable Path from;
 
     /** One of two ways to name a point. */
@@ -88,7 +89,7 @@ abstract class PastCommand extends ConnectedCommand {
             throw wrongUsage("--stale is for the past of members, not for --from");
         }
         if (!from.toString().equals("-") && !Files.exists(from)) {
-            throw wrongUsage("there is no file " + from);
+            throw wrongUsage("there is no file or folder " + from);
         }
         return histories().ofFiles(from, output()::remark);
     }

@@ -4,12 +4,14 @@ import io.grove.cli.program.Terminals;
 import io.grove.codec.FormatException;
 import io.grove.codec.NewerVersionException;
 import io.grove.machine.MachineState;
+import io.grove.ratis.folder.FileFault;
 import io.grove.replay.History;
 import io.grove.replay.HistoryException;
 import io.grove.replay.Mark;
 import io.grove.replay.Moment;
 import io.grove.replay.Replay;
 import io.grove.snapshot.BackupInput;
+import io.grove.snapshot.SnapshotOrigin;
 import io.grove.snapshot.SnapshotReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,9 +23,13 @@ import org.jspecify.annotations.Nullable;
 
 /** A backup as a history of one state. It is read once, because it may be a pipe. */
 final class BackupHistory implements History {
+    /** More than the chunks with the header of a snapshot. */
+    private static final int FIRST_CHUNK_BYTES_MAX = 1 << 20;
+
     private final Path file;
     private final Consumer<String> remarks;
     private @Nullable MachineState state;
+    private Optional<UUID> ensemble = Optional.empty();
 
     BackupHistory(Path file, Consumer<String> remarks) {
         this.file = file;
@@ -48,18 +54,21 @@ final class BackupHistory implements History {
             throw new IOException("a backup is not read from a terminal: name a file, or redirect the input");
         }
         try (InputStream in = BackupInput.open(file)) {
+            in.mark(FIRST_CHUNK_BYTES_MAX);
+            ensemble = SnapshotOrigin.read(in).ensemble();
+            in.reset();
             return SnapshotReader.read(in);
         } catch (NewerVersionException e) {
             throw e;
         } catch (FormatException e) {
             throw new FormatException(file + ": " + e.getMessage(), e);
         } catch (IOException e) {
-            throw new IOException(file + " can't be read: " + e, e);
+            throw new IOException(file + " can't be read: " + FileFault.text(e), e);
         }
     }
 
     @Override
     public Optional<UUID> ensemble() {
-        return Optional.empty();
+        return ensemble;
     }
 }

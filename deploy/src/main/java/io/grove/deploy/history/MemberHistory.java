@@ -45,6 +45,7 @@ public final class MemberHistory implements History, AutoCloseable {
     private final List<MemberAddress> members = new ArrayList<>();
 
     private Optional<UUID> ensemble = Optional.empty();
+    private boolean isExpected;
 
     /** Which member may answer. */
     public enum Freshness {
@@ -66,6 +67,12 @@ public final class MemberHistory implements History, AutoCloseable {
     @Override
     public Optional<UUID> ensemble() {
         return ensemble;
+    }
+
+    /** Refuses members of other ensembles from now on, also for a snapshot. */
+    void expect(UUID id) {
+        ensemble = Optional.of(id);
+        isExpected = true;
     }
 
     @Override
@@ -107,7 +114,9 @@ public final class MemberHistory implements History, AutoCloseable {
             if (freshness == Freshness.IN_CONTACT && !answer.isInContact()) {
                 throw new GroveException(Reason.NO_LEADER, member + " has no contact with a leader");
             }
-            if (replay.proven().isPresent() && ensemble.isPresent() && !ensemble.equals(answer.ensemble())) {
+            if ((isExpected || replay.proven().isPresent())
+                    && ensemble.isPresent()
+                    && !ensemble.equals(answer.ensemble())) {
                 throw new HistoryException("the member belongs to another ensemble than " + ensemble.get(), null);
             }
             ensemble = answer.ensemble();

@@ -2,6 +2,7 @@ package io.grove.deploy.history;
 
 import io.grove.cli.past.Histories;
 import io.grove.cli.past.Past;
+import io.grove.cli.past.PastBackups;
 import io.grove.client.ClientConfig;
 import io.grove.client.GroveException;
 import io.grove.client.MemberAddress;
@@ -9,6 +10,8 @@ import io.grove.client.internal.EnsembleSurvey;
 import io.grove.client.internal.MemberRoutes;
 import io.grove.deploy.history.MemberHistory.Freshness;
 import io.grove.deploy.history.grpc.HistoryCalls;
+import io.grove.replay.History;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,7 +35,17 @@ public final class ReplayedHistories implements Histories {
 
     @Override
     public Past ofFiles(Path source, Consumer<String> remarks) {
-        return new ReplayedPast(new BackupHistory(source, remarks), () -> {}, remarks);
+        return new ReplayedPast(files(source, remarks), () -> {}, remarks);
+    }
+
+    /** The history in a continuous backup, or in a single one. */
+    static History files(Path source, Consumer<String> remarks) {
+        return Files.isDirectory(source) ? new FollowedFolder(source, remarks) : new BackupHistory(source, remarks);
+    }
+
+    @Override
+    public PastBackups backups() {
+        return new ReplayedBackups();
     }
 
     @Override

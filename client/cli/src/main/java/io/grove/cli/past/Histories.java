@@ -18,7 +18,7 @@ public interface Histories {
     /**
      * The past in files. A backup, also in gzip or in a pipe, has one state.
      *
-     * @param source a backup; - for the standard input
+     * @param source a backup, or the folder of a continuous one; - for the standard input
      */
     Past ofFiles(Path source, Consumer<String> remarks);
 
@@ -28,4 +28,7 @@ public interface Histories {
      * @return a line for each member that has not done so
      */
     List<String> purge(ClientConfig config);
+
+    /** Makes backups of past moments, and continuous ones. */
+    PastBackups backups();
 }

@@ -80,7 +80,16 @@ class LauncherFlagsTest {
     void whatHoldsAWholeStateGetsTheHeapOfAMember() throws Exception {
         Map<String, String> users = Map.of("GROVE_HEAP", "3g");
 
-        for (String command : List.of("server", "snapshot verify x", "backup x --data=y", "backup --data y x")) {
+        for (String command : List.of(
+                "server",
+                "snapshot verify x",
+                "backup x --data=y",
+                "backup --data y x",
+                "backup x --at 1",
+                "backup x --before=1",
+                "backup x --above=1",
+                "backup x --from y",
+                "backup --follow y")) {
             assertThat(flags(users, command.split(" "))).contains("-Xmx3072m", "-XX:+UseG1GC");
         }
         assertThat(flags(users, "backup", "x", "--servers=data:1")).contains("-Xmx256m");
