@@ -175,6 +175,20 @@ groups:
             planned.{{ end }}
           runbook_url: docs/operate/runbook.md#grovebackupold
 
+      - alert: GroveContinuousBackupLags
+        # The lag is +Inf until the files can restore anything. A process that is dead answers no scrape.
+        expr: >-
+          grove_continuous_backup_lag_seconds > 60
+          or grove_continuous_backup_copy_lag_seconds > 60
+          or up{job=~".*continuous-backup.*"} == 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The continuous backup at {{ $labels.instance }} lags"
+          description: "Its files, or their copy, lack more than the last minute, or the process does not answer."
+          runbook_url: docs/operate/runbook.md#grovecontinuousbackuplags
+
       - alert: GroveSessionsNearLimit
         expr: max by (job, namespace) (grove_sessions / grove_sessions_limit) > 0.9
         for: 15m

@@ -408,6 +408,38 @@ tests:
               summary: grove has no recent backup
               description: None has succeeded.
               runbook_url: docs/operate/runbook.md#grovebackupold
+  - name: "GroveContinuousBackupLags fires"
+    interval: 1m
+    input_series:
+      - series: 'grove_continuous_backup_lag_seconds{job="continuous-backup", instance="behind"}'
+        values: '5+60x10'
+      - series: 'grove_continuous_backup_lag_seconds{job="continuous-backup", instance="empty"}'
+        values: 'Inf+0x10'
+      - series: 'grove_continuous_backup_lag_seconds{job="continuous-backup", instance="uncopied"}'
+        values: '5x10'
+      - series: 'grove_continuous_backup_copy_lag_seconds{job="continuous-backup", instance="uncopied"}'
+        values: '5+60x10'
+      - series: 'up{job="continuous-backup", instance="dead"}'
+        values: '1 0x10'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - labels: '{alertname="GroveContinuousBackupLags"}'
+            value: 4
+  - name: "GroveContinuousBackupLags is silent"
+    interval: 1m
+    input_series:
+      - series: 'grove_continuous_backup_lag_seconds{job="continuous-backup", instance="a"}'
+        values: 'Inf Inf 3x8'
+      - series: 'grove_continuous_backup_copy_lag_seconds{job="continuous-backup", instance="a"}'
+        values: '2x10'
+      - series: 'up{job="continuous-backup", instance="a"}'
+        values: '1x4 0 1x5'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples: []
   - name: "GroveSessionsNearLimit fires"
     interval: 30s
     input_series:

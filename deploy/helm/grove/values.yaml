@@ -160,7 +160,7 @@ tokens:
 backup:
   # When to take a backup, as in cron: "0 3 * * *". Empty: never.
   schedule: ""
-  # Backups by schedule that are kept. Older ones are deleted after a new one was verified.
+  # Full backups that are kept, by schedule or continuous. Older ones are deleted after a new one is complete.
   kept: 7
   # An existing claim for the backups. Empty: the chart makes one, which stays when the release is uninstalled.
   claim: ""
@@ -168,6 +168,18 @@ backup:
   size: 10Gi
   # Its access mode. Only ReadWriteMany lets members on several nodes restore from it.
   accessMode: ReadWriteOnce
+  continuous:
+    # Whether a pod writes a continuous backup into a claim of its own. It has the memory of a member.
+    enabled: false
+    # Size of that claim, which stays when the release is uninstalled.
+    size: 10Gi
+    rclone:
+      # Where a container with rclone copies the files to, such as store:bucket/grove. Empty: nowhere.
+      remote: ""
+      # A secret with rclone's environment variables, such as RCLONE_CONFIG_STORE_TYPE.
+      secret: ""
+      # The image of that container.
+      image: rclone/rclone:1.73.3
 
 restore:
   # CLAIM/FILE: a new ensemble begins with this backup. All members mount the claim. Empty it once the ensemble runs.

@@ -74,3 +74,9 @@
   says: tokens.issuers.sso.issuer must begin with https://
 - set: tokens.kubernetes=true,tokens.issuers.k8s.issuer=https://sso.example.com,tokens.issuers.k8s.audience=grove
   says: tokens.kubernetes takes that name
+- set: backup.continuous.rclone.remote=store:backups
+  says: set backup.continuous.enabled
+- set: backup.continuous.enabled=true,backup.continuous.rclone.remote=backups
+  says: it names a remote of rclone
+- set: backup.continuous=null
+  says: Use --reset-then-reuse-values

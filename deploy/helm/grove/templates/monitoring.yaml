@@ -44,6 +44,18 @@ spec:
             summary: No member of {{ $job }} is scraped
             description: Prometheus knows no member of this release. The ensemble may be down, and no other alert can fire.
             runbook_url: docs/operate/runbook.md#grovenotscraped
+        {{- if .Values.backup.continuous.enabled }}
+        - alert: GroveContinuousBackupLags
+          # A pod that has never started is no target.
+          expr: absent(up{job="continuous-backup", namespace="{{ .Release.Namespace }}", ensemble="{{ $name }}"})
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: The continuous backup of {{ $name }} does not run
+            description: The release plans one, and Prometheus knows no such pod.
+            runbook_url: docs/operate/runbook.md#grovecontinuousbackuplags
+        {{- end }}
   {{- end }}
 {{- end }}
 {{- if .Values.monitoring.dashboard }}

@@ -180,7 +180,8 @@ class MemberSurfaceTest {
 
         TreeSet<String> unknown = new TreeSet<>();
         // Those of followers exist at a leader, and those of pauses after the first garbage collection.
-        Pattern later = Pattern.compile("(grove_raft_follower|jvm_gc_pause)_.*");
+        // A continuous backup serves its own.
+        Pattern later = Pattern.compile("(grove_raft_follower|grove_continuous_backup|jvm_gc_pause)_.*");
         Matcher names = Pattern.compile("\\b(grove|jvm|process|system)_\\w+").matcher(asked);
         while (names.find()) {
             if (!later.matcher(names.group()).matches()
