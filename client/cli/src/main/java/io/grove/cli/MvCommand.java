@@ -15,8 +15,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Moves a znode and all its descendants to another path, which must not exist, in one step: others see it at"
                     + " one of the two paths. Refused when another client changes it meanwhile.",
-            "Access control lists, versions and sequence numbers are kept. Before feature level 2, versions restart, and"
-                    + " a parent that skips many numbers appears earlier.",
+            "Access control lists, versions and sequence numbers are kept. Before feature level 2, versions restart,"
+                    + " and a parent that skips many numbers appears earlier.",
             "Zxids and times to live restart. Quotas and watches stay with the old path. After an"
                     + " interruption, the same command continues."
         })

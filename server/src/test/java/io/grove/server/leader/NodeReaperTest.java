@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
 import io.grove.command.Expected;
+import io.grove.command.FeatureLevel;
 import io.grove.machine.Applied;
 import io.grove.machine.CoordinationMachine;
 import io.grove.machine.MachineState;
@@ -12,6 +13,7 @@ import io.grove.server.sim.SimTime;
 import io.grove.server.time.LogClock;
 import io.grove.tree.Acl;
 import io.grove.tree.CreateMode;
+import io.grove.tree.FirstNumbers;
 import io.grove.tree.SessionId;
 import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
@@ -41,6 +43,25 @@ class NodeReaperTest {
         apply(proposed.get(0));
         assertThat(state.tree().find(new ZnodePath("/spent"))).isNull();
         assertThat(reaper.size()).isZero();
+    }
+
+    @Test
+    void aContainerThatBeginsWithASequenceNumberCountsAsUsed() {
+        apply(new Command.RaiseFeatureLevel(FeatureLevel.ACCESS));
+        apply(new Command.Create(
+                "/continued",
+                null,
+                CreateMode.CONTAINER,
+                SessionId.NONE,
+                0,
+                Acl.OPEN,
+                Command.IfExists.FAIL,
+                Command.CreateParents.NO,
+                new FirstNumbers(0, 3)));
+
+        reaper.sweep(state);
+
+        assertThat(proposed).containsExactly(new Command.Reap(new ZnodePath("/continued"), state.zxid()));
     }
 
     @Test

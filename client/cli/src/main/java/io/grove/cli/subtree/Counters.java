@@ -32,6 +32,9 @@ record Counters(Map<String, Long> skips) {
     /** The name of the child that is created and deleted. */
     static final String CHILD = "/.grove-skip";
 
+    /** The highest version and sequence number with which a znode can begin. */
+    static final long FIRST_NUMBER_MAX = 999_999_999_999_999L;
+
     /** Ten digits as the ensemble appends them. Times in seconds and long ids do not begin with zeros. */
     private static final Pattern NUMBERED = Pattern.compile("(?:(?<![0-9])0[0-9]{9}|0000[0-9]{6})$");
 
@@ -69,7 +72,8 @@ record Counters(Map<String, Long> skips) {
             }
             long first = wanted.getOrDefault(create.path(), 0L) - children.getOrDefault(create.path(), 0L);
             CreateOptions options = isAllowed
-                    ? create.options().continuing(create.options().firstVersion(), Math.max(0, first))
+                    ? create.options()
+                            .continuing(create.options().firstVersion(), Math.min(Math.max(0, first), FIRST_NUMBER_MAX))
                     : create.options().continuing(0, 0);
             return options.equals(create.options()) ? create : Operation.create(create.path(), create.data(), options);
         });

@@ -144,7 +144,11 @@ public final class TreeCopy {
         long ttlMs = znode.stat().ttlMs();
         Optional<Duration> ttl = ttlMs == 0 ? Optional.empty() : Optional.of(Duration.ofMillis(ttlMs));
         return new CreateOptions(mode(znode), Optional.of(list), ttl, IfExists.FAIL, CreateParents.NO)
-                .continuing(znode.stat().version(), 0);
+                .continuing(hasTooHighVersion(znode) ? 0 : znode.stat().version(), 0);
+    }
+
+    private static boolean hasTooHighVersion(ScannedZnode znode) {
+        return znode.stat().version() > Counters.FIRST_NUMBER_MAX;
     }
 
     private static CreateMode mode(ScannedZnode znode) {
@@ -159,6 +163,7 @@ public final class TreeCopy {
     public List<String> lossesAt(String to) {
         Losses losses = new Losses()
                 .add("ephemerals are left out", ephemerals())
+                .add("versions of more than 15 digits restart", paths(TreeCopy::hasTooHighVersion))
                 .add("times to live restart", paths(znode -> znode.stat().ttlMs() > 0))
                 .add("empty containers restart their numbers, and stay until they have had a child", emptyContainers())
                 .add(

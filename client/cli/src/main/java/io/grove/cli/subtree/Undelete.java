@@ -150,7 +150,12 @@ public final class Undelete {
 
     private void create(String path, Listed old) {
         byte[] data = old.znode().data();
-        CreateOptions options = TreeCopy.options(old.znode(), old.list()).continuing(version(old), 0);
+        long version = version(old);
+        if (version > Counters.FIRST_NUMBER_MAX) {
+            note("versions of more than 15 digits restart", path);
+            version = 0;
+        }
+        CreateOptions options = TreeCopy.options(old.znode(), old.list()).continuing(version, 0);
         operations.add(Operation.create(path, data, options));
         changes.add(new Change(Kind.CREATE, path, null, data, null, old.list().equals(Acl.open()) ? null : old.list()));
         if (nextSequence(old) > 0) {

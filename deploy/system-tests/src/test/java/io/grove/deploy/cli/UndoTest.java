@@ -26,13 +26,27 @@ import io.grove.client.WatchMode;
 import io.grove.client.WatchOptions;
 import io.grove.deploy.cli.Commands.Outcome;
 import io.grove.deploy.history.ReplayedHistories;
+import io.grove.deploy.history.ReplayedPast;
+import io.grove.machine.MachineState;
+import io.grove.replay.History;
+import io.grove.replay.HistoryException;
+import io.grove.replay.Mark;
+import io.grove.replay.Moment;
+import io.grove.replay.Replay;
 import io.grove.server.testing.TestEnsemble;
+import io.grove.snapshot.BackupInput;
+import io.grove.snapshot.SnapshotReader;
+import io.grove.tree.FirstNumbers;
+import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.zip.GZIPOutputStream;
@@ -370,6 +384,55 @@ class UndoTest {
             assertThat(owner.ok("get", "/billing/db")).contains("1");
             assertThat(stranger.run("get", "/billing/db").err()).contains("NO_AUTH");
         }
+    }
+
+    @Test
+    void aGapAfterTheMomentIsNamedAndPassed() throws Exception {
+        ann.ok("create", "/gap");
+        MachineState before = state("before");
+        next(ann, "/gap");
+        MachineState after = state("after");
+        History broken = new History() {
+            @Override
+            public void read(Moment from, Replay replay) throws IOException {
+                replay.only(from.zxid() == before.zxid() ? before : after);
+                if (from.zxid() == before.zxid()) {
+                    throw new HistoryException("a file is missing", Mark.of(1, after));
+                }
+            }
+
+            @Override
+            public Optional<UUID> ensemble() {
+                return Optional.empty();
+            }
+        };
+
+        Recovery recovery = new ReplayedPast(broken, () -> {}, remark -> {})
+                .recovery("/gap", "/gap", new PastPoint(before.zxid(), Long.MAX_VALUE));
+
+        assertThat(recovery.then().znodes()).containsOnlyKeys("/", "/gap");
+        assertThat(recovery.used().get("/gap").nextSequence()).isEqualTo(1);
+        assertThat(recovery.unknown()).singleElement().asString().contains("may repeat", "a file is missing");
+    }
+
+    private MachineState state(String name) throws IOException {
+        ann.ok("backup", folder.resolve(name).toString());
+        try (InputStream in = BackupInput.open(folder.resolve(name))) {
+            return SnapshotReader.read(in);
+        }
+    }
+
+    @Test
+    void numbersBeyondTheHighestFirstOnesDoNotPreventARestore() throws Exception {
+        grove.create("/highest", null, CreateOptions.persistent().continuing(FirstNumbers.MAX, FirstNumbers.MAX));
+        ann.ok("set", "/highest", "1");
+        grove.delete(
+                grove.create("/highest/child", null, CreateOptions.persistent()).path());
+        String then = now();
+        ann.ok("rm", "/highest");
+
+        assertThat(restore(ann, "/highest", then)).contains("more than 15 digits restart: /highest");
+        assertThat(ann.ok("create", "-s", "/highest/job-")).contains("job-" + (FirstNumbers.MAX + 1));
     }
 
     @Test
