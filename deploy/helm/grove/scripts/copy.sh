@@ -1,7 +1,6 @@
 # Copies the new files of a continuous backup. They never change, so a list of names says what is new. Nothing is
 # deleted at the remote. The file `copied` has the time at which the last complete round began: the backup reports it.
 trap 'exit 0' TERM
-export LC_ALL=C
 notes="${TMPDIR:-/tmp}"
 cd "$COPY_FOLDER"
 : >"$notes/done"
@@ -9,8 +8,8 @@ cd "$COPY_FOLDER"
 listing=--no-traverse=false
 while true; do
   touch "$notes/begun"
-  find . -name lost+found -prune -o \( -name '*.grove' -o -name '*.commands' \) -print | cut -c3- | sort >"$notes/all"
-  comm -13 "$notes/done" "$notes/all" >"$notes/new"
+  find . -name lost+found -prune -o \( -name '*.grove' -o -name '*.commands' \) -print | cut -c3- >"$notes/all"
+  awk 'FILENAME == ARGV[1] { copied[$0]; next } !($0 in copied)' "$notes/done" "$notes/all" >"$notes/new"
   if [ ! -s "$notes/new" ] ||
     rclone copy --files-from-raw "$notes/new" "$listing" --order-by name . "$COPY_REMOTE"; then
     [ ! -s "$notes/new" ] || listing=--no-traverse

@@ -16,7 +16,7 @@
 {{- if $v.rclone.remote }}
   {{- $copy := dict "name" "rclone" "image" $v.rclone.image "securityContext" $backup.securityContext }}
   {{- $_ = set $copy "command" (list "/bin/sh" "-euc" (.Files.Get "scripts/copy.sh")) }}
-  {{- $_ = set $copy "env" (list (dict "name" "COPY_FOLDER" "value" "/backup") (dict "name" "COPY_REMOTE" "value" $v.rclone.remote) (dict "name" "HOME" "value" "/tmp")) }}
+  {{- $_ = set $copy "env" (list (dict "name" "COPY_FOLDER" "value" "/backup") (dict "name" "COPY_REMOTE" "value" $v.rclone.remote) (dict "name" "HOME" "value" "/tmp") (dict "name" "RCLONE_CONFIG" "value" "/dev/null")) }}
   {{- with $v.rclone.secret }}
     {{- $_ = set $copy "envFrom" (list (dict "secretRef" (dict "name" .))) }}
   {{- end }}
