@@ -102,7 +102,7 @@ class ManifestsTest {
 
         assertThat(set.getTemplate().getMetadata().getLabels()).containsAllEntriesOf(LABELS);
         assertThat(set.getSelector().getMatchLabels()).isEqualTo(LABELS);
-        assertThat(manifests.all(Service.class))
+        assertThat(servicesOfMembers(manifests))
                 .hasSize(7)
                 .allSatisfy(
                         service -> assertThat(service.getSpec().getSelector()).containsAllEntriesOf(LABELS));
@@ -110,6 +110,13 @@ class ManifestsTest {
                 .singleElement()
                 .satisfies(budget -> assertThat(Serialization.asYaml(budget))
                         .contains("maxUnavailable: 1", "app.kubernetes.io/name: \"grove\""));
+    }
+
+    /** The chart's own check covers the service of the continuous backup, which leads to another pod. */
+    private static List<Service> servicesOfMembers(Manifests manifests) {
+        return manifests.all(Service.class).stream()
+                .filter(service -> !service.getMetadata().getName().equals("grove-continuous"))
+                .toList();
     }
 
     /** Of either version: both have the same fields. */
@@ -133,7 +140,7 @@ class ManifestsTest {
     @ParameterizedTest
     @MethodSource("manifests")
     void servicesLeadToPortsThatThereAre(Manifests manifests) {
-        assertThat(manifests.all(Service.class)).allSatisfy(service -> {
+        assertThat(servicesOfMembers(manifests)).allSatisfy(service -> {
             for (ServicePort port : service.getSpec().getPorts()) {
                 assertThat(port.getProtocol()).isEqualTo("TCP");
                 assertThat(manifests.port(port.getTargetPort().getStrVal()))
