@@ -7,7 +7,7 @@ const statOf = async (path) => (await grove.call("TreeService/Exists", { path })
 /** More writes than a member keeps states. */
 async function forget() {
   await grove.create("/noise", "", { ifExists: "IF_EXISTS_KEEP" });
-  for (let round = 0; round < 21; round++) await Promise.all(Array.from({ length: 50 }, () => grove.set("/noise", "")));
+  for (let round = 0; round < 20; round++) await Promise.all(Array.from({ length: 51 }, () => grove.set("/noise", "")));
 }
 
 visit("a deleted subtree returns with its lists, kinds and numbers, and without ephemerals", async (tab) => {
@@ -60,5 +60,14 @@ visit("beyond the kept states, the pages offer commands that show and restore", 
 
   const command = await tab.page.locator(".undelete code").textContent();
   assert.ok(command.includes(` --before ${header.zxid} `), command);
+  grove.shell(`${command} --yes`);
+  assert.equal(await grove.get(path), "second");
+  assert.deepEqual((await grove.call("TreeService/ListChildren", { path })).names, ["a", "b"]);
+
+  // The oldest of these changes are on the second page of the records.
+  await tab.go("tree/noise?tab=history", "data set");
+  await tab.press("Search further");
+  await tab.see("The records end here");
+  assert.equal((await entries.count()) + (await tab.role("list", "Past values").getByRole("listitem").count()), 1021);
   await tab.go("members", "History reaches back");
 });

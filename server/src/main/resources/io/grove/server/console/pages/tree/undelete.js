@@ -57,7 +57,8 @@ export function Undelete({ path, reload }) {
     return error ? h("div", { class: "undelete" }, h(Problem, { error }), list) : h(Loading, { what: "its past" });
   const { plan, deletion, hasParent } = value;
   const before = plan.before ?? deletion?.first.zxid;
-  const command = historyCommand(members, "restore", path, "--before", before ?? "ZXID");
+  const parts = plan.obstacle === "too_large" ? ["--in-parts"] : [];
+  const command = historyCommand(members, "restore", path, "--before", before ?? "ZXID", ...parts);
   const parent = parentOf(path);
   const isKnown = !!before || !!plan.obstacle;
   const way = () => {
@@ -83,7 +84,7 @@ export function Undelete({ path, reload }) {
           : "If it was deleted, the command line can put it back.",
       ),
       (!before || deletion?.isSure === false) && list,
-      h(Command, { label: "Put it back, with the duty backup", command }),
+      h(Command, { label: "With the duty backup, this shows what returns, and does it with --yes", command }),
     ];
   };
   return h(
@@ -138,7 +139,7 @@ function Offer({ path, plan, command, reload }) {
     isEditing
       ? h("button", { type: "button", class: "main", onClick: () => setOpen(true) }, "Put it back …")
       : isAllowed && h("p", null, "Press Edit to put it back."),
-    h(Command, { command }),
+    h(Command, { label: "Same in a shell, with --yes", command }),
     isOpen && h(UndeleteDialog, { path, plan, command, reload, onClose: () => setOpen(false) }),
   ];
 }
@@ -175,7 +176,7 @@ function UndeleteDialog({ path, plan, command, reload, onClose }) {
       operations.length > NAMED_MAX && h("li", null, `and ${counted(operations.length - NAMED_MAX, "other")}`),
     ),
     state.error && h(Problem, { error: state.error, isWrite: true }),
-    h(Command, { command }),
+    h(Command, { label: "Same in a shell, with --yes", command }),
     h(Actions, { action: "Put back", isBusy: state.isBusy, onAct: commit, onClose }),
   );
 }
