@@ -18,8 +18,7 @@ public final class ReplayProgress implements Replay.Progress, AutoCloseable {
     public ReplayProgress(Consumer<String> lines) {
         ScheduledTask unused = timer.repeat(
                 () -> lines.accept(
-                        zxid < 0
-                                ? "waiting for the history"
+                        zxid <= 0 ? "waiting for the history"
                                 : "replaying the history: zxid " + zxid + " of " + Instant.ofEpochMilli(timeMs)),
                 EVERY_MS);
     }

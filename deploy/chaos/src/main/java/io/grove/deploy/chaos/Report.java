@@ -61,7 +61,8 @@ final class Report {
         promises.put("exactly once", EnumSet.of(Invariant.APPLIED_ONCE));
         promises.put(
                 "nothing lost, same everywhere",
-                EnumSet.of(Invariant.ACKNOWLEDGED_SURVIVES, Invariant.APPLY_IS_DETERMINISTIC));
+                EnumSet.of(
+                        Invariant.ACKNOWLEDGED_SURVIVES, Invariant.APPLY_IS_DETERMINISTIC, Invariant.PAST_EQUALS_THEN));
         promises.put(
                 "events",
                 EnumSet.of(Invariant.NO_MISSED_EVENT, Invariant.ONE_SHOT_FIRES_ONCE, Invariant.RESYNC_FOR_A_REASON));

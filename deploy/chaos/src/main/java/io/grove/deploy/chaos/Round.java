@@ -50,12 +50,14 @@ final class Round {
     private final Consumer<String> story;
     private final Recorder recorder = new Recorder();
     private final Workspace space;
+    private final PastCheck past;
     private final List<RecordingClient> observers = new ArrayList<>();
     private final List<Worker> workers = new ArrayList<>();
 
     Round(String root, Members members, Nemesis nemesis, List<Theme> themes, Random random, Consumer<String> story) {
         this.space = new Workspace(root);
         this.members = members;
+        this.past = new PastCheck(members.ensemble());
         this.nemesis = nemesis;
         this.themes = List.copyOf(themes);
         this.random = random;
@@ -124,6 +126,9 @@ final class Round {
                 harms.clear();
             }
             pause(CALM_MAX_MS);
+            if (themes.size() > 1) {
+                past.sample();
+            }
         }
     }
 
@@ -149,6 +154,9 @@ final class Round {
         deadline.await("answers to all operations", recorder::isQuiet);
         awaitEndOfSessions(deadline);
         compareMembers();
+        if (themes.size() > 1) {
+            story.accept(past.compare(random, recorder));
+        }
         for (RecordingClient observer : observers) {
             observer.blocking().sync();
         }

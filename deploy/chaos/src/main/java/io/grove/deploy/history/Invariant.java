@@ -27,6 +27,8 @@ public enum Invariant {
     ACKNOWLEDGED_SURVIVES,
     /** At the same zxid all members have the same state. */
     APPLY_IS_DETERMINISTIC,
+    /** A replay of the history gives the digest that members had at that zxid. */
+    PAST_EQUALS_THEN,
     /** A watch receives every matching change once, in order, correctly, and before an answer that reflects it. */
     NO_MISSED_EVENT,
     /** A one-shot watch receives one event. */

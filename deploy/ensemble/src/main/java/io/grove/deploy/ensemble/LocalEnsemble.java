@@ -82,6 +82,11 @@ public final class LocalEnsemble implements AutoCloseable {
         return layout;
     }
 
+    /** What starts the members, and other commands. */
+    public Launcher launcher() {
+        return launcher;
+    }
+
     /** Throws an exception when a port that a member needs is in use. */
     public void requireFreePorts() throws EnsembleException {
         for (MemberPorts member : layout.members()) {

@@ -1,0 +1,52 @@
+package io.grove.deploy.chaos;
+
+import io.grove.client.MemberStatus;
+import io.grove.deploy.ensemble.EnsembleException;
+import io.grove.deploy.ensemble.LocalEnsemble;
+import io.grove.deploy.history.Invariant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+
+/** Remembers digests that members report between faults, and later compares one with a replay of their history. */
+final class PastCheck {
+    private final LocalEnsemble ensemble;
+    private final List<MemberStatus.State> seen = new ArrayList<>();
+
+    PastCheck(LocalEnsemble ensemble) {
+        this.ensemble = ensemble;
+    }
+
+    void sample() {
+        ensemble.statuses().values().forEach(status -> seen.add(status.state()));
+    }
+
+    /** Returns a line about the result. A gap breaks no promise, because each member may have received a snapshot. */
+    String compare(Random random, Recorder recorder) {
+        if (seen.isEmpty()) {
+            return "no past state was sampled";
+        }
+        MemberStatus.State then = seen.get(random.nextInt(seen.size()));
+        String answer;
+        try {
+            answer = Tool.run(
+                    ensemble.launcher().script().toString(),
+                    "backup",
+                    "/dev/null",
+                    "--at=" + then.zxid(),
+                    "--json",
+                    "--timeout=1m",
+                    "--servers=" + ensemble.layout().clientAddresses());
+        } catch (EnsembleException e) {
+            answer = String.valueOf(e.getMessage());
+        }
+        if (answer.contains("\"digest\":\"" + then.digest() + "\"")) {
+            return "the history gives the digest of zxid " + then.zxid();
+        }
+        if (!answer.contains("NO_HISTORY") || answer.contains("digest")) {
+            recorder.trouble(
+                    Invariant.PAST_EQUALS_THEN, "zxid " + then.zxid() + " had digest " + then.digest() + ": " + answer);
+        }
+        return "the history does not give zxid " + then.zxid();
+    }
+}

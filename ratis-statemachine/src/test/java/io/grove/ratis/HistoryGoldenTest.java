@@ -1,0 +1,33 @@
+package io.grove.ratis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grove.replay.HistoryReader;
+import io.grove.replay.Mark;
+import io.grove.replay.Replay;
+import io.grove.testing.Goldens;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * This program replays the commands of each release with the results that the release had. A golden is the log of one
+ * of its members under random writes, with the digests of its snapshots, in gzip.
+ */
+class HistoryGoldenTest {
+    @ParameterizedTest
+    @ValueSource(strings = {"fccaf37", "123f377d"})
+    void theLogOfAReleaseLeadsToItsDigests(String release) throws IOException {
+        List<Mark> proven = new ArrayList<>();
+
+        HistoryReader.read(
+                new GZIPInputStream(new ByteArrayInputStream(Goldens.bytes("history-" + release))),
+                new Replay((mark, state) -> proven.add(mark), Replay.Progress.NONE));
+
+        assertThat(proven).hasSizeGreaterThan(1).last().matches(mark -> mark.zxid() >= 300);
+    }
+}
