@@ -4,7 +4,7 @@ import io.grove.cli.DataFolders;
 import io.grove.cli.past.Histories;
 import io.grove.client.AuditOptions;
 import io.grove.client.AuditRecord;
-import io.grove.deploy.history.ReplayedHistories;
+import io.grove.deploy.past.ReplayedHistories;
 import io.grove.ratis.StoppedMember;
 import io.grove.ratis.folder.FolderRefusedException;
 import io.grove.replication.EnsembleId;

@@ -82,7 +82,7 @@ class ArchitectureTest {
         "io.grove.server.peer..",
         "io.grove.client.internal..",
         "io.grove.client.grpc..",
-        "io.grove.deploy.history.grpc..",
+        "io.grove.deploy.past.grpc..",
         "io.grove.deploy.migration.grpc.."
     };
 

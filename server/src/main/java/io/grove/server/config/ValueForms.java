@@ -86,7 +86,7 @@ final class ValueForms {
 
     static Setting<Long> duration(String key, String byDefault, long minMs, long maxMs, String meaning) {
         Function<String, Long> parser = text -> {
-            long ms = DurationText.parse(text).toMillis();
+            long ms = text.equals("0") ? 0 : DurationText.parse(text).toMillis();
             require(ms >= minMs && ms <= maxMs, text);
             return ms;
         };

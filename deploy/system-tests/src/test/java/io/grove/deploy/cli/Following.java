@@ -4,7 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.grove.cli.past.PastBackups;
 import io.grove.client.ClientConfig;
-import io.grove.deploy.history.ReplayedHistories;
+import io.grove.deploy.past.ReplayedHistories;
 import io.grove.server.testing.TestEnsemble;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,9 +1,9 @@
-package io.grove.deploy.history;
+package io.grove.deploy.past;
 
 import io.grove.codec.FormatException;
 import io.grove.codec.NewerVersionException;
-import io.grove.deploy.history.FollowedFiles.Commands;
-import io.grove.deploy.history.FollowedFiles.Full;
+import io.grove.deploy.past.FollowedFiles.Commands;
+import io.grove.deploy.past.FollowedFiles.Full;
 import io.grove.ratis.folder.FileFault;
 import io.grove.replay.CommandFile;
 import io.grove.replay.History;

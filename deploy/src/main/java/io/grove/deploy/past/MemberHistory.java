@@ -1,4 +1,4 @@
-package io.grove.deploy.history;
+package io.grove.deploy.past;
 
 import io.grove.client.ClientConfig;
 import io.grove.client.GroveException;
@@ -6,7 +6,7 @@ import io.grove.client.GroveException.Reason;
 import io.grove.client.MemberAddress;
 import io.grove.client.internal.MemberRoutes;
 import io.grove.codec.FormatException;
-import io.grove.deploy.history.grpc.HistoryCalls;
+import io.grove.deploy.past.grpc.HistoryCalls;
 import io.grove.replay.History;
 import io.grove.replay.HistoryException;
 import io.grove.replay.HistoryReader;

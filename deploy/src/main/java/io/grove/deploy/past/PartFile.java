@@ -1,4 +1,4 @@
-package io.grove.deploy.history;
+package io.grove.deploy.past;
 
 import io.grove.cli.file.OwnerOnly;
 import java.io.Closeable;

@@ -1,4 +1,4 @@
-package io.grove.deploy.history.grpc;
+package io.grove.deploy.past.grpc;
 
 import io.grove.client.ClientConfig;
 import io.grove.client.GroveException;

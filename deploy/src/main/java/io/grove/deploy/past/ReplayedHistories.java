@@ -1,4 +1,4 @@
-package io.grove.deploy.history;
+package io.grove.deploy.past;
 
 import io.grove.cli.past.Histories;
 import io.grove.cli.past.Past;
@@ -8,8 +8,8 @@ import io.grove.client.GroveException;
 import io.grove.client.MemberAddress;
 import io.grove.client.internal.EnsembleSurvey;
 import io.grove.client.internal.MemberRoutes;
-import io.grove.deploy.history.MemberHistory.Freshness;
-import io.grove.deploy.history.grpc.HistoryCalls;
+import io.grove.deploy.past.MemberHistory.Freshness;
+import io.grove.deploy.past.grpc.HistoryCalls;
 import io.grove.replay.History;
 import java.nio.file.Files;
 import java.nio.file.Path;

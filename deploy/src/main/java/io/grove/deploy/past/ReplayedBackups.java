@@ -1,9 +1,9 @@
-package io.grove.deploy.history;
+package io.grove.deploy.past;
 
 import io.grove.cli.past.PastBackups;
 import io.grove.cli.past.PastException;
 import io.grove.client.ClientConfig;
-import io.grove.deploy.history.MemberHistory.Freshness;
+import io.grove.deploy.past.MemberHistory.Freshness;
 import io.grove.machine.MachineState;
 import io.grove.machine.Restoration;
 import io.grove.ratis.StoppedHistory;

@@ -1,4 +1,4 @@
-package io.grove.deploy.history;
+package io.grove.deploy.past;
 
 import io.grove.replay.Replay;
 import io.grove.server.time.ScheduledTask;
@@ -18,7 +18,8 @@ public final class ReplayProgress implements Replay.Progress, AutoCloseable {
     public ReplayProgress(Consumer<String> lines) {
         ScheduledTask unused = timer.repeat(
                 () -> lines.accept(
-                        zxid <= 0 ? "waiting for the history"
+                        zxid <= 0
+                                ? "waiting for the history"
                                 : "replaying the history: zxid " + zxid + " of " + Instant.ofEpochMilli(timeMs)),
                 EVERY_MS);
     }

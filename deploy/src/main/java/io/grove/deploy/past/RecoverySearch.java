@@ -1,4 +1,4 @@
-package io.grove.deploy.history;
+package io.grove.deploy.past;
 
 import io.grove.cli.subtree.Recovery;
 import io.grove.cli.subtree.Recovery.Branch;

@@ -1,4 +1,4 @@
-package io.grove.deploy.history;
+package io.grove.deploy.past;
 
 import com.sun.net.httpserver.HttpServer;
 import io.grove.replay.Mark;
