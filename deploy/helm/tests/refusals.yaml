@@ -78,5 +78,8 @@
   says: set backup.continuous.enabled
 - set: backup.continuous.enabled=true,backup.continuous.rclone.remote=backups
   says: it names a remote of rclone
-- set: backup.continuous=null
-  says: Use --reset-then-reuse-values
+- set: backup.continuous.enabled=true,backup.continuous.rclone=null
+  says: use --reset-then-reuse-values
+# Earlier charts accepted these.
+- set: backup.continuous=null,monitoring.alerts=true,monitoring.serviceMonitor=true
+- release: grove-continuous

@@ -8,7 +8,7 @@
 {{- if gt (len $name) 45 -}}
   {{- fail (printf "The name %s is too long: Kubernetes adds to it, so use at most 45 characters." $name) -}}
 {{- end -}}
-{{- if regexMatch "-(members|backup|continuous|dashboard|tls|certificate|jobs)$" $name -}}
+{{- if regexMatch "-(members|backup|dashboard|tls|certificate|jobs)$" $name -}}
   {{- fail (printf "The ensemble can't be called %s: this name could belong to a part of another release in this namespace. Give the release, or fullnameOverride, a name without that ending." $name) -}}
 {{- end -}}
 
@@ -146,11 +146,13 @@
     {{- fail (printf "The value %s is missing: the release was installed by an older chart. Use --reset-then-reuse-values instead of --reuse-values." $key) -}}
   {{- end -}}
 {{- end -}}
-{{- if not .Values.backup.continuous -}}
-  {{- fail "The value backup.continuous is missing: the release was installed by an older chart. Use --reset-then-reuse-values instead of --reuse-values." -}}
+{{- /* The values of an older chart lack backup.continuous, which means that it is off. */ -}}
+{{- $continuous := .Values.backup.continuous | default dict -}}
+{{- if and $continuous.enabled (not (and $continuous.size ($continuous.rclone).image)) -}}
+  {{- fail "backup.continuous.size or backup.continuous.rclone.image is missing. If an older chart installed the release, use --reset-then-reuse-values instead of --reuse-values." -}}
 {{- end -}}
-{{- with .Values.backup.continuous.rclone.remote -}}
-  {{- if not $.Values.backup.continuous.enabled -}}
+{{- with ($continuous.rclone).remote -}}
+  {{- if not $continuous.enabled -}}
     {{- fail "backup.continuous.rclone.remote has nothing to copy: set backup.continuous.enabled, too." -}}
   {{- else if not (contains ":" .) -}}
     {{- fail (printf "backup.continuous.rclone.remote is %q: it names a remote of rclone and a path, such as store:bucket/grove." .) -}}

@@ -1,4 +1,4 @@
-{{- if .Values.backup.continuous.enabled }}
+{{- if (.Values.backup.continuous).enabled }}
 {{- $v := .Values.backup.continuous }}
 {{- $name := printf "%s-continuous" (include "grove.fullname" .) }}
 {{- $labels := include "grove.partLabels" (list . "continuous") }}

@@ -44,7 +44,7 @@ spec:
             summary: No member of {{ $job }} is scraped
             description: Prometheus knows no member of this release. The ensemble may be down, and no other alert can fire.
             runbook_url: docs/operate/runbook.md#grovenotscraped
-        {{- if .Values.backup.continuous.enabled }}
+        {{- if (.Values.backup.continuous).enabled }}
         - alert: GroveContinuousBackupLags
           # A pod that has never started is no target.
           expr: absent(up{job="continuous-backup", namespace="{{ .Release.Namespace }}", ensemble="{{ $name }}"})
