@@ -34,7 +34,7 @@ final class FollowOptions {
             names = "--full-every",
             paramLabel = "TIME",
             converter = DurationOption.Seconds.class,
-            description = "With --follow: the longest time between two full backups. Default: 24h.")
+            description = "With --follow: the time between full backups, if there are writes. Default: 24h.")
     private Duration fullEvery = Duration.ofHours(24);
 
     @Option(

@@ -34,6 +34,9 @@ final class ChainWriter implements Replay.Listener, AutoCloseable {
     /** A backup that fails may fill the disk each time. */
     private static final long RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+    /** Without a full backup nothing can be restored, so the pause is then only this multiple of the failed try. */
+    private static final int URGENT_RETRY_FACTOR = 10;
+
     private final Plan plan;
     private final UUID ensemble;
     private final Path folder;
@@ -46,7 +49,10 @@ final class ChainWriter implements Replay.Listener, AutoCloseable {
     private @Nullable Mark written;
 
     private @Nullable Pending pending;
+
+    /** The size of the files of commands since the first base. */
     private long commandBytes;
+
     private CompletableFuture<Void> backup = CompletableFuture.completedFuture(null);
 
     /** The newest full backup from which the files lead to their end. */
@@ -54,9 +60,12 @@ final class ChainWriter implements Replay.Listener, AutoCloseable {
 
     private volatile long retryAtNanos = System.nanoTime();
 
+    private volatile @Nullable String backupFault;
+
     private record Pending(PartFile file, CommandFile commands, Mark before) {}
 
-    private record Base(Mark mark, long bytes) {}
+    /** A full backup, its size, and the count of {@link #commandBytes} at its mark. */
+    private record Base(Mark mark, long bytes, long commandBytes) {}
 
     ChainWriter(Plan plan, UUID ensemble, Consumer<String> lines) throws IOException {
         this.plan = plan;
@@ -121,7 +130,7 @@ final class ChainWriter implements Replay.Listener, AutoCloseable {
     public boolean proven(Mark mark, MachineState state) throws IOException {
         if (isLoading) {
             if (base == null) {
-                base = new Base(mark, Files.size(folder.resolve(FollowedFiles.name(mark))));
+                base = new Base(mark, Files.size(folder.resolve(FollowedFiles.name(mark))), 0);
             }
             written = mark;
             return true;
@@ -142,9 +151,9 @@ final class ChainWriter implements Replay.Listener, AutoCloseable {
         isProven = true;
         if (backup.isDone() && isBackupDue(written)) {
             Mark at = written;
-            commandBytes = 0;
+            long bytes = commandBytes;
             backup = CompletableFuture.runAsync(
-                    () -> backUp(at, state), task -> new Thread(task, "grove-backup").start());
+                    () -> backUp(at, state, bytes), task -> new Thread(task, "grove-backup").start());
         }
         return true;
     }
@@ -156,23 +165,33 @@ final class ChainWriter implements Replay.Listener, AutoCloseable {
             base = null;
             return true;
         }
+        if (System.nanoTime() - retryAtNanos < 0) {
+            return false;
+        }
         return last == null
-                || (System.nanoTime() - retryAtNanos >= 0
-                        && end.index() > last.mark().index()
-                        && (commandBytes > Math.max(last.bytes(), COMMAND_BYTES_MIN)
+                || (end.index() > last.mark().index()
+                        && (commandBytes - last.commandBytes() > Math.max(last.bytes(), COMMAND_BYTES_MIN)
                                 || end.timeMs() - last.mark().timeMs()
                                         >= plan.fullEvery().toMillis()));
     }
 
-    private void backUp(Mark mark, MachineState state) {
+    private void backUp(Mark mark, MachineState state, long commandBytesThen) {
+        long begin = System.nanoTime();
         String name = FollowedFiles.name(mark);
         try (PartFile file = new PartFile(folder, "full")) {
             SnapshotWriter.write(state, Optional.of(ensemble), file.out());
-            base = new Base(mark, file.complete(name));
+            base = new Base(mark, file.complete(name), commandBytesThen);
+            backupFault = null;
             lines.accept("wrote the full backup " + folder.resolve(name) + ": " + mark);
         } catch (IOException | RuntimeException e) {
-            retryAtNanos = System.nanoTime() + RETRY_NANOS;
-            lines.accept("a full backup in " + folder + " has failed, and will be repeated: " + FileFault.text(e));
+            long now = System.nanoTime();
+            retryAtNanos =
+                    now + (base == null ? Math.min(RETRY_NANOS, URGENT_RETRY_FACTOR * (now - begin)) : RETRY_NANOS);
+            String why = FileFault.text(e);
+            if (!why.equals(backupFault)) {
+                lines.accept("a full backup in " + folder + " has failed, and will be repeated: " + why);
+            }
+            backupFault = why;
             return;
         }
         try {

@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -75,8 +74,6 @@ public final class FollowedFolder implements History {
         FollowedFiles files;
         try {
             files = files();
-        } catch (NotDirectoryException e) {
-            throw new IOException(e.getFile() + " is not a folder", e);
         } catch (FileSystemException e) {
             throw new IOException(FileFault.text(e), e);
         }

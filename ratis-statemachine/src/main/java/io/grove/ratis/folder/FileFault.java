@@ -1,9 +1,11 @@
 package io.grove.ratis.folder;
 
 import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 
 /** Says in words why a file could not be used: operators do not know the exceptions of Java. */
 public final class FileFault {
@@ -22,6 +24,12 @@ public final class FileFault {
         }
         if (fault instanceof FileAlreadyExistsException) {
             return fault.getFile() + " is not a folder, or a link to a folder that does not exist";
+        }
+        if (fault instanceof DirectoryNotEmptyException) {
+            return fault.getFile() + " is a folder that is not empty";
+        }
+        if (fault instanceof NotDirectoryException) {
+            return fault.getFile() + " is not a folder";
         }
         return fault.getFile() + ": " + fault.getReason();
     }

@@ -279,6 +279,30 @@ class ContinuousBackupTest {
     }
 
     @Test
+    void aFullBackupThatFailsIsNamedOnceAndWrittenLater() throws Exception {
+        start();
+        try (Following following = follow(OFTEN, DAY, 7)) {
+            following.awaitZxid(0);
+            Path full = named(files, ".grove").get(0);
+            Path obstacle = full.resolveSibling("full.part");
+            Files.createDirectories(obstacle.resolve("inner"));
+            Files.delete(full);
+            following.awaitLine("has failed");
+            Following.eventually().until(() -> following.metric("lag_seconds") > 1);
+            long zxid = write(1);
+            Files.move(obstacle, folder.resolve("obstacle"));
+
+            following.awaitZxid(zxid);
+            assertThat(following.lines())
+                    .filteredOn(line -> line.contains("has failed"))
+                    .singleElement()
+                    .asString()
+                    .doesNotContain("null");
+        }
+        assertThat(restored(files)).isOne();
+    }
+
+    @Test
     void aGapIsNamedWhenItArisesAndAtEachRead() throws Exception {
         start("--history.age.max=0s", "--snapshot.entries=10", "--log.entries.kept=0");
         long early = record(1, DAY, 7).get(0);
