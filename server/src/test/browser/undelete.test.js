@@ -17,6 +17,8 @@ visit("a deleted subtree returns with its lists, kinds and numbers, and without 
   await grove.create("/undo/closed", "one", { acl: listFor("ann") });
   await grove.set("/undo/closed", "two");
   await grove.contend("/undo/lock", "holder");
+  await grove.create("/undo/latch", "", { mode: "CREATE_MODE_CONTAINER" });
+  await grove.contend("/undo/latch", "holder");
   await grove.call("TreeService/Delete", { path: "/undo/closed" });
   await grove.call("TreeService/DeleteTree", { path: "/undo" });
   await recorded("/undo", "delete_tree");
@@ -25,7 +27,7 @@ visit("a deleted subtree returns with its lists, kinds and numbers, and without 
   await tab.go("tree/undo", "You may not read all of it", "grove history restore /undo --before");
   await tab.logIn("root");
   await tab.press("Edit", "Put it back …");
-  await tab.see("This creates 5 znodes", "It leaves out 1 ephemeral", "container, 0 bytes");
+  await tab.see("This creates 5 znodes", "It leaves out 2 ephemerals", "1 empty container", "container, 0 bytes");
   await tab.isAccessible();
   if (process.env.SCREENSHOTS) await tab.page.screenshot({ path: `${process.env.SCREENSHOTS}/undelete.png` });
   await tab.confirm("Put back");

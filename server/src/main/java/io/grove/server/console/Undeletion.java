@@ -9,6 +9,7 @@ import io.grove.server.past.KeptState;
 import io.grove.server.pipeline.RequestPipeline;
 import io.grove.tree.Acl;
 import io.grove.tree.AclEntry;
+import io.grove.tree.FirstNumbers;
 import io.grove.tree.NodeKind;
 import io.grove.tree.Permission;
 import io.grove.tree.Znode;
@@ -17,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Base64;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -38,15 +40,20 @@ final class Undeletion {
         BEGAN_EARLIER,
         HIDDEN_HASHES,
         FORBIDS_CHILDREN,
-        SEQUENTIAL
+        SEQUENTIAL,
+        NUMBERS,
+        EMPTY_CONTAINER
     }
+
+    /** A {@code CreateRequest}, and the number after those that the znode has given out. */
+    private record Creation(ZnodePath path, NodeKind kind, long nextSequence, JsonObject request) {}
 
     private final List<KeptState> steps;
     private final KeptState kept;
     private final Access access;
     private final long unseenZxid;
     private final boolean continuesNumbers;
-    private final JsonArray operations = new JsonArray();
+    private final Deque<Creation> childrenFirst = new ArrayDeque<>();
     private long bytesLeft;
     private int ephemerals;
 
@@ -68,10 +75,15 @@ final class Undeletion {
     /** The answer of the page, for a deletion whose first step has led to the state {@code begun}. */
     JsonObject plan(ZnodePath path, Znode top, MachineState begun) {
         Obstacle obstacle = addAll(path, top);
+        JsonArray operations = obstacle == null ? operations() : new JsonArray();
+        if (obstacle == null && operations.isEmpty()) {
+            obstacle = Obstacle.EMPTY_CONTAINER;
+        }
         JsonObject json = new JsonObject();
         // Only a complete visit shows that no step is older than the kept states.
         if (obstacle == null
                 || obstacle == Obstacle.EPHEMERAL
+                || obstacle == Obstacle.EMPTY_CONTAINER
                 || (obstacle != Obstacle.UNREADABLE && unseenZxid <= 0)) {
             json.addProperty("before", Long.toString(begun.zxid()));
             json.addProperty("time", Long.toString(begun.timeMs()));
@@ -79,11 +91,38 @@ final class Undeletion {
         if (obstacle == null) {
             json.add("operations", operations);
             json.addProperty("ephemerals", ephemerals);
+            json.addProperty("emptyContainers", childrenFirst.size() - operations.size());
             json.addProperty("continuesNumbers", continuesNumbers);
         } else {
             json.addProperty("obstacle", obstacle.name().toLowerCase(Locale.ROOT));
         }
         return json;
+    }
+
+    /** Parents first, and without used containers that get no child: the ensemble would delete these at once. */
+    private JsonArray operations() {
+        Map<ZnodePath, Long> children = new HashMap<>();
+        Deque<JsonObject> parentsFirst = new ArrayDeque<>();
+        for (Creation creation : childrenFirst) {
+            long count = children.getOrDefault(creation.path(), 0L);
+            if (creation.kind() != NodeKind.CONTAINER || creation.nextSequence() == 0 || count > 0) {
+                children.merge(creation.path().parent(), 1L, Long::sum);
+                if (continuesNumbers) {
+                    // Each child that returns takes a number.
+                    creation.request().addProperty("firstSequence", Long.toString(creation.nextSequence() - count));
+                }
+                parentsFirst.push(operation(creation.request()));
+            }
+        }
+        JsonArray operations = new JsonArray();
+        parentsFirst.forEach(operations::add);
+        return operations;
+    }
+
+    private static JsonObject operation(JsonObject create) {
+        JsonObject operation = new JsonObject();
+        operation.add("create", create);
+        return operation;
     }
 
     private @Nullable Obstacle addAll(ZnodePath topPath, Znode top) {
@@ -110,7 +149,17 @@ final class Undeletion {
                 parents.add(Map.entry(path, child.getValue()));
             }
         }
-        return obstacle;
+        return obstacle == null && wouldBeNamedAgain(topPath) ? Obstacle.NUMBERS : obstacle;
+    }
+
+    /** A parent that a client has created again counts from 0. Its sequential creations would jam at this name. */
+    private boolean wouldBeNamedAgain(ZnodePath path) {
+        Znode then = kept.state().tree().find(path.parent());
+        Znode now = kept.now().tree().find(path.parent());
+        return SEQUENTIAL.matcher(path.name()).find()
+                && then != null
+                && now != null
+                && now.createCount() < then.createCount();
     }
 
     private @Nullable Obstacle addChild(Znode parent, ZnodePath path, Znode child) {
@@ -137,15 +186,23 @@ final class Undeletion {
         if (znode.dataLength() > bytesLeft) {
             return Obstacle.TOO_LARGE;
         }
-        JsonObject operation = new JsonObject();
-        operation.add("create", create(path, znode));
-        operations.add(operation);
-        bytesLeft -= operation.toString().getBytes(StandardCharsets.UTF_8).length + 1;
+        Znode last = lastOf(path, znode);
+        // A version never stands for two values.
+        long version = last.version() == znode.version() ? znode.version() : last.version() + 1;
+        if (Math.max(version, last.createCount()) > FirstNumbers.MAX) {
+            return Obstacle.NUMBERS;
+        }
+        JsonObject create = create(path, znode);
+        if (continuesNumbers) {
+            create.addProperty("firstVersion", Long.toString(version));
+            create.addProperty("firstSequence", Long.toString(last.createCount()));
+        }
+        childrenFirst.push(new Creation(path, znode.kind(), last.createCount(), create));
+        bytesLeft -= operation(create).toString().getBytes(StandardCharsets.UTF_8).length + 1;
         return bytesLeft < 0 ? Obstacle.TOO_LARGE : null;
     }
 
-    /** A {@code CreateRequest}. */
-    private JsonObject create(ZnodePath path, Znode znode) {
+    private static JsonObject create(ZnodePath path, Znode znode) {
         JsonObject create = new JsonObject();
         create.addProperty("path", path.value());
         byte[] data = znode.data();
@@ -158,13 +215,6 @@ final class Undeletion {
         }
         if (!znode.acl().isOpen()) {
             create.add("acl", json(znode.acl()));
-        }
-        if (continuesNumbers) {
-            Znode last = lastOf(path, znode);
-            // A version never stands for two values.
-            long version = last.version() == znode.version() ? znode.version() : last.version() + 1;
-            create.addProperty("firstVersion", Long.toString(version));
-            create.addProperty("firstSequence", Long.toString(last.createCount()));
         }
         return create;
     }

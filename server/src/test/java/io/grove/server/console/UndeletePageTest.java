@@ -7,6 +7,7 @@ import com.google.gson.JsonParser;
 import io.grove.server.testing.Browser;
 import io.grove.server.testing.TestEnsemble;
 import io.grove.testing.FreePorts;
+import io.grove.tree.FirstNumbers;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -114,8 +115,43 @@ class UndeletePageTest {
         delete("/busy");
 
         assertThat(plan("/busy&before=" + first).toString())
-                .contains("\"firstVersion\":\"2\"", "\"firstSequence\":\"2\"")
+                .contains("\"firstVersion\":\"2\"", "\"firstSequence\":\"1\"")
                 .doesNotContain("late");
+    }
+
+    @Test
+    void containersThatTheEnsembleWouldDeleteAgainAreLeftOut() throws Exception {
+        String container = "'mode':'CREATE_MODE_CONTAINER'";
+        JsonObject session = JsonParser.parseString(root.call("SessionService/OpenSession", "{'timeout':'60s'}"))
+                .getAsJsonObject()
+                .getAsJsonObject("session");
+        create("/app", "");
+        create("/app/unused", container);
+        create("/app/locks", container);
+        create("/app/locks/one", container);
+        create("/app/locks/one/holder", "'mode':'CREATE_MODE_EPHEMERAL','owner':" + session);
+        String before = "&before=" + delete("/app");
+
+        assertThat(plan("/app" + before).toString())
+                .contains("/app/unused", "\"emptyContainers\":2")
+                .doesNotContain("/app/locks");
+        assertThat(plan("/app/locks" + before).toString()).contains("empty_container");
+    }
+
+    @Test
+    void aSequentialZnodeDoesNotReturnToAParentThatWouldGiveOutItsNameAgain() throws Exception {
+        create("/queue", "'firstSequence':'5'");
+        create("/queue/job-", "'mode':'CREATE_MODE_PERSISTENT_SEQUENTIAL'");
+        delete("/queue");
+        create("/queue", "");
+        assertThat(plan("/queue/job-0000000005").toString()).contains("\"obstacle\":\"numbers\"");
+    }
+
+    @Test
+    void aVersionThatNoCreationCanNameHasNoPlan() throws Exception {
+        create("/highest", "'firstVersion':'" + FirstNumbers.MAX + "'");
+        root.call("TreeService/Set", "{'path':'/highest'}");
+        assertThat(obstacle("/highest")).isEqualTo("numbers");
     }
 
     @Test

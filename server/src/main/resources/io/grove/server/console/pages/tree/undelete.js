@@ -20,7 +20,7 @@ import { deletionOf, historyCommand, isBeyondHistory } from "./records.js";
  *
  * @typedef {{
  *   before?: string, time?: string, obstacle?: string, operations?: { create: Creation }[], ephemerals?: number,
- *   continuesNumbers?: boolean
+ *   emptyContainers?: number, continuesNumbers?: boolean
  * }} Plan empty if the member has no state with the znode that the user may read
  */
 
@@ -39,6 +39,7 @@ const obstacles = {
   hidden_hashes: "Its lists have hashes of passwords that you may not see.",
   forbids_children: "One of its lists would not let you create the children.",
   sequential: "It has sequential children. Their numbers can continue only after the upgrade is finished.",
+  numbers: "Its versions or sequence numbers could not continue.",
 };
 
 /**
@@ -72,6 +73,8 @@ export function Undelete({ path, reload }) {
       );
     if (plan.obstacle === "ephemeral" || /_session$/.test(deletion?.last.operation ?? ""))
       return h("p", null, "It was ephemeral, so only its client can create it again.");
+    if (plan.obstacle === "empty_container")
+      return h("p", null, "It was a container without lasting children, so the ensemble would delete it again.");
     if (plan.operations) return h(Offer, { path, plan, command, reload });
     if (before && isBeyondHistory(members, Number(before) - 1))
       return h("p", null, "The history of no member reaches back to the deletion. Only a backup can have it.");
@@ -146,7 +149,7 @@ function Offer({ path, plan, command, reload }) {
 
 /** @param {{ path: string, plan: Plan, command: string, reload: () => void, onClose: () => void }} properties */
 function UndeleteDialog({ path, plan, command, reload, onClose }) {
-  const { operations = [], ephemerals = 0, before, continuesNumbers } = plan;
+  const { operations = [], ephemerals = 0, emptyContainers = 0, before, continuesNumbers } = plan;
   const [state, setState] = useState(/** @type {{ isBusy?: boolean, error?: Error }} */ ({}));
   const commit = () => {
     setState({ isBusy: true });
@@ -163,6 +166,7 @@ function UndeleteDialog({ path, plan, command, reload, onClose }) {
       `This creates ${counted(operations.length, "znode")} in one commit, with the data, lists and kinds from before zxid ${before}.`,
       continuesNumbers && " Versions and sequence numbers continue.",
       ephemerals > 0 && ` It leaves out ${counted(ephemerals, "ephemeral")}.`,
+      emptyContainers > 0 && ` It leaves out ${counted(emptyContainers, "empty container")}.`,
     ),
     !continuesNumbers && h(Notice, { kind: "warning" }, "Versions and sequence numbers begin again at 0."),
     h(
