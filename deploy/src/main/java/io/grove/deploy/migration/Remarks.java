@@ -72,8 +72,10 @@ record Remarks(List<String> lines) {
     static Remarks about(MachineState state) {
         boolean hasTtl = false;
         long withOwnSchemes = 0;
+        long withHighNumbers = 0;
         for (TreeWalk walk = state.tree().walk(ZnodePath.ROOT); walk.advance(); ) {
             hasTtl |= walk.znode().kind() == NodeKind.TTL;
+            withHighNumbers += Math.max(walk.znode().version(), walk.znode().createCount()) > Integer.MAX_VALUE ? 1 : 0;
             withOwnSchemes += walk.znode().acl().entries().stream()
                             .anyMatch(entry ->
                                     OWN_SCHEMES.contains(entry.identity().scheme()))
@@ -88,6 +90,10 @@ record Remarks(List<String> lines) {
         if (withOwnSchemes > 0) {
             lines.add("Znodes with lists that name user: or jwt:, which no client of a ZooKeeper can prove: "
                     + withOwnSchemes);
+        }
+        if (withHighNumbers > 0) {
+            lines.add("Znodes whose versions or sequence numbers are beyond ZooKeeper's 32 bits, and wrap around: "
+                    + withHighNumbers);
         }
         return new Remarks(lines);
     }
