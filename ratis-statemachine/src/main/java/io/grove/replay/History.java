@@ -26,6 +26,11 @@ public interface History {
     default StateAt.Found stateAt(Moment moment, Replay.Progress progress) throws IOException {
         StateAt search = new StateAt(moment);
         read(moment, new Replay(search, progress));
-        return search.found();
+        return accepted(search.found(), moment);
+    }
+
+    /** The state that a replay has found, unless this history can't know that it is the one of the moment. */
+    default StateAt.Found accepted(StateAt.Found found, Moment moment) throws HistoryException {
+        return found;
     }
 }

@@ -3,8 +3,10 @@ package io.grove.cli;
 import io.grove.cli.past.Histories;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
+import io.grove.client.MemberStatus;
 import io.grove.client.internal.EnsembleSurvey;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -74,15 +76,19 @@ abstract class ConnectedCommand implements Callable<Integer> {
 
     /** Whether the ensemble has feature level 2, at which a creation can name a first version and sequence number. */
     final boolean hasFirstNumbers() {
+        return statuses().stream().anyMatch(status -> status.state().featureLevel() >= FIRST_NUMBERS_LEVEL);
+    }
+
+    /** The status of at least one member, before a command writes. */
+    final List<MemberStatus> statuses() {
         EnsembleSurvey survey = quickSurvey();
         if (survey.answers().isEmpty()) {
             survey = EnsembleSurvey.of(connection().clientConfig(), connection().hasServers());
         }
         if (survey.answers().isEmpty()) {
-            throw new GroveException(
-                    Reason.REQUEST_TIMEOUT, "no member reports its feature level; nothing was changed");
+            throw new GroveException(Reason.REQUEST_TIMEOUT, "no member reports its status; nothing was changed");
         }
-        return survey.answers().stream().anyMatch(status -> status.state().featureLevel() >= FIRST_NUMBERS_LEVEL);
+        return survey.answers();
     }
 
     /** Opens the past; only a program that contains the server can. */

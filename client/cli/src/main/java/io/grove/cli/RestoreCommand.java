@@ -7,7 +7,9 @@ import io.grove.cli.subtree.Undelete;
 import io.grove.cli.subtree.Writing;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
+import io.grove.client.MemberStatus;
 import io.grove.client.internal.PathRules;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -43,6 +45,9 @@ final class RestoreCommand extends PastCommand {
     @Option(names = "--to", paramLabel = "PATH", description = "Restores the subtree at this path instead of its own.")
     private @Nullable String to;
 
+    @Option(names = "--other-ensemble", description = "Allows --from with the files of another ensemble.")
+    private boolean mayBeForeign;
+
     @Option(names = "--yes", description = "Makes the changes.")
     private boolean isConfirmed;
 
@@ -64,6 +69,9 @@ final class RestoreCommand extends PastCommand {
         }
         GroveClient client = source().take(ownConnection());
         try {
+            if (isFromFiles() && !mayBeForeign) {
+                recovery.ensemble().map(UUID::toString).ifPresent(this::requireEnsemble);
+            }
             // The members' history ends with the present, and has it in full, whatever the lists hide from the caller.
             Recovery.Branch present = isFromFiles() ? recovery.present(client.blocking(), top) : recovery.end();
             Undelete plan = new Undelete(recovery, present, new Undelete.Choice(top, isOverwriting, isPruning));
@@ -75,6 +83,16 @@ final class RestoreCommand extends PastCommand {
             return 0;
         } finally {
             source().giveBack(client);
+        }
+    }
+
+    private void requireEnsemble(String ofFiles) {
+        for (MemberStatus status : statuses()) {
+            if (!status.ensemble().isEmpty() && !status.ensemble().equals(ofFiles)) {
+                throw wrongUsage("--from has the past of the ensemble " + ofFiles + ", but these members are "
+                        + status.ensemble()
+                        + "; --other-ensemble allows that, as after a restore of the whole ensemble");
+            }
         }
     }
 

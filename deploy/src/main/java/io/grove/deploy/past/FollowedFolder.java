@@ -53,8 +53,8 @@ public final class FollowedFolder implements History {
     }
 
     @Override
-    public StateAt.Found stateAt(Moment moment, Replay.Progress progress) throws IOException {
-        return notAfterTheEnd(History.super.stateAt(moment, progress), moment);
+    public StateAt.Found accepted(StateAt.Found found, Moment moment) throws HistoryException {
+        return notAfterTheEnd(found, moment);
     }
 
     /** Refuses a time after the last write: the ensemble may have had later ones. */

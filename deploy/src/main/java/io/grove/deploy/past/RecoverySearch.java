@@ -28,7 +28,7 @@ import java.util.Map;
 
 /**
  * Finds a subtree at a moment, and replays on to the end of the history for the highest numbers that its paths have had
- * since. Numbers only grow while a znode lives, so they are taken at each deletion, and at the end.
+ * since. Numbers only grow while a znode lives, so they are taken at each deletion, before a gap, and at the end.
  */
 final class RecoverySearch implements Replay.Listener {
     private final ZnodePath source;
@@ -62,19 +62,32 @@ final class RecoverySearch implements Replay.Listener {
                         .orElseThrow(() -> gap);
                 unknown.add("versions and sequence numbers that were used between zxid " + end.zxid() + " and "
                         + next.zxid() + " are unknown, and may repeat: " + gap.getMessage());
+                // A deletion within the gap would hide the numbers up to it.
+                noteEnd(branch(search.found().state(), source));
                 from = Moment.ofZxid(next.zxid());
             }
         }
-        then = search.found().state();
+        then = history.accepted(search.found(), moment).state();
         Branch old = branch(then, source);
+        noteEnd(old);
+        return new Recovery(
+                then.zxid(),
+                Instant.ofEpochMilli(then.timeMs()),
+                old,
+                branch(end, target),
+                end.zxid(),
+                used,
+                unknown,
+                history.ensemble());
+    }
+
+    private void noteEnd(Branch old) {
         for (String path : old.znodes().keySet()) {
             Znode last = end.tree().find(new ZnodePath(path));
             if (last != null) {
                 used.merge(path, new Used(last.version(), last.data(), true, last.createCount()), Used::max);
             }
         }
-        return new Recovery(
-                then.zxid(), Instant.ofEpochMilli(then.timeMs()), old, branch(end, target), end.zxid(), used, unknown);
     }
 
     @Override

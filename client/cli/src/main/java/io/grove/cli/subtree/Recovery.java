@@ -10,6 +10,8 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,9 +24,17 @@ import org.jspecify.annotations.Nullable;
  * @param endZxid the zxid of that end
  * @param used the highest numbers that the paths of {@code then} have had since
  * @param unknown a sentence for each stretch of time whose numbers the history lacks
+ * @param ensemble the id of the ensemble, if the history names one
  */
 public record Recovery(
-        long zxid, Instant time, Branch then, Branch end, long endZxid, Map<String, Used> used, List<String> unknown) {
+        long zxid,
+        Instant time,
+        Branch then,
+        Branch end,
+        long endZxid,
+        Map<String, Used> used,
+        List<String> unknown,
+        Optional<UUID> ensemble) {
     /** A znode with its access control list. */
     public record Listed(ScannedZnode znode, Acl list) {}
 

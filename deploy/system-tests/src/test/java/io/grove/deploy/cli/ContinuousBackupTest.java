@@ -128,6 +128,22 @@ class ContinuousBackupTest {
     }
 
     @Test
+    void aSubtreeIsRestoredFromTheFolderButNotFromATimeAfterItsEnd() throws Exception {
+        start();
+        record(2, DAY, 7);
+        Commands live = Commands.at(address);
+        live.ok("rm", "/2");
+        Commands saved = live.with("--from=" + files);
+
+        assertThat(saved.run("history", "diff", "/2").out()).contains("- /2");
+        assertThat(saved.run("history", "restore", "/2", "--at=" + Instant.now(), "--yes")
+                        .err())
+                .contains("can't tell what happened");
+        saved.ok("history", "restore", "/2", "--yes");
+        saved.ok("history", "diff", "/2");
+    }
+
+    @Test
     void allThreeSourcesGiveTheSameBackupOfAMoment() throws Exception {
         start();
         List<Long> zxids = record(3, DAY, 7);

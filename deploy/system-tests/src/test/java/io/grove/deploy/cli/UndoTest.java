@@ -42,6 +42,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -346,6 +347,11 @@ class UndoTest {
         assertThat(ann.run("history", "restore", "/saved", "--from=" + plain, "--at=1")
                         .err())
                 .contains("the backup has only the state at");
+        for (String command : List.of("restore", "show", "diff")) {
+            assertThat(ann.run("history", command, "/saved", "--from=" + plain, "--at=" + Instant.now())
+                            .err())
+                    .contains("can't tell what happened");
+        }
         Files.write(plain, Arrays.copyOf(bytes, bytes.length - 9));
         assertThat(ann.run("history", "restore", "/saved", "--from=" + plain).err())
                 .contains("DAMAGED");
@@ -383,6 +389,13 @@ class UndoTest {
 
             assertThat(owner.ok("get", "/billing/db")).contains("1");
             assertThat(stranger.run("get", "/billing/db").err()).contains("NO_AUTH");
+
+            Outcome foreign = ann.run("history", "restore", "/billing", "--from=" + backup, "--yes");
+            assertThat(foreign.exitCode()).isEqualTo(2);
+            assertThat(foreign.err()).contains("--other-ensemble");
+            assertThat(grove.exists("/billing")).isFalse();
+            restore(ann, "/billing", "--from=" + backup, "--other-ensemble");
+            assertThat(value("/billing/db")).isEqualTo("1");
         }
     }
 
@@ -392,27 +405,46 @@ class UndoTest {
         MachineState before = state("before");
         next(ann, "/gap");
         MachineState after = state("after");
-        History broken = new History() {
-            @Override
-            public void read(Moment from, Replay replay) throws IOException {
-                replay.only(from.zxid() == before.zxid() ? before : after);
-                if (from.zxid() == before.zxid()) {
-                    throw new HistoryException("a file is missing", Mark.of(1, after));
-                }
-            }
 
-            @Override
-            public Optional<UUID> ensemble() {
-                return Optional.empty();
-            }
-        };
-
-        Recovery recovery = new ReplayedPast(broken, () -> {}, remark -> {})
+        Recovery recovery = new ReplayedPast(new Broken(List.of(before, after)), () -> {}, remark -> {})
                 .recovery("/gap", "/gap", new PastPoint(before.zxid(), Long.MAX_VALUE));
 
         assertThat(recovery.then().znodes()).containsOnlyKeys("/", "/gap");
         assertThat(recovery.used().get("/gap").nextSequence()).isEqualTo(1);
         assertThat(recovery.unknown()).singleElement().asString().contains("may repeat", "a file is missing");
+    }
+
+    @Test
+    void numbersFromBeforeAGapCountEvenIfTheZnodeIsDeletedWithinIt() throws Exception {
+        ann.ok("create", "/lost");
+        MachineState then = state("then");
+        next(ann, "/lost");
+        MachineState before = state("before");
+        ann.ok("rm", "-r", "/lost");
+        MachineState after = state("after");
+
+        Recovery recovery = new ReplayedPast(new Broken(List.of(then, before, after)), () -> {}, remark -> {})
+                .recovery("/lost", "/lost", new PastPoint(then.zxid(), Long.MAX_VALUE));
+
+        assertThat(recovery.used().get("/lost").nextSequence()).isEqualTo(1);
+    }
+
+    /** A history with a gap after each state but the last. */
+    private record Broken(List<MachineState> states) implements History {
+        @Override
+        public void read(Moment from, Replay replay) throws IOException {
+            List<MachineState> rest =
+                    states.stream().filter(one -> one.zxid() >= from.zxid()).toList();
+            replay.only(rest.get(0));
+            if (rest.size() > 1) {
+                throw new HistoryException("a file is missing", Mark.of(1, rest.get(1)));
+            }
+        }
+
+        @Override
+        public Optional<UUID> ensemble() {
+            return Optional.empty();
+        }
     }
 
     private MachineState state(String name) throws IOException {
@@ -433,6 +465,9 @@ class UndoTest {
 
         assertThat(restore(ann, "/highest", then)).contains("more than 15 digits restart: /highest");
         assertThat(ann.ok("create", "-s", "/highest/job-")).contains("job-" + (FirstNumbers.MAX + 1));
+        ann.ok("backup", folder.resolve("high").toString());
+        assertThat(new Commands(List.of()).ok("export", folder + "/high", "--zookeeper=" + folder + "/zookeeper"))
+                .contains("beyond ZooKeeper's 32 bits");
     }
 
     @Test
