@@ -156,7 +156,10 @@ final class HistoryCommand {
                 output().result(TreeDescription.of(subtree, lasting), "", "");
                 Omissions.of(subtree, lasting, depth, then.quotas()).forEach(output()::incomplete);
             } else {
-                output().remark("The state at zxid " + then.zxid() + " of " + then.time() + ":");
+                output().remark(
+                                then.zxid() == 0
+                                        ? "The state before the first write:"
+                                        : "The state at zxid " + then.zxid() + " of " + then.time() + ":");
                 new TreeText(output(), true).draw(subtree);
             }
             return 0;
@@ -217,7 +220,7 @@ final class HistoryCommand {
                 throw wrongUsage("this deletes the past of all znodes on all members: confirm it with --yes");
             }
             Reachability.require(connection().servers(), connection().waiting());
-            List<String> left = histories().purge(connection().configWithoutSession());
+            List<String> left = histories().purge(connection().configWithoutSession(), output()::remark);
             left.forEach(output()::incomplete);
             if (!left.isEmpty()) {
                 return GroveCli.REFUSED;

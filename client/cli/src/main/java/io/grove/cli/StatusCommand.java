@@ -97,13 +97,13 @@ final class StatusCommand extends SurveyCommand {
         };
     }
 
-    /** The feature level, with the one that the program knows if that is higher: then an upgrade is not finished. */
     /** How far back a history reaches, rounded down. */
     private static String age(Instant oldest) {
         long seconds = Math.max(0, Duration.between(oldest, Instant.now()).toSeconds());
         return seconds < 120 ? seconds + "s" : seconds < 7_200 ? seconds / 60 + "m" : seconds / 3_600 + "h";
     }
 
+    /** The feature level, with the one that the program knows if that is higher: then an upgrade is not finished. */
     private static String level(MemberStatus.State state) {
         if (state.featureLevel() == 0) {
             return "-"; // Of a version that had none.

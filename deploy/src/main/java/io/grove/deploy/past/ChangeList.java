@@ -7,6 +7,7 @@ import io.grove.client.AuditRecord;
 import io.grove.command.Command;
 import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
+import io.grove.replay.HistoryException;
 import io.grove.replay.Mark;
 import io.grove.replay.Moment;
 import io.grove.replay.Replay;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the changes of a subtree in a replay, and holds them back until a mark has proven them. */
@@ -29,12 +31,30 @@ final class ChangeList implements Replay.Listener {
     private final Moment after;
     private final Moment until;
     private final Past.Timeline timeline;
+    private final @Nullable Consumer<String> remarks;
     private final List<Past.Entry> unproven = new ArrayList<>();
 
     /** The zxid of the last step of a move among the unproven commands; 0 for none. */
     private long movedAt;
 
-    ChangeList(ZnodePath top, int depth, Moment after, Moment until, Past.Timeline timeline) {
+    /** Whether the list is to continue after the last proof. */
+    private boolean wantsMore;
+
+    /** The last proof; null before the first. */
+    private @Nullable Mark proven;
+
+    /** Names the gap before the unproven commands. It waits for a proof, because another gap may follow at once. */
+    private Runnable gap = () -> {};
+
+    /** With remarks, the list begins wherever the history does, and says where that is. */
+    ChangeList(
+            ZnodePath top,
+            int depth,
+            Moment after,
+            Moment until,
+            Past.Timeline timeline,
+            @Nullable Consumer<String> remarks) {
+        this.remarks = remarks;
         this.top = top;
         this.depth = depth;
         this.after = after;
@@ -96,14 +116,41 @@ final class ChangeList implements Replay.Listener {
         return changes;
     }
 
+    /** The next replay begins at this mark, after a gap. */
+    void resumeAt(Mark next, HistoryException why) {
+        rewound();
+        Consumer<String> beginning = proven == null ? remarks : null;
+        String missing = proven == null ? "the first changes" : "the changes after " + proven;
+        gap = beginning != null
+                ? () -> beginning.accept("The history begins at " + next + ".")
+                : () -> timeline.gap(missing + " are missing: " + why.getMessage());
+    }
+
     @Override
     public boolean proven(Mark mark, MachineState state) {
+        gap.run();
+        gap = () -> {};
+        proven = mark;
         if (movedAt != 0) {
             timeline.gap("the writes of a move from ZooKeeper, up to zxid " + movedAt + ", are not listed");
         }
         boolean isWanted = unproven.stream().allMatch(timeline::changed);
         rewound();
-        return isWanted && mark.isWithin(until) && mark.zxid() != until.zxid();
+        wantsMore = isWanted && mark.isWithin(until) && mark.zxid() != until.zxid();
+        return wantsMore;
+    }
+
+    /** After the replay, names a requested zxid that the history has not reached. It may be a mistyped time. */
+    void requireZxids() {
+        if (proven == null || !wantsMore) {
+            return;
+        }
+        // The list may begin with the next write.
+        boolean isAfterEnd = after.zxid() != Long.MAX_VALUE && after.zxid() > proven.zxid();
+        long zxid = isAfterEnd ? after.zxid() + 1 : until.zxid();
+        if (zxid != Long.MAX_VALUE) {
+            timeline.gap("there is no zxid " + zxid + ": the history ends at " + proven);
+        }
     }
 
     @Override

@@ -146,7 +146,7 @@ public final class MemberHistory implements History, AutoCloseable {
 
     private static String text(Exception failure) {
         return failure instanceof GroveException old && old.reason() == Reason.UNIMPLEMENTED
-                ? "the member is of an earlier version, which keeps no history"
+                ? "the member is of an earlier version, which keeps no history, or this is not its client port"
                 : String.valueOf(failure.getMessage());
     }
 

@@ -14,14 +14,23 @@ public final class ReplayProgress implements Replay.Progress, AutoCloseable {
     private volatile long zxid = -1;
     private volatile long timeMs;
 
+    /** The last line. */
+    private volatile String said = "";
+
     /** The lines come from another thread, until {@link #close}. */
     public ReplayProgress(Consumer<String> lines) {
-        ScheduledTask unused = timer.repeat(
-                () -> lines.accept(
-                        zxid <= 0
-                                ? "waiting for the history"
-                                : "replaying the history: zxid " + zxid + " of " + Instant.ofEpochMilli(timeMs)),
-                EVERY_MS);
+        ScheduledTask unused = timer.repeat(() -> report(lines), EVERY_MS);
+    }
+
+    /** A replay that waits for the reader of its output is silent, or it would write over the screen of a pager. */
+    void report(Consumer<String> lines) {
+        String line = zxid <= 0
+                ? "waiting for the history"
+                : "replaying the history: zxid " + zxid + " of " + Instant.ofEpochMilli(timeMs);
+        if (!line.equals(said)) {
+            said = line;
+            lines.accept(line);
+        }
     }
 
     @Override

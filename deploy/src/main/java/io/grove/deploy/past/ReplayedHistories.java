@@ -6,8 +6,10 @@ import io.grove.cli.past.PastBackups;
 import io.grove.client.ClientConfig;
 import io.grove.client.GroveException;
 import io.grove.client.MemberAddress;
+import io.grove.client.MemberStatus;
 import io.grove.client.internal.EnsembleSurvey;
 import io.grove.client.internal.MemberRoutes;
+import io.grove.command.FeatureLevel;
 import io.grove.deploy.past.MemberHistory.Freshness;
 import io.grove.deploy.past.grpc.HistoryCalls;
 import io.grove.replay.History;
@@ -20,12 +22,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** The histories of {@code grove server}. */
 public final class ReplayedHistories implements Histories {
     /** Longer than a member tries to purge. */
     private static final Duration PURGE_LIMIT = Duration.ofSeconds(150);
+
+    /** After this time, the members that have not finished are named. */
+    private static final long QUIET_S = 5;
 
     @Override
     public Past ofEnsemble(ClientConfig config, boolean isStale, Consumer<String> remarks) {
@@ -49,7 +55,7 @@ public final class ReplayedHistories implements Histories {
     }
 
     @Override
-    public List<String> purge(ClientConfig config) {
+    public List<String> purge(ClientConfig config, Consumer<String> remarks) {
         EnsembleSurvey survey = EnsembleSurvey.of(config, true);
         survey.outage().ifPresent(outage -> {
             throw new GroveException(GroveException.Reason.NO_LEADER, outage + "; nothing was purged");
@@ -62,6 +68,11 @@ public final class ReplayedHistories implements Histories {
                     routes.problems().stream().findFirst().or(survey::defect).orElse("a member does not answer");
             return List.of(why + "; nothing was purged, because all members have to take part");
         }
+        for (MemberStatus member : survey.answers()) {
+            if (member.state().knownFeatureLevel() < FeatureLevel.ACCESS) {
+                return List.of(member.id() + " is of an earlier version, which cannot purge; nothing was purged");
+            }
+        }
         long term = survey.answers().stream()
                 .mapToLong(status -> status.raft().term())
                 .max()
@@ -73,6 +84,12 @@ public final class ReplayedHistories implements Histories {
                 calls.add(new HistoryCalls(config.withRequestTimeout(PURGE_LIMIT), member));
                 purges.put(member, calls.get(calls.size() - 1).purge(term));
             }
+            CompletableFuture.delayedExecutor(QUIET_S, TimeUnit.SECONDS)
+                    .execute(() -> purges.forEach((member, purge) -> {
+                        if (!purge.isDone()) {
+                            remarks.accept("waiting for " + member + ", for at most " + PURGE_LIMIT.toSeconds() + " s");
+                        }
+                    }));
             return failures(purges);
         } finally {
             calls.forEach(HistoryCalls::close);
@@ -91,7 +108,7 @@ public final class ReplayedHistories implements Histories {
                 if (failure.reason() == GroveException.Reason.NO_AUTH) {
                     throw failure.rethrown();
                 }
-                failures.add(member + " still has its past: " + failure.reason() + ": " + failure.getMessage());
+                failures.add(member + " may still have its past: " + failure.reason() + ": " + failure.getMessage());
             }
         });
         return failures;

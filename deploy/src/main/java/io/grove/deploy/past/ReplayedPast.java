@@ -92,31 +92,21 @@ public record ReplayedPast(History history, Runnable closer, Consumer<String> re
 
     @Override
     public void changes(String path, int depth, @Nullable PastPoint after, PastPoint until, Timeline timeline) {
-        Moment begin = after == null ? Moment.ofZxid(0) : moment(after);
-        ChangeList list = new ChangeList(new ZnodePath(path), depth, begin, moment(until), timeline);
-        boolean isBeginningOpen = after == null;
-        Moment from = begin;
+        Moment from = after == null ? Moment.ofZxid(0) : moment(after);
+        ChangeList list = new ChangeList(
+                new ZnodePath(path), depth, from, moment(until), timeline, after == null ? remarks : null);
         try (ReplayProgress progress = new ReplayProgress(remarks)) {
             while (true) {
-                Replay replay = new Replay(list, progress);
                 try {
-                    history.read(from, replay);
+                    history.read(from, new Replay(list, progress));
+                    list.requireZxids();
                     return;
                 } catch (HistoryException gap) {
                     Moment failed = from;
                     Mark next = gap.resumesAt()
                             .filter(mark -> !mark.isWithin(failed) && mark.isWithin(moment(until)))
                             .orElseThrow(() -> gap);
-                    list.rewound();
-                    if (isBeginningOpen && replay.proven().isEmpty()) {
-                        remarks.accept("The history begins at " + next + ".");
-                    } else {
-                        timeline.gap(
-                                replay.proven()
-                                                .map(mark -> "the changes after " + mark)
-                                                .orElse("the first changes") + " are missing: " + gap.getMessage());
-                        isBeginningOpen = false;
-                    }
+                    list.resumeAt(next, gap);
                     from = Moment.ofZxid(next.zxid());
                 }
             }

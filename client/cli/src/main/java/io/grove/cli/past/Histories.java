@@ -27,7 +27,7 @@ public interface Histories {
      *
      * @return a line for each member that has not done so
      */
-    List<String> purge(ClientConfig config);
+    List<String> purge(ClientConfig config, Consumer<String> remarks);
 
     /** Makes backups of past moments, and continuous ones. */
     PastBackups backups();

@@ -26,6 +26,9 @@ public record PastPoint(long zxid, long timeMs) {
         @Override
         public PastPoint convert(String given) {
             String value = given.strip();
+            if (value.matches("0[0-9]+")) {
+                throw new TypeConversionException("'" + value + "' is neither a zxid nor a time such as 09:00");
+            }
             if (value.matches("[0-9]{1,18}|0[xX]\\p{XDigit}{1,15}")) {
                 long zxid = value.matches("[0-9]+") ? Long.parseLong(value) : Long.decode(value);
                 return new PastPoint(zxid, Long.MAX_VALUE);

@@ -154,11 +154,28 @@ class HistoryCommandsTest {
         assertThat(grove.ok("history", "show", "/timed", "--at=" + time)).contains("/timed");
         assertThat(grove.run("history", "show", "/timed", "--before=" + time).err())
                 .contains("NO_NODE", "did not exist at zxid");
+        assertThat(grove.run("history", "show", "/", "--at=1d").err()).contains("before the first write");
+    }
+
+    @Test
+    void aPurgeDoesNotBeginWhileAMemberIsOfAnEarlierVersion() throws Exception {
+        try (FirstLevelMember old = FirstLevelMember.start(folder.resolve("old"))) {
+            Commands there = Commands.at(old.address());
+            there.ok("create", "/kept");
+
+            Outcome refused = there.run("history", "purge", "--yes");
+
+            assertThat(refused.exitCode()).isOne();
+            assertThat(refused.err()).contains("m1 is of an earlier version", "nothing was purged");
+        }
     }
 
     @Test
     void mistakesGetOneLine() {
         assertRefused(1, "NO_HISTORY: there is no zxid 999999: the history ends at", "show", "/", "--at=999999");
+        assertRefused(1, "there is no zxid 1767000000: the history ends at", "list", "/x", "--since=1767000000");
+        assertRefused(1, "there is no zxid 999999: the history ends at", "list", "/x", "--until=999999");
+        assertRefused(2, "neither a zxid nor a time", "show", "/", "--at=0900");
         assertRefused(2, "in the future", "show", "/", "--at=tomorrow");
         assertRefused(2, "is not a time", "show", "/", "--at=soon");
         assertRefused(2, "--at", "show", "/");
