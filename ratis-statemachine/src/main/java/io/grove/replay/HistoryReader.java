@@ -1,6 +1,7 @@
 package io.grove.replay;
 
 import io.grove.codec.FormatException;
+import io.grove.codec.NewerVersionException;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -36,7 +37,7 @@ public final class HistoryReader {
     private boolean parts(HistorySink sink) throws IOException {
         while (true) {
             switch (in.readUnsignedByte()) {
-                case 'S' -> sink.begin(mark(), new Blocks());
+                case 'S' -> begin(sink, mark());
                 case 'E' -> sink.entry(in.readLong(), ByteBuffer.wrap(block()));
                 case 'M' -> {
                     if (!sink.mark(mark())) {
@@ -51,6 +52,19 @@ public final class HistoryReader {
                 }
                 default -> throw new FormatException("the history has a part of an unknown kind");
             }
+        }
+    }
+
+    private void begin(HistorySink sink, Mark base) throws IOException {
+        try {
+            sink.begin(base, new Blocks());
+        } catch (NewerVersionException e) {
+            throw e;
+        } catch (FormatException e) {
+            throw new FormatException(
+                    "the snapshot at log entry " + base.index() + ", with " + base + ", cannot be read: "
+                            + e.getMessage(),
+                    e);
         }
     }
 
