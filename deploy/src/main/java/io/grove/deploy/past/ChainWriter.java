@@ -183,7 +183,7 @@ final class ChainWriter implements Replay.Listener, AutoCloseable {
             base = new Base(mark, file.complete(name), commandBytesThen);
             backupFault = null;
             lines.accept("wrote the full backup " + folder.resolve(name) + ": " + mark);
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | RuntimeException | OutOfMemoryError e) {
             long now = System.nanoTime();
             retryAtNanos =
                     now + (base == null ? Math.min(RETRY_NANOS, URGENT_RETRY_FACTOR * (now - begin)) : RETRY_NANOS);

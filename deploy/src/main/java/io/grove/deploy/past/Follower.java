@@ -192,8 +192,7 @@ final class Follower {
             members.read(Moment.LATEST, ahead);
             wasAdmitted = true;
             UUID ensemble = members.ensemble()
-                    .orElseThrow(() ->
-                            new IOException("the ensemble has no id yet; it gets one when all members are upgraded"));
+                    .orElseThrow(() -> new IOException("the ensemble has no id yet; it gets one during the upgrade"));
             members.expect(ensemble);
             ChainWriter writer = new ChainWriter(plan, ensemble, lines);
             return new Chain(members, ensemble, writer, ensemble.equals(broken) ? writer.restart() : writer.resume());
