@@ -15,9 +15,10 @@ import java.util.Optional;
  * The ways to all members of an ensemble, for commands that put a question to each of them.
  *
  * @param addresses one for each member, also for those that do not answer now
+ * @param silent those of the addresses at which no member has answered
  * @param problems sentences on why the answers at these addresses are not those of one whole ensemble
  */
-public record MemberRoutes(List<MemberAddress> addresses, List<String> problems) {
+public record MemberRoutes(List<MemberAddress> addresses, List<MemberAddress> silent, List<String> problems) {
     /** Finds the members that the configured addresses lead to, and the others of their member list. */
     public static MemberRoutes of(ClientConfig config) {
         MemberRoll roll = new MemberRoll(config, new Channels(config.tls()));
@@ -40,6 +41,9 @@ public record MemberRoutes(List<MemberAddress> addresses, List<String> problems)
         if (!roll.hasList()) {
             addresses.addAll(roll.silentOthers());
         }
-        return new MemberRoutes(List.copyOf(addresses), List.copyOf(problems));
+        return new MemberRoutes(
+                List.copyOf(addresses),
+                List.copyOf(addresses.subList(answers.size(), addresses.size())),
+                List.copyOf(problems));
     }
 }

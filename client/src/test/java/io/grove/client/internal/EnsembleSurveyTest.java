@@ -147,7 +147,7 @@ class EnsembleSurveyTest {
         List<MemberAddress> direct = MemberAddress.parseList(member("m1") + "," + member("m2"));
 
         assertThat(MemberRoutes.of(ClientConfig.of(server("m1", "one") + "," + nothing())))
-                .isEqualTo(new MemberRoutes(direct, List.of()));
+                .isEqualTo(new MemberRoutes(direct, List.of(), List.of()));
     }
 
     private static EnsembleSurvey survey(boolean isGiven, String... addresses) {

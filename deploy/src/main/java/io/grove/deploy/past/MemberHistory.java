@@ -44,6 +44,9 @@ public final class MemberHistory implements History, AutoCloseable {
     /** The members; the first one has answered last. Empty when they have to be found again. */
     private final List<MemberAddress> members = new ArrayList<>();
 
+    /** The members that are left out, because each gap would cost a timeout at each of them. */
+    private List<MemberAddress> silent = List.of();
+
     private Optional<UUID> ensemble = Optional.empty();
     private boolean isExpected;
 
@@ -81,6 +84,8 @@ public final class MemberHistory implements History, AutoCloseable {
             MemberRoutes routes = MemberRoutes.of(config.withLearnMembers(false));
             routes.problems().forEach(problem -> remarks.accept("grove: " + problem));
             members.addAll(routes.addresses().isEmpty() ? config.members() : routes.addresses());
+            silent = routes.silent().size() < routes.addresses().size() ? routes.silent() : List.of();
+            members.subList(members.size() - silent.size(), members.size()).clear();
         }
         Map<MemberAddress, Exception> failures = new LinkedHashMap<>();
         while (failures.size() < members.size()) {
@@ -102,6 +107,9 @@ public final class MemberHistory implements History, AutoCloseable {
                 }
                 Collections.rotate(members, -1);
             }
+        }
+        for (MemberAddress member : silent) {
+            failures.putIfAbsent(member, new GroveException(Reason.REQUEST_TIMEOUT, "the member does not answer"));
         }
         members.clear();
         close();

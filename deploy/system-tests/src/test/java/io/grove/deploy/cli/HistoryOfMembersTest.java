@@ -58,6 +58,12 @@ class HistoryOfMembersTest {
             assertThat(rest.exitCode()).as("%s", rest).isOne();
             assertThat(rest.err()).contains("the first changes are missing");
             assertThat(rest.out().lines()).singleElement().asString().contains("new");
+
+            String down = ensemble.awaitFollower();
+            ensemble.stopMember(down);
+            Outcome atOnce = Commands.at("127.0.0.1:" + ensemble.clientPort(ensemble.awaitLeader()))
+                    .run("history", "show", "/key", "--at=1");
+            assertThat(atOnce.err()).contains("NO_HISTORY", ensemble.clientPort(down) + ", the member does not answer");
         }
     }
 
