@@ -59,13 +59,11 @@ final class SnapshotStore {
         return Objects.requireNonNull(folder, "not open");
     }
 
-    @Nullable
-    SingleFileSnapshotInfo latest() {
+    @Nullable SingleFileSnapshotInfo latest() {
         return latest;
     }
 
-    @Nullable
-    MachineState latestState() {
+    @Nullable MachineState latestState() {
         return latestState.get();
     }
 

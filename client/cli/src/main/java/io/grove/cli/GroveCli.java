@@ -226,8 +226,7 @@ public final class GroveCli implements ClientSource {
     }
 
     /** Reads the data folders of members; null when this program cannot. */
-    @Nullable
-    DataFolders folders() {
+    @Nullable DataFolders folders() {
         return folders;
     }
 

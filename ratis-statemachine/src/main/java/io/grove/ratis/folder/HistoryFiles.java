@@ -55,8 +55,7 @@ public final class HistoryFiles {
      */
     public record Listing(List<Base> bases, NavigableMap<Long, LogFile> logs) {
         /** The file that has this entry, or would have it if it is the open one. */
-        @Nullable
-        LogFile logOf(long index) {
+        @Nullable LogFile logOf(long index) {
             Map.Entry<Long, LogFile> file = logs.floorEntry(index);
             return file != null && file.getValue().last().orElse(index) >= index ? file.getValue() : null;
         }

@@ -40,8 +40,7 @@ public final class HistoryWalk {
     /** The entries of a running log, whose open file is being written. */
     public interface OpenLog {
         /** The entry; null if it was purged. */
-        @Nullable
-        LogEntryProto get(long index) throws IOException;
+        @Nullable LogEntryProto get(long index) throws IOException;
     }
 
     /** Without an open log, the member is stopped, and its open file is read like the others. */

@@ -126,8 +126,7 @@ final class Refusals {
     }
 
     /** The parameter {@code path} of a page; null if it is no path, and then the receiver has got the refusal. */
-    @Nullable
-    ZnodePath path(Visit visit, Consumer<HttpAnswer> receiver) {
+    @Nullable ZnodePath path(Visit visit, Consumer<HttpAnswer> receiver) {
         try {
             return new ZnodePath(visit.parameter("path", "/"));
         } catch (IllegalArgumentException e) {
