@@ -3,7 +3,6 @@ package io.grove.server.endpoint.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import com.google.common.util.concurrent.ListenableFuture;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Duration;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -14,7 +13,6 @@ import io.grove.api.v1.AccessServiceGrpc;
 import io.grove.api.v1.Acl;
 import io.grove.api.v1.AclEntry;
 import io.grove.api.v1.AddMemberRequest;
-import io.grove.api.v1.AddMemberResponse;
 import io.grove.api.v1.AddWatchRequest;
 import io.grove.api.v1.ChangeAccessRequest;
 import io.grove.api.v1.CheckRequest;
@@ -65,6 +63,7 @@ import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -182,16 +181,16 @@ class EveryErrorTest {
                 .promoteMember(PromoteMemberRequest.newBuilder().setId(member).build());
     }
 
-    /** A member that was found, but never catches up, because no process listens at its Raft port. */
+    /** The other member accepts the connection, and never answers. */
     private static ErrorReason whileAnotherIsAdded() throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            ListenableFuture<AddMemberResponse> first = ClusterServiceGrpc.newFutureStub(channel())
+            var unused = ClusterServiceGrpc.newFutureStub(channel())
                     .addMember(request("127.0.0.1:" + silent.getLocalPort()));
-            ErrorReason met;
-            do {
-                met = refusal(() -> add("127.0.0.1:" + FreePorts.next()));
-            } while (met != ErrorReason.ERROR_REASON_CHANGE_IN_PROGRESS && !first.isDone());
-            return met;
+            // The first change is under way once the leader has dialled; a second one could overtake it before.
+            silent.setSoTimeout((int) TestEnsemble.LONG.toMillis());
+            try (Socket dialled = silent.accept()) {
+                return refusal(() -> add("127.0.0.1:" + dialled.getLocalPort()));
+            }
         }
     }
 
