@@ -29,8 +29,20 @@ public interface History {
         return accepted(search.found(), moment);
     }
 
-    /** The state that a replay has found, unless this history can't know that it is the one of the moment. */
+    /** Whether its end has all acknowledged writes. Files, and members that may be behind, can't know that. */
+    default boolean reachesThePresent() {
+        return false;
+    }
+
+    /** The state that a replay has found, unless writes after the end of this history may belong to the moment. */
     default StateAt.Found accepted(StateAt.Found found, Moment moment) throws HistoryException {
+        Mark end = found.provenBy();
+        if (!reachesThePresent() && moment.timeMs() != Long.MAX_VALUE && end.timeMs() < moment.timeMs()) {
+            throw new HistoryException(
+                    "this history ends at " + end + ", and can't tell what happened until " + moment + "; --at "
+                            + end.zxid() + " takes its end",
+                    null);
+        }
         return found;
     }
 }

@@ -10,7 +10,6 @@ import io.grove.replay.HistoryException;
 import io.grove.replay.Mark;
 import io.grove.replay.Moment;
 import io.grove.replay.Replay;
-import io.grove.replay.StateAt;
 import io.grove.snapshot.BackupInput;
 import io.grove.snapshot.SnapshotOrigin;
 import io.grove.snapshot.SnapshotReader;
@@ -48,11 +47,6 @@ final class BackupHistory implements History {
             throw new HistoryException("the backup has only the state at " + mark + ", which is after " + from, mark);
         }
         replay.only(state);
-    }
-
-    @Override
-    public StateAt.Found accepted(StateAt.Found found, Moment moment) throws HistoryException {
-        return FollowedFolder.notAfterTheEnd(found, moment);
     }
 
     private MachineState load() throws IOException {

@@ -11,7 +11,6 @@ import io.grove.replay.HistoryException;
 import io.grove.replay.Mark;
 import io.grove.replay.Moment;
 import io.grove.replay.Replay;
-import io.grove.replay.StateAt;
 import io.grove.snapshot.HeapTooSmallException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -50,23 +49,6 @@ public final class FollowedFolder implements History {
     @Override
     public Optional<UUID> ensemble() {
         return ensemble;
-    }
-
-    @Override
-    public StateAt.Found accepted(StateAt.Found found, Moment moment) throws HistoryException {
-        return notAfterTheEnd(found, moment);
-    }
-
-    /** Refuses a time after the last write: the ensemble may have had later ones. */
-    static StateAt.Found notAfterTheEnd(StateAt.Found found, Moment moment) throws HistoryException {
-        Mark end = found.provenBy();
-        if (moment.timeMs() != Long.MAX_VALUE && end.timeMs() < moment.timeMs()) {
-            throw new HistoryException(
-                    "this history ends at " + end + ", and can't tell what happened until " + moment + "; --at "
-                            + end.zxid() + " takes its end",
-                    null);
-        }
-        return found;
     }
 
     @Override

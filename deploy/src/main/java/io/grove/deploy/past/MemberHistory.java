@@ -72,6 +72,11 @@ public final class MemberHistory implements History, AutoCloseable {
         return ensemble;
     }
 
+    @Override
+    public boolean reachesThePresent() {
+        return freshness == Freshness.LINEARIZABLE;
+    }
+
     /** Refuses members of other ensembles from now on, also for a snapshot. */
     void expect(UUID id) {
         ensemble = Optional.of(id);

@@ -10,7 +10,6 @@ import io.grove.ratis.StoppedHistory;
 import io.grove.ratis.folder.FileFault;
 import io.grove.replay.History;
 import io.grove.replay.Moment;
-import io.grove.replay.StateAt;
 import io.grove.snapshot.HeapTooSmallException;
 import io.grove.snapshot.SnapshotWriter;
 import java.io.BufferedOutputStream;
@@ -28,26 +27,24 @@ final class ReplayedBackups implements PastBackups {
     public State ofEnsemble(ClientConfig config, boolean isStale, Wanted wanted) {
         Freshness freshness = isStale ? Freshness.STALE : Freshness.LINEARIZABLE;
         try (MemberHistory history = new MemberHistory(config, freshness, wanted.remarks())) {
-            return state(history, !isStale, wanted);
+            return state(history, wanted);
         }
     }
 
     @Override
     public State ofDataFolder(Path folder, Wanted wanted) {
-        return state(new StoppedHistory(folder), false, wanted);
+        return state(new StoppedHistory(folder), wanted);
     }
 
     @Override
     public State ofFiles(Path files, Wanted wanted) {
-        return state(ReplayedHistories.files(files, wanted.remarks()), false, wanted);
+        return state(ReplayedHistories.files(files, wanted.remarks()), wanted);
     }
 
-    /** Only a history that reaches the present knows that nothing has happened since its last write. */
-    private static State state(History history, boolean reachesThePresent, Wanted wanted) {
+    private static State state(History history, Wanted wanted) {
         Moment moment = ReplayedPast.moment(wanted.at());
         try (ReplayProgress progress = new ReplayProgress(wanted.remarks())) {
-            StateAt.Found found = history.stateAt(moment, progress);
-            MachineState then = (reachesThePresent ? found : FollowedFolder.notAfterTheEnd(found, moment)).state();
+            MachineState then = history.stateAt(moment, progress).state();
             MachineState state = Restoration.above(then, wanted.above());
             return new State(
                     then.zxid(),

@@ -176,6 +176,8 @@ class HistoryCommandsTest {
         assertRefused(1, "there is no zxid 1767000000: the history ends at", "list", "/x", "--since=1767000000");
         assertRefused(1, "there is no zxid 999999: the history ends at", "list", "/x", "--until=999999");
         assertRefused(2, "neither a zxid nor a time", "show", "/", "--at=0900");
+        String afterTheLastWrite = "--at=" + Instant.now().plusMillis(900);
+        assertRefused(1, "can't tell what happened until", "show", "/", afterTheLastWrite, "--stale");
         assertRefused(2, "in the future", "show", "/", "--at=tomorrow");
         assertRefused(2, "is not a time", "show", "/", "--at=soon");
         assertRefused(2, "--at", "show", "/");
