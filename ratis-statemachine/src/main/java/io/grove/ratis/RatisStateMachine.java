@@ -69,9 +69,7 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
     /** The largest footprint that the log could lead to when the heap became tight; 0 before. For the apply thread. */
     private long stateBytesMax;
 
-    private volatile MachineState state = MachineState.EMPTY;
-
-    /** The state with its place in the log, for readers of the history. */
+    /** The state with its place in the log. */
     private volatile Position position = new Position(-1, MachineState.EMPTY);
 
     private volatile @Nullable RaftStorage storage;
@@ -160,7 +158,7 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
     }
 
     private void restore(TermIndex at, MachineState restored) {
-        state = restored;
+
         position = new Position(at.getIndex(), restored);
         setLastAppliedTermIndex(at);
         listener.restored(restored);
@@ -225,7 +223,7 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
 
     /** The log may have been written with more memory, or under a leader that knew no limit of this member. */
     private void requireRoom(long index) throws IOException {
-        long bytes = state.footprint().bytes();
+        long bytes = position.state().footprint().bytes();
         // The log is measured before the heap is full, because the reading of its entries needs memory, too.
         boolean fits = room.fits(bytes);
         if (stateBytesMax == 0 && (room.isTight(bytes) || !fits)) {
@@ -248,9 +246,9 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
     }
 
     private void apply(long index, Batch batch) {
-        List<Applied> done = apply(state, batch, knownFeatureLevel);
-        state = after(state, done);
-        position = new Position(index, state);
+        MachineState before = position.state();
+        List<Applied> done = apply(before, batch, knownFeatureLevel);
+        position = new Position(index, after(before, done));
         listener.applied(done);
     }
 
@@ -284,12 +282,12 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
     // Snapshots
 
     long znodeCount() {
-        return state.tree().znodeCount();
+        return position.state().tree().znodeCount();
     }
 
     @Override
     public long takeSnapshot() throws IOException {
-        return snapshots.take(getLastAppliedTermIndex(), state);
+        return snapshots.take(getLastAppliedTermIndex(), position.state());
     }
 
     @Override
@@ -317,7 +315,7 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
     /** An entry without commands was applied. A snapshot may end with it, so the history has to reach it. */
     @Override
     public void notifyTermIndexUpdated(long term, long index) {
-        position = new Position(Math.max(index, position.index()), state);
+        position = new Position(Math.max(index, position.index()), position.state());
         super.notifyTermIndexUpdated(term, index);
     }
 

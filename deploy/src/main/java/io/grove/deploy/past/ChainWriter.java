@@ -4,6 +4,7 @@ import io.grove.cli.file.OwnerOnly;
 import io.grove.cli.past.PastBackups.Plan;
 import io.grove.codec.FormatException;
 import io.grove.machine.MachineState;
+import io.grove.ratis.folder.DurableFiles;
 import io.grove.ratis.folder.FileFault;
 import io.grove.replay.CommandFile;
 import io.grove.replay.HistoryException;
@@ -73,7 +74,7 @@ final class ChainWriter implements Replay.Listener, AutoCloseable {
         this.folder = plan.folder().resolve(ensemble.toString());
         this.lines = lines;
         Files.createDirectories(folder, OwnerOnly.folder());
-        PartFile.force(plan.folder());
+        DurableFiles.force(plan.folder());
         Files.deleteIfExists(folder.resolve("full" + PartFile.SUFFIX));
         Files.deleteIfExists(folder.resolve("commands" + PartFile.SUFFIX));
     }

@@ -1,16 +1,15 @@
 package io.grove.deploy.past;
 
 import io.grove.cli.file.OwnerOnly;
+import io.grove.ratis.folder.DurableFiles;
 import java.io.Closeable;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 
 /** A private file that gets its name when it is complete and on disk. Closing it before that deletes it. */
 final class PartFile implements Closeable {
@@ -41,15 +40,8 @@ final class PartFile implements Closeable {
         }
         long bytes = Files.size(path);
         Files.move(path, whole, StandardCopyOption.ATOMIC_MOVE);
-        force(path.resolveSibling("."));
+        DurableFiles.force(path.resolveSibling("."));
         return bytes;
-    }
-
-    /** Makes the names in a folder durable. */
-    static void force(Path folder) throws IOException {
-        try (FileChannel names = FileChannel.open(folder, StandardOpenOption.READ)) {
-            names.force(true);
-        }
     }
 
     @Override
