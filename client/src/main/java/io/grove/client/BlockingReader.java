@@ -28,6 +28,11 @@ public sealed class BlockingReader permits BlockingGrove {
         this.reader = reader;
     }
 
+    /** See {@link GroveReader#root}. */
+    public Root root() {
+        return reader.root();
+    }
+
     /** Returns whether a znode exists, with SESSION consistency. */
     public final boolean exists(String path) throws InterruptedException {
         return exists(path, ReadOptions.session()).exists();

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param identity labels, credentials, and the session to continue
  * @param tracing makes calls parts of the program's traces; null for none
  * @param learnMembers whether the client also connects to the members that the ensemble names
+ * @param root the znode that clients and readers see as {@code /}; {@link GroveAdmin} uses whole paths
  */
 public record ClientConfig(
         List<MemberAddress> members,
@@ -31,7 +32,8 @@ public record ClientConfig(
         @Nullable ClientTls tls,
         ClientIdentity identity,
         @Nullable Tracing tracing,
-        boolean learnMembers) {
+        boolean learnMembers,
+        Root root) {
 
     private static final int CLIENT_NAME_MAX = 200;
 
@@ -51,6 +53,30 @@ public record ClientConfig(
         if (requestTimeout.toMillis() < 1) {
             throw new IllegalArgumentException("requestTimeout " + requestTimeout + " is below 1 ms");
         }
+    }
+
+    /** A configuration without a root. */
+    public ClientConfig(
+            List<MemberAddress> members,
+            Duration sessionTimeout,
+            String clientName,
+            Duration requestTimeout,
+            ClientLimits limits,
+            @Nullable ClientTls tls,
+            ClientIdentity identity,
+            @Nullable Tracing tracing,
+            boolean learnMembers) {
+        this(
+                members,
+                sessionTimeout,
+                clientName,
+                requestTimeout,
+                limits,
+                tls,
+                identity,
+                tracing,
+                learnMembers,
+                Root.NONE);
     }
 
     /** A configuration that learns the members. */
@@ -81,10 +107,12 @@ public record ClientConfig(
     /**
      * Session timeout 10 s, request timeout 30 s, default limits, plain text.
      *
-     * @param members comma separated {@code host:port}
+     * @param members comma separated {@code host:port}, which a {@linkplain #withRoot root} may follow:
+     *     {@code a:4101,b:4101/billing}
      */
     public static ClientConfig of(String members) {
-        return of(MemberAddress.parseList(members));
+        return of(MemberAddress.parseList(Root.withoutRoots(members)))
+                .withRoot(Root.ofServers(members).path());
     }
 
     /** Session timeout 10 s, request timeout 30 s, default limits, plain text. */
@@ -99,10 +127,29 @@ public record ClientConfig(
                 ClientIdentity.NONE);
     }
 
+    /**
+     * The same with the znode that the client sees as {@code /}, in place of the present root; {@code /} for none.
+     * Paths in calls, answers, events and errors are relative to it. The client does not create it, except as a missing
+     * parent. Throws {@link IllegalArgumentException} for an invalid path.
+     */
+    public ClientConfig withRoot(String path) {
+        return new ClientConfig(
+                members,
+                sessionTimeout,
+                clientName,
+                requestTimeout,
+                limits,
+                tls,
+                identity,
+                tracing,
+                learnMembers,
+                new Root(path));
+    }
+
     /** The same with other members to begin with. */
     public ClientConfig withMembers(List<MemberAddress> others) {
         return new ClientConfig(
-                others, sessionTimeout, clientName, requestTimeout, limits, tls, identity, tracing, learnMembers);
+                others, sessionTimeout, clientName, requestTimeout, limits, tls, identity, tracing, learnMembers, root);
     }
 
     /**
@@ -111,43 +158,52 @@ public record ClientConfig(
      */
     public ClientConfig withLearnMembers(boolean learn) {
         return new ClientConfig(
-                members, sessionTimeout, clientName, requestTimeout, limits, tls, identity, tracing, learn);
+                members, sessionTimeout, clientName, requestTimeout, limits, tls, identity, tracing, learn, root);
     }
 
     /** The same with another requested session timeout. */
     public ClientConfig withSessionTimeout(Duration timeout) {
         return new ClientConfig(
-                members, timeout, clientName, requestTimeout, limits, tls, identity, tracing, learnMembers);
+                members, timeout, clientName, requestTimeout, limits, tls, identity, tracing, learnMembers, root);
     }
 
     /** The same with another name. */
     public ClientConfig withClientName(String name) {
         return new ClientConfig(
-                members, sessionTimeout, name, requestTimeout, limits, tls, identity, tracing, learnMembers);
+                members, sessionTimeout, name, requestTimeout, limits, tls, identity, tracing, learnMembers, root);
     }
 
     /** The same with another request timeout. */
     public ClientConfig withRequestTimeout(Duration timeout) {
         return new ClientConfig(
-                members, sessionTimeout, clientName, timeout, limits, tls, identity, tracing, learnMembers);
+                members, sessionTimeout, clientName, timeout, limits, tls, identity, tracing, learnMembers, root);
     }
 
     /** The same with other limits. */
     public ClientConfig withLimits(ClientLimits other) {
         return new ClientConfig(
-                members, sessionTimeout, clientName, requestTimeout, other, tls, identity, tracing, learnMembers);
+                members, sessionTimeout, clientName, requestTimeout, other, tls, identity, tracing, learnMembers, root);
     }
 
     /** The same with TLS connections. */
     public ClientConfig withTls(ClientTls how) {
         return new ClientConfig(
-                members, sessionTimeout, clientName, requestTimeout, limits, how, identity, tracing, learnMembers);
+                members,
+                sessionTimeout,
+                clientName,
+                requestTimeout,
+                limits,
+                how,
+                identity,
+                tracing,
+                learnMembers,
+                root);
     }
 
     /** The same with calls that are parts of the program's traces, in the client and in the members. */
     public ClientConfig withTracing(Tracing how) {
         return new ClientConfig(
-                members, sessionTimeout, clientName, requestTimeout, limits, tls, identity, how, learnMembers);
+                members, sessionTimeout, clientName, requestTimeout, limits, tls, identity, how, learnMembers, root);
     }
 
     /** The same with these human-readable facts, which the ensemble shows. */
@@ -186,6 +242,6 @@ public record ClientConfig(
 
     private ClientConfig with(ClientIdentity other) {
         return new ClientConfig(
-                members, sessionTimeout, clientName, requestTimeout, limits, tls, other, tracing, learnMembers);
+                members, sessionTimeout, clientName, requestTimeout, limits, tls, other, tracing, learnMembers, root);
     }
 }

@@ -89,6 +89,11 @@ public interface GroveReader extends AutoCloseable {
         return Duration.ofNanos(Long.MAX_VALUE);
     }
 
+    /** The znode that this reader sees as {@code /}; see {@link ClientConfig#withRoot}. */
+    default Root root() {
+        return Root.NONE;
+    }
+
     /** A blocking view of the same operations. */
     default BlockingReader blocking() {
         return new BlockingReader(this);

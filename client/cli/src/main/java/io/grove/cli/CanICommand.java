@@ -4,8 +4,12 @@ import io.grove.cli.policy.PolicyWords;
 import io.grove.client.AccessDecision;
 import io.grove.client.Duty;
 import io.grove.client.GroveAdmin;
+import io.grove.client.GroveException;
+import io.grove.client.GroveException.Facts;
+import io.grove.client.GroveException.Reason;
 import io.grove.client.Identity;
 import io.grove.client.Permission;
+import io.grove.client.internal.RootMapping;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -46,12 +50,23 @@ final class CanICommand extends PolicyCommand {
     @Override
     int run(GroveAdmin admin) {
         AccessDecision decision = await(ask(admin));
+        String reason = path == null
+                ? decision.reason()
+                : RootMapping.text(connection().root(), decision.reason(), List.of(whole(path)));
         String word = decision.isAllowed() ? "yes" : "no";
         output().result(
-                        new JsonLine().put("allowed", decision.isAllowed()).put("reason", decision.reason()),
+                        new JsonLine().put("allowed", decision.isAllowed()).put("reason", reason),
                         word,
-                        word + ": " + decision.reason());
+                        word + ": " + reason);
         return decision.isAllowed() ? 0 : NO;
+    }
+
+    private String whole(String relative) {
+        try {
+            return connection().root().whole(relative);
+        } catch (IllegalArgumentException e) {
+            throw new GroveException(Reason.BAD_ARGUMENTS, String.valueOf(e.getMessage()), Facts.ofPath(relative));
+        }
     }
 
     private CompletableFuture<AccessDecision> ask(GroveAdmin admin) {
@@ -59,7 +74,7 @@ final class CanICommand extends PolicyCommand {
                 .filter(one -> one.name().equalsIgnoreCase(action))
                 .findFirst();
         if (permission.isPresent() && path != null) {
-            return admin.checkPermission(permission.get(), path, identities);
+            return admin.checkPermission(permission.get(), whole(path), identities);
         }
         Optional<Duty> duty = PolicyWords.findDuty(action);
         if (duty.isPresent() && path == null) {

@@ -10,6 +10,7 @@ import io.grove.client.ClientConfig;
 import io.grove.client.ClientTls;
 import io.grove.client.Credential;
 import io.grove.client.MemberAddress;
+import io.grove.client.Root;
 import io.grove.client.TokenSource;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
@@ -42,9 +43,10 @@ public final class ConnectionOptions {
     @Option(
             names = "--servers",
             paramLabel = "HOST:PORT,...",
-            description = "Members to connect to. Default: $GROVE_SERVERS, or " + DEFAULT_SERVERS,
+            description = "Members to connect to. A root may follow, as in a:4101,b:4101/billing: paths of znodes are"
+                    + " relative to it. Default: $GROVE_SERVERS, or " + DEFAULT_SERVERS,
             converter = Servers.class)
-    private @Nullable List<MemberAddress> servers;
+    private @Nullable ClientConfig servers;
 
     @Option(
             names = "--context",
@@ -229,13 +231,22 @@ public final class ConnectionOptions {
 
     /** The members to connect to. */
     public List<MemberAddress> servers() {
-        List<MemberAddress> wanted = orVariable(servers, "GROVE_SERVERS", MemberAddress::parseList);
-        return wanted == null ? MemberAddress.parseList(DEFAULT_SERVERS) : wanted;
+        return named().members();
+    }
+
+    /** The znode to which paths are relative. */
+    Root root() {
+        return named().root();
+    }
+
+    private ClientConfig named() {
+        ClientConfig wanted = orVariable(servers, "GROVE_SERVERS", ClientConfig::of);
+        return wanted == null ? ClientConfig.of(DEFAULT_SERVERS) : wanted;
     }
 
     /** Whether a flag, a variable or a context names the members. */
     boolean hasServers() {
-        return orVariable(servers, "GROVE_SERVERS", MemberAddress::parseList) != null;
+        return orVariable(servers, "GROVE_SERVERS", ClientConfig::of) != null;
     }
 
     /** Time limit of one operation. */
@@ -249,7 +260,8 @@ public final class ConnectionOptions {
     }
 
     /** The given limit of waiting, null without one. */
-    @Nullable Duration waitingLimit() {
+    @Nullable
+    Duration waitingLimit() {
         return waiting;
     }
 
@@ -267,8 +279,7 @@ public final class ConnectionOptions {
      */
     public ClientConfig clientConfig() {
         refuseEmptyFileNames();
-        ClientConfig config =
-                ClientConfig.of(servers()).withRequestTimeout(timeout).withClientName("grove cli");
+        ClientConfig config = named().withRequestTimeout(timeout).withClientName("grove cli");
         Optional<TokenSource> token = token();
         config = token.map(config::withToken).orElse(config);
         List<Credential> identity = token.isPresent() ? null : identity();
@@ -365,12 +376,12 @@ public final class ConnectionOptions {
         return authority == null ? null : new ClientTls(authority, certificate, key, ofAuthority, ofKey);
     }
 
-    /** A list of addresses, held in one value so that the option is not repeatable. */
-    static final class Servers implements ITypeConverter<List<MemberAddress>> {
+    /** A list of addresses with its root, held in one value so that the option is not repeatable. */
+    static final class Servers implements ITypeConverter<ClientConfig> {
         @Override
-        public List<MemberAddress> convert(String value) {
+        public ClientConfig convert(String value) {
             try {
-                return MemberAddress.parseList(value);
+                return ClientConfig.of(value);
             } catch (IllegalArgumentException e) {
                 throw new TypeConversionException(e.getMessage());
             }

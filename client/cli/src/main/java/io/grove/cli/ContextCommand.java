@@ -4,6 +4,7 @@ import io.grove.cli.context.Context;
 import io.grove.cli.context.ContextException;
 import io.grove.cli.context.ContextFile;
 import io.grove.cli.context.Contexts;
+import io.grove.client.ClientConfig;
 import io.grove.client.MemberAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -107,9 +108,10 @@ final class ContextCommand {
                 names = "--servers",
                 required = true,
                 paramLabel = "HOST:PORT,...",
-                description = "The members.",
+                description = "The members. A root may follow, as in a:4101,b:4101/billing.",
                 converter = ConnectionOptions.Servers.class)
-        private List<MemberAddress> servers = List.of();
+        @SuppressWarnings("NullAway.Init") // The option is required.
+        private ClientConfig servers;
 
         @Option(names = "--tls-ca", paramLabel = "FILE", description = "Authority of their certificates.")
         private @Nullable Path authority;
@@ -148,7 +150,11 @@ final class ContextCommand {
             values.put(
                     Context.SERVERS,
                     String.join(
-                            ",", servers.stream().map(MemberAddress::toString).toList()));
+                                    ",",
+                                    servers.members().stream()
+                                            .map(MemberAddress::toString)
+                                            .toList())
+                            + (servers.root().isNone() ? "" : servers.root().path()));
             put(values, Context.TLS_CA, authority);
             put(values, Context.TLS_CERT, certificate);
             put(values, Context.TLS_KEY, key);

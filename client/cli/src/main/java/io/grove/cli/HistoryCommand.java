@@ -150,8 +150,8 @@ final class HistoryCommand {
             } else if (output().format().hasFields()) {
                 Map<String, Acl> lasting = new HashMap<>(then.lists());
                 subtree.znodes().values().stream()
-                        .filter(znode ->
-                                !Subtree.isLasting(znode) && !znode.path().equals(path()))
+                        .filter(znode -> !Subtree.isLasting(subtree.root(), znode)
+                                && !znode.path().equals(path()))
                         .forEach(znode -> lasting.remove(znode.path()));
                 output().result(TreeDescription.of(subtree, lasting), "", "");
                 Omissions.of(subtree, lasting, depth, then.quotas()).forEach(output()::incomplete);

@@ -2,6 +2,7 @@ package io.grove.cli;
 
 import io.grove.cli.past.Past;
 import io.grove.cli.past.PastPoint;
+import io.grove.cli.past.RootedPast;
 import io.grove.client.internal.PathRules;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,12 +92,14 @@ abstract class PastCommand extends ConnectedCommand {
         if (!from.toString().equals("-") && !Files.exists(from)) {
             throw wrongUsage("there is no file or folder " + from);
         }
-        return histories().ofFiles(from, output()::remark);
+        return RootedPast.of(connection().root(), histories().ofFiles(from, output()::remark));
     }
 
     /** The past that the members keep. */
     final Past ofEnsemble() {
         Reachability.require(connection().servers(), connection().waiting());
-        return histories().ofEnsemble(connection().configWithoutSession(), isStale, output()::remark);
+        return RootedPast.of(
+                connection().root(),
+                histories().ofEnsemble(connection().configWithoutSession(), isStale, output()::remark));
     }
 }

@@ -103,7 +103,8 @@ final class RestoreCommand extends PastCommand {
         } catch (IllegalArgumentException e) {
             throw wrongUsage("--to: " + e.getMessage());
         }
-        if (Subtree.isOfTheSystem(path()) || Subtree.isOfTheSystem(top)) {
+        if (Subtree.isOfTheSystem(connection().root(), path())
+                || Subtree.isOfTheSystem(connection().root(), top)) {
             throw wrongUsage("/zookeeper belongs to the ensemble itself, and is never restored");
         }
         return top;
@@ -117,7 +118,7 @@ final class RestoreCommand extends PastCommand {
             output().incomplete("versions and sequence numbers that were used after zxid " + recovery.endZxid()
                     + " are unknown, and may repeat");
         }
-        if (path().equals("/")) {
+        if (connection().root().whole(path()).equals("/")) {
             output().incomplete("/zookeeper and the access policy are left alone");
         }
         String state = "the state at zxid " + recovery.zxid() + " of " + recovery.time();

@@ -58,7 +58,8 @@ final class TreeCommand extends ReaderCommand {
 
     private void describe(Subtree subtree, BlockingReader reader) throws InterruptedException {
         List<ScannedZnode> described = subtree.znodes().values().stream()
-                .filter(znode -> Subtree.isLasting(znode) || znode.path().equals(subtree.top()))
+                .filter(znode ->
+                        Subtree.isLasting(subtree.root(), znode) || znode.path().equals(subtree.top()))
                 .toList();
         Map<String, Acl> lists = AccessLists.read(reader, described, read.options());
         List<String> omissions = Omissions.of(subtree, lists, depth, reader);

@@ -57,6 +57,18 @@ class ContextCommandTest {
     }
 
     @Test
+    void aContextKeepsItsRoot() {
+        assertThat(run("context", "add", "billing", "--servers=a:1/billing/,b:2/billing"))
+                .isZero();
+
+        assertThat(out.toString()).contains("a:1,b:2/billing");
+        assertThat(config("--context=billing").root().path()).isEqualTo("/billing");
+        assertThat(config("--context=billing", "--servers=c:3").root().isNone()).isTrue();
+        assertThat(run("context", "add", "bad", "--servers=a:1/x,b:2/y")).isEqualTo(2);
+        assertThat(err.toString()).contains("different roots");
+    }
+
+    @Test
     void anEmptyNameDoesNotLeadToTheDefaultServersSilently() {
         config("--context", "");
 

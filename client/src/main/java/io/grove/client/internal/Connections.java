@@ -8,6 +8,7 @@ import io.grove.client.GroveClient;
 import io.grove.client.GroveReader;
 import io.grove.client.MemberAddress;
 import io.grove.client.MemberClient;
+import io.grove.client.Root;
 import java.time.Duration;
 import java.util.Random;
 import java.util.concurrent.Executor;
@@ -52,7 +53,7 @@ public final class Connections {
 
     /** A reader without a session. */
     public static GroveReader reader(ClientConfig config) {
-        return new UnaryReader(caller(config), config.tracing());
+        return new UnaryReader(caller(config), config.tracing(), config.root());
     }
 
     /** A client for administration. */
@@ -66,7 +67,7 @@ public final class Connections {
         Channels channels = secured.servedBy(loop::open);
         UnaryCaller caller = new UnaryCaller(config, environment(loop, new GrpcDialer(loop, channels)), channels);
         if (config.learnMembers()) {
-            MemberFollower.Source source = MemberFollower.asking(new UnaryReader(caller, null), loop);
+            MemberFollower.Source source = MemberFollower.asking(new UnaryReader(caller, null, Root.NONE), loop);
             new MemberFollower(loop, source, caller::membersLearned).start();
         }
         return caller;

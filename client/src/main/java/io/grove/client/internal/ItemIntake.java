@@ -5,11 +5,13 @@ import io.grove.api.v1.Items;
 import io.grove.api.v1.Response;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
+import io.grove.client.Root;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Processes answers and events: updates window and watches, and collects the callbacks. Used on the loop. */
 final class ItemIntake {
+    private final Root root;
     private final RequestWindow window;
     private final WatchRegistry watches;
     private final SessionStatus status;
@@ -18,12 +20,14 @@ final class ItemIntake {
     private final @Nullable StreamTokens tokens;
 
     ItemIntake(
+            Root root,
             RequestWindow window,
             WatchRegistry watches,
             SessionStatus status,
             Admission admission,
             CredentialStore credentials,
             @Nullable StreamTokens tokens) {
+        this.root = root;
         this.tokens = tokens;
         this.credentials = credentials;
         this.window = window;
@@ -38,8 +42,9 @@ final class ItemIntake {
      * @param calls receives the callbacks
      * @return null, or the answer that ends the stream; neither it nor the items after it are processed
      */
-    @Nullable GroveException take(Items items, List<Runnable> calls) {
-        for (Item item : items.getItemsList()) {
+    @Nullable
+    GroveException take(Items items, List<Runnable> calls) {
+        for (Item item : RootMapping.relative(root, items).getItemsList()) {
             switch (item.getItemCase()) {
                 case RESPONSE -> {
                     GroveException problem = take(item.getResponse(), calls);

@@ -1,33 +1,14 @@
 package io.grove.client.internal;
 
-/**
- * What makes a path valid: ZooKeeper's rules, which the ensemble uses, too. The client checks them, so that an invalid
- * path costs neither a request nor a write number.
- */
+import io.grove.api.internal.text.PathSyntax;
+
+/** The client checks paths, so that an invalid one costs neither a request nor a write number. */
 public final class PathRules {
     private PathRules() {}
 
     /** Throws {@link IllegalArgumentException} for an invalid path. */
     public static void check(String path) {
-        if (path.isEmpty() || path.charAt(0) != '/') {
-            throw new IllegalArgumentException("path '" + path + "' does not start with '/'");
-        }
-        if (path.length() == 1) {
-            return;
-        }
-        if (path.charAt(path.length() - 1) == '/') {
-            throw new IllegalArgumentException("path '" + path + "' ends with '/'");
-        }
-        int start = 1;
-        for (int i = 1; i <= path.length(); i++) {
-            if (i == path.length() || path.charAt(i) == '/') {
-                checkName(path, start, i);
-                start = i + 1;
-            } else if (isForbidden(path.charAt(i))) {
-                throw new IllegalArgumentException(
-                        String.format("path has the forbidden character U+%04X at place %s", path.codePointAt(i), i));
-            }
-        }
+        PathSyntax.check(path);
     }
 
     /**
@@ -44,19 +25,5 @@ public final class PathRules {
         if (path.length() == 1) {
             throw new IllegalArgumentException("the root '/' can't be deleted");
         }
-    }
-
-    private static void checkName(String path, int start, int end) {
-        String name = path.substring(start, end);
-        if (name.isEmpty()) {
-            throw new IllegalArgumentException("path '" + path + "' has an empty name at place " + start);
-        }
-        if (name.equals(".") || name.equals("..")) {
-            throw new IllegalArgumentException("path '" + path + "' has a relative name at place " + start);
-        }
-    }
-
-    private static boolean isForbidden(char c) {
-        return c <= '\u001f' || (c >= '\u007f' && c <= '\u009f') || (c >= '\ud800' && c <= '\uf8ff') || c >= '\ufff0';
     }
 }

@@ -29,6 +29,7 @@ import io.grove.client.DeleteTreeOptions;
 import io.grove.client.Identity;
 import io.grove.client.Operation;
 import io.grove.client.Quota;
+import io.grove.client.Root;
 import io.grove.client.SetOptions;
 import io.grove.client.TurnWatch;
 import io.grove.client.WatchOptions;
@@ -151,11 +152,16 @@ final class RequestMapping {
     }
 
     /** The request that moves a watch to a new stream. */
-    static PendingRequest<Boolean> carryOver(WatchRegistry.CarryOver carryOver) {
+    static PendingRequest<Boolean> carryOver(WatchRegistry.CarryOver carryOver, Root root) {
         Request request = Request.newBuilder()
                 .setAddWatch(addWatchRequest(carryOver.entry()).setFromZxid(carryOver.fromZxid()))
                 .build();
-        return new PendingRequest<>(request, response -> true, carryOver.entry(), PendingRequest.Lifetime.STREAM);
+        boolean isOfLibrary = carryOver.entry().owner == PendingRequest.Lifetime.LIBRARY;
+        return new PendingRequest<>(
+                isOfLibrary ? request : RootMapping.whole(root, request),
+                response -> true,
+                carryOver.entry(),
+                PendingRequest.Lifetime.STREAM);
     }
 
     private static AddWatchRequest.Builder addWatchRequest(WatchRegistry.Entry watch) {

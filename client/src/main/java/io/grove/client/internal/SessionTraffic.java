@@ -7,6 +7,7 @@ import io.grove.api.v1.Requests;
 import io.grove.client.ClientConfig;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
+import io.grove.client.Root;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -31,6 +32,7 @@ final class SessionTraffic {
     private final CredentialStore credentials;
     private final @Nullable StreamTokens tokens;
     private final ItemIntake intake;
+    private final Root root;
 
     /** With the task that runs on the loop when there is something to send, and calls {@link #takeArrivals}. */
     SessionTraffic(
@@ -40,6 +42,7 @@ final class SessionTraffic {
             SessionStatus status,
             CallbackQueue callbackQueue,
             Runnable arrived) {
+        this.root = config.root();
         this.watches = watches;
         this.status = status;
         this.callbackQueue = callbackQueue;
@@ -50,7 +53,7 @@ final class SessionTraffic {
                 .token()
                 .map(source -> new StreamTokens(new TokenFetcher(source, loop, config.requestTimeout()), loop, arrived))
                 .orElse(null);
-        this.intake = new ItemIntake(window, watches, status, admission, credentials, tokens);
+        this.intake = new ItemIntake(root, window, watches, status, admission, credentials, tokens);
         config.identity().session().ifPresent(session -> {
             status.saw(session.zxid());
             window.continueAfter(session.lastWriteNumber());
@@ -103,12 +106,14 @@ final class SessionTraffic {
     }
 
     /** As {@link StreamTokens#obstacle}. */
-    @Nullable GroveException obstacle() {
+    @Nullable
+    GroveException obstacle() {
         return tokens == null ? null : tokens.obstacle();
     }
 
     /** As {@link StreamTokens#refusal}. */
-    @Nullable GroveException refusal() {
+    @Nullable
+    GroveException refusal() {
         return tokens == null ? null : tokens.refusal();
     }
 
@@ -118,7 +123,8 @@ final class SessionTraffic {
     }
 
     /** As {@link ItemIntake#take}. */
-    @Nullable GroveException take(Items items, List<Runnable> calls) {
+    @Nullable
+    GroveException take(Items items, List<Runnable> calls) {
         return intake.take(items, calls);
     }
 
@@ -152,7 +158,7 @@ final class SessionTraffic {
     /** A later stream is open. */
     void resume() {
         window.addFirst(watches.carryOver().stream()
-                .<PendingRequest<?>>map(RequestMapping::carryOver)
+                .<PendingRequest<?>>map(watch -> RequestMapping.carryOver(watch, root))
                 .toList());
         window.addFirst(credentials.carryOver());
     }

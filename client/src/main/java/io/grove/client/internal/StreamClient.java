@@ -16,6 +16,7 @@ import io.grove.client.Operation;
 import io.grove.client.OperationResult;
 import io.grove.client.Quota;
 import io.grove.client.ReadOptions;
+import io.grove.client.Root;
 import io.grove.client.Scan;
 import io.grove.client.ScanOptions;
 import io.grove.client.SessionHandover;
@@ -56,6 +57,7 @@ final class StreamClient extends Reads implements GroveClient {
     private final Duration requestTimeout;
     private final Lifetime lifetime;
     private final @Nullable Tracing tracing;
+    private final Root root;
 
     StreamClient(ClientConfig config, ClientRuntime runtime) {
         watches = new WatchRegistry();
@@ -64,6 +66,7 @@ final class StreamClient extends Reads implements GroveClient {
         requestTimeout = config.requestTimeout();
         lifetime = Lifetime.REQUEST_TIMEOUT;
         tracing = config.tracing();
+        root = config.root();
     }
 
     /** A view of the same client whose requests have this lifetime. */
@@ -74,6 +77,7 @@ final class StreamClient extends Reads implements GroveClient {
         requestTimeout = origin.requestTimeout;
         this.lifetime = lifetime;
         tracing = lifetime == Lifetime.LIBRARY ? null : origin.tracing;
+        root = lifetime == Lifetime.LIBRARY ? Root.NONE : origin.root;
     }
 
     /** Lets the client read the member list at members that do not name it. Before {@link #start}. */
@@ -205,6 +209,11 @@ final class StreamClient extends Reads implements GroveClient {
     }
 
     @Override
+    public Root root() {
+        return root;
+    }
+
+    @Override
     public long lastZxidSeen() {
         return status.lastZxidSeen();
     }
@@ -289,7 +298,7 @@ final class StreamClient extends Reads implements GroveClient {
             Function<Response, T> mapping) {
         PendingRequest<T> pending;
         try {
-            Request asked = request.get();
+            Request asked = RootMapping.whole(root, request.get());
             Promise<T> promise = new Promise<>(connection.callbackQueue(), CallTrace.begin(tracing, asked, path));
             pending = new PendingRequest<>(asked, mapping, watch, lifetime, promise);
         } catch (IllegalArgumentException e) {

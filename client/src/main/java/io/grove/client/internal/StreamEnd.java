@@ -6,6 +6,7 @@ import com.google.rpc.ErrorInfo;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
 import io.grove.client.MemberAddress;
+import io.grove.client.Root;
 import io.grpc.Status;
 import io.grpc.protobuf.StatusProto;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,11 @@ record StreamEnd(GroveException error, String cluster) {
     /** A normal end, or one that the network or gRPC caused. */
     static StreamEnd ofNetwork(String message) {
         return new StreamEnd(new GroveException(Reason.REQUEST_TIMEOUT, message));
+    }
+
+    /** The same for a client with this root. */
+    StreamEnd relativeTo(Root root) {
+        return new StreamEnd(RootMapping.relative(root, error), cluster);
     }
 
     /** Converts a failed gRPC call. */

@@ -4,6 +4,7 @@ import io.grove.api.v1.Request;
 import io.grove.api.v1.Response;
 import io.grove.client.Consistency;
 import io.grove.client.ReadOptions;
+import io.grove.client.Root;
 import io.grove.client.Scan;
 import io.grove.client.ScanOptions;
 import io.grove.client.Tracing;
@@ -18,10 +19,12 @@ import org.jspecify.annotations.Nullable;
 final class UnaryReader extends Reads {
     private final UnaryCaller caller;
     private final @Nullable Tracing tracing;
+    private final Root root;
     private final IdleScans idleScans;
     private volatile long lastZxidSeen;
 
-    UnaryReader(UnaryCaller caller, @Nullable Tracing tracing) {
+    UnaryReader(UnaryCaller caller, @Nullable Tracing tracing, Root root) {
+        this.root = root;
         this.caller = caller;
         this.tracing = tracing;
         this.idleScans = new IdleScans(caller.loop());
@@ -51,7 +54,7 @@ final class UnaryReader extends Reads {
             Function<Response, T> mapping) {
         Request asked;
         try {
-            asked = request.get();
+            asked = RootMapping.whole(root, request.get());
         } catch (IllegalArgumentException e) {
             return CompletableFuture.failedFuture(ErrorMapping.badArguments(path, e));
         }
@@ -64,9 +67,9 @@ final class UnaryReader extends Reads {
                         limitNanos,
                         answer -> {
                             saw(answer.getZxid());
-                            answered.accept(answer);
+                            answered.accept(RootMapping.relative(root, answer));
                         },
-                        failed),
+                        end -> failed.accept(end.relativeTo(root))),
                 mapping);
     }
 
@@ -76,6 +79,7 @@ final class UnaryReader extends Reads {
                 caller,
                 CallTrace.begin(tracing, "scan", path),
                 idleScans,
+                root,
                 path,
                 () -> ReadRequests.scan(path, options, effective(read)),
                 this::saw);
@@ -85,6 +89,11 @@ final class UnaryReader extends Reads {
     @SuppressWarnings("NonAtomicVolatileUpdate")
     private void saw(long zxid) {
         lastZxidSeen = Math.max(lastZxidSeen, zxid);
+    }
+
+    @Override
+    public Root root() {
+        return root;
     }
 
     @Override

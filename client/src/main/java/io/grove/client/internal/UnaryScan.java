@@ -5,6 +5,7 @@ import io.grove.api.v1.ScanResponse;
 import io.grove.api.v1.TreeServiceGrpc;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
+import io.grove.client.Root;
 import io.grove.client.Scan;
 import io.grove.client.ScannedZnode;
 import io.grpc.Channel;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class UnaryScan implements Scan, PulledStream.Owner<ScanRequest, ScanResponse> {
     private final UnaryCaller caller;
     private final IdleScans idle;
+    private final Root root;
     private final String path;
     private final Supplier<ScanRequest> request;
     private final LongConsumer sawZxid;
@@ -37,11 +39,13 @@ final class UnaryScan implements Scan, PulledStream.Owner<ScanRequest, ScanRespo
             UnaryCaller caller,
             CallTrace trace,
             IdleScans idle,
+            Root root,
             String path,
             Supplier<ScanRequest> request,
             LongConsumer sawZxid) {
         this.caller = caller;
         this.idle = idle;
+        this.root = root;
         this.path = path;
         this.request = request;
         this.sawZxid = sawZxid;
@@ -75,9 +79,9 @@ final class UnaryScan implements Scan, PulledStream.Owner<ScanRequest, ScanRespo
         }
         begun = true;
         try {
-            asked = request.get();
+            asked = RootMapping.whole(root, request.get());
         } catch (IllegalArgumentException e) {
-            ended(ErrorMapping.badArguments(path, e));
+            finish(ErrorMapping.badArguments(path, e));
             return;
         }
         stream.begin(asked.getSerializedSize());
@@ -108,11 +112,15 @@ final class UnaryScan implements Scan, PulledStream.Owner<ScanRequest, ScanRespo
         }
         waiting = null;
         idle.add(this);
-        caller.callbackQueue().post(promise.kept(() -> ReadAnswers.scanned(part)));
+        caller.callbackQueue().post(promise.kept(() -> ReadAnswers.scanned(RootMapping.relative(root, part))));
     }
 
     @Override
     public void ended(@Nullable GroveException why) {
+        finish(why == null ? null : RootMapping.relative(root, why));
+    }
+
+    private void finish(@Nullable GroveException why) {
         ended = true;
         failure = why;
         trace.end(why == null || why.reason() == Reason.CLOSED ? null : why.reason());

@@ -6,6 +6,7 @@ import io.grove.cli.subtree.Recovery.Listed;
 import io.grove.cli.subtree.Recovery.Used;
 import io.grove.cli.subtree.Subtree;
 import io.grove.client.Acl;
+import io.grove.client.Root;
 import io.grove.command.Change;
 import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
@@ -172,8 +173,8 @@ final class RecoverySearch implements Replay.Listener {
         if (state.tree().find(top) != null) {
             for (TreeWalk walk = state.tree().walk(top); walk.advance(); ) {
                 String path = moved(walk.path(), top, target);
-                if (!Subtree.isOfTheSystem(path)
-                        && !Subtree.isOfTheSystem(walk.path().value())) {
+                if (!Subtree.isOfTheSystem(Root.NONE, path)
+                        && !Subtree.isOfTheSystem(Root.NONE, walk.path().value())) {
                     znodes.put(path, listed(new ZnodePath(path), walk.znode(), lists));
                 }
             }

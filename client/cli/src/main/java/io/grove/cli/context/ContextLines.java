@@ -1,6 +1,6 @@
 package io.grove.cli.context;
 
-import io.grove.client.MemberAddress;
+import io.grove.client.ClientConfig;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Path;
@@ -125,7 +125,7 @@ final class ContextLines {
         }
         if (option.equals(Context.SERVERS)) {
             try {
-                MemberAddress.parseList(value);
+                ClientConfig.of(value);
             } catch (IllegalArgumentException e) {
                 throw mistake(key, String.valueOf(e.getMessage()));
             }

@@ -70,7 +70,9 @@ public final class QuickReader implements GroveReader {
      * @param firstMax how long that member may take; the library keeps at least half of the request timeout
      */
     public static GroveReader of(ClientConfig config, Duration firstMax, Function<ClientConfig, GroveReader> library) {
-        return config.tls() == null && config.identity().token().isEmpty()
+        return config.tls() == null
+                        && config.identity().token().isEmpty()
+                        && config.root().isNone()
                 ? new QuickReader(config, firstMax, library)
                 : library.apply(config);
     }

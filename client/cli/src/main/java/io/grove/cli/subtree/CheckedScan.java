@@ -3,6 +3,7 @@ package io.grove.cli.subtree;
 import io.grove.client.BlockingReader;
 import io.grove.client.BlockingScan;
 import io.grove.client.ReadOptions;
+import io.grove.client.Root;
 import io.grove.client.ScanOptions;
 import io.grove.client.ScannedZnode;
 import java.util.ArrayDeque;
@@ -17,6 +18,7 @@ import java.util.TreeMap;
  */
 public final class CheckedScan implements Iterator<ScannedZnode>, AutoCloseable {
     private final BlockingScan scan;
+    private final Root root;
     private final int depth;
     private final ReadOptions read;
 
@@ -42,6 +44,7 @@ public final class CheckedScan implements Iterator<ScannedZnode>, AutoCloseable 
         this.scan = reader.scan(top, options, read);
         this.depth = options.depth().orElse(Integer.MAX_VALUE);
         this.read = read;
+        this.root = reader.root();
     }
 
     @Override
@@ -77,7 +80,7 @@ public final class CheckedScan implements Iterator<ScannedZnode>, AutoCloseable 
 
     /** What is missing below the znodes that the scan has passed; after its end, all that is missing. */
     public Gaps gaps() {
-        return new Gaps(new TreeMap<>(missing), hasSeenSystem, read);
+        return new Gaps(root, new TreeMap<>(missing), hasSeenSystem, read);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.grove.client.GroveException.Reason;
 import io.grove.client.ListOptions;
 import io.grove.client.PageOptions;
 import io.grove.client.ReadOptions;
+import io.grove.client.Root;
 import io.grove.client.ScanOptions;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,10 +27,12 @@ public final class Gaps {
     /** For each parent, the number of its missing children. */
     private final SortedMap<String, Integer> missing;
 
+    private final Root root;
     private final boolean hasSeenSystem;
     private final ReadOptions read;
 
-    Gaps(SortedMap<String, Integer> missing, boolean hasSeenSystem, ReadOptions read) {
+    Gaps(Root root, SortedMap<String, Integer> missing, boolean hasSeenSystem, ReadOptions read) {
+        this.root = root;
         this.missing = missing;
         this.hasSeenSystem = hasSeenSystem;
         this.read = read;
@@ -47,8 +50,12 @@ public final class Gaps {
             if (e.reason() != Reason.NO_NODE) {
                 throw e;
             }
-            return new Gaps(new TreeMap<>(), false, read);
+            return new Gaps(reader.root(), new TreeMap<>(), false, read);
         }
+    }
+
+    Root root() {
+        return root;
     }
 
     /** Whether children of this znode are missing. */
@@ -59,11 +66,11 @@ public final class Gaps {
     /** The same for a command that ignores the znodes of the ensemble itself, which are often closed. */
     public Gaps outsideTheSystem() {
         SortedMap<String, Integer> others = new TreeMap<>(missing);
-        others.keySet().removeIf(Subtree::isOfTheSystem);
-        if (!hasSeenSystem) {
+        others.keySet().removeIf(path -> Subtree.isOfTheSystem(root, path));
+        if (root.isNone() && !hasSeenSystem) {
             others.remove("/", 1);
         }
-        return new Gaps(others, hasSeenSystem, read);
+        return new Gaps(root, others, hasSeenSystem, read);
     }
 
     /**

@@ -18,7 +18,7 @@ public final class Omissions {
 
     private Omissions(Subtree subtree) {
         znodes = subtree.znodes().values().stream()
-                .filter(znode -> !Subtree.isOfTheSystem(znode.path()))
+                .filter(znode -> !Subtree.isOfTheSystem(subtree.root(), znode.path()))
                 .toList();
     }
 
@@ -41,7 +41,7 @@ public final class Omissions {
         omissions.add("the description has containers as persistent znodes", ofKind(NodeKind.CONTAINER));
         omissions.add(
                 "the description lacks znodes that were deleted meanwhile",
-                znode -> Subtree.isLasting(znode) && !lists.containsKey(znode.path()));
+                znode -> Subtree.isLasting(subtree.root(), znode) && !lists.containsKey(znode.path()));
         omissions.add(
                 "without ADMIN, the description lacks the hashes of passwords in access control lists",
                 znode -> AccessLists.isHidden(lists.getOrDefault(znode.path(), Acl.open())));
@@ -49,7 +49,7 @@ public final class Omissions {
                 "because of --depth, the description lacks the children of znodes",
                 znode -> znode.stat().numChildren() > 0 && level(znode.path()) - level(subtree.top()) == depth);
         Map<String, Long> counters = Counters.afterNames(omissions.znodes.stream()
-                .filter(Subtree::isLasting)
+                .filter(znode -> Subtree.isLasting(subtree.root(), znode))
                 .map(znode -> Operation.create(znode.path(), null, CreateOptions.persistent()))
                 .toList());
         omissions.add(

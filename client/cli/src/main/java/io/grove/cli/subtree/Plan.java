@@ -222,7 +222,7 @@ public final class Plan {
         Collections.reverse(childrenFirst);
         for (ScannedZnode znode : childrenFirst) {
             String path = znode.path();
-            if (wanted.containsKey(path) || kept.contains(path) || !Subtree.isLasting(znode)) {
+            if (wanted.containsKey(path) || kept.contains(path) || !Subtree.isLasting(reader.root(), znode)) {
                 kept.add(Subtree.parent(path));
             } else {
                 changes.add(new Change(Kind.DELETE, path, znode.data(), null));

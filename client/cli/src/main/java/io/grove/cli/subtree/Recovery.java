@@ -84,7 +84,7 @@ public record Recovery(
             Subtree subtree = Subtree.read(reader, top, ReadOptions.linearizable());
             subtree.gaps().outsideTheSystem().refuse(reader, "nothing was changed");
             List<ScannedZnode> found = subtree.znodes().values().stream()
-                    .filter(znode -> !Subtree.isOfTheSystem(znode.path()))
+                    .filter(znode -> !Subtree.isOfTheSystem(reader.root(), znode.path()))
                     .toList();
             Map<String, Acl> lists = AccessLists.read(reader, found, ReadOptions.linearizable());
             for (ScannedZnode znode : found) {

@@ -3,6 +3,7 @@ package io.grove.cli.subtree;
 import io.grove.client.BlockingReader;
 import io.grove.client.NodeKind;
 import io.grove.client.ReadOptions;
+import io.grove.client.Root;
 import io.grove.client.ScanOptions;
 import io.grove.client.ScannedZnode;
 import java.util.LinkedHashMap;
@@ -41,9 +42,14 @@ public record Subtree(String top, Map<String, ScannedZnode> znodes, Gaps gaps) {
 
     /** A subtree without gaps, of znodes whose parents come before their children. */
     public static Subtree of(String top, List<ScannedZnode> all) {
+        return of(Root.NONE, top, all);
+    }
+
+    /** The same with paths that are relative to a root. */
+    public static Subtree of(Root root, String top, List<ScannedZnode> all) {
         Map<String, ScannedZnode> znodes = new LinkedHashMap<>();
         all.forEach(znode -> znodes.put(end(top, znode.path()), znode));
-        return new Subtree(top, znodes, new Gaps(new TreeMap<>(), true, ReadOptions.linearizable()));
+        return new Subtree(top, znodes, new Gaps(root, new TreeMap<>(), true, ReadOptions.linearizable()));
     }
 
     /** The end of a path after that of the top; empty for the top itself. */
@@ -63,14 +69,19 @@ public record Subtree(String top, Map<String, ScannedZnode> znodes, Gaps gaps) {
     }
 
     /** Whether the znode exists until a client deletes it, and does not belong to the ensemble itself. */
-    public static boolean isLasting(ScannedZnode znode) {
+    public static boolean isLasting(Root root, ScannedZnode znode) {
         NodeKind kind = znode.stat().kind();
-        return !isOfTheSystem(znode.path()) && (kind == NodeKind.PERSISTENT || kind == NodeKind.CONTAINER);
+        return !isOfTheSystem(root, znode.path()) && (kind == NodeKind.PERSISTENT || kind == NodeKind.CONTAINER);
     }
 
-    /** Whether the znode belongs to the ensemble itself. */
-    public static boolean isOfTheSystem(String path) {
-        return (path + "/").startsWith(SYSTEM + "/");
+    /** Whether the znode belongs to the ensemble itself. Below a root, {@code /zookeeper} is a name like any other. */
+    public static boolean isOfTheSystem(Root root, String path) {
+        return (join(root.path(), path) + "/").startsWith(SYSTEM + "/");
+    }
+
+    /** The znode to which its paths are relative. */
+    public Root root() {
+        return gaps.root();
     }
 
     /** Whether it is certain that no znode has this end: it was not read, and no gap can hide it. */

@@ -27,7 +27,7 @@ public record TreeLists(int set, List<GroveException> failures) {
      * @throws GroveException for a failure that is not about one znode, with the number of lists that were set
      */
     public static TreeLists set(BlockingGrove grove, String top, Acl list) throws InterruptedException {
-        boolean withSystem = Subtree.isOfTheSystem(top);
+        boolean withSystem = Subtree.isOfTheSystem(grove.root(), top);
         Deque<String> paths = new ArrayDeque<>();
         List<GroveException> failures;
         try (CheckedScan scan = new CheckedScan(grove, top, ScanOptions.all(), ReadOptions.linearizable())) {
@@ -35,7 +35,7 @@ public record TreeLists(int set, List<GroveException> failures) {
             Gaps gaps = withSystem ? scan.gaps() : scan.gaps().outsideTheSystem();
             failures = new ArrayList<>(gaps.failures(grove, "the lists there are unchanged"));
         }
-        paths.removeIf(path -> !withSystem && Subtree.isOfTheSystem(path));
+        paths.removeIf(path -> !withSystem && Subtree.isOfTheSystem(grove.root(), path));
         int set = 0;
         for (String path : paths) {
             try {

@@ -1,7 +1,5 @@
 package io.grove.deploy.scenario;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.google.protobuf.Struct;
 import io.grove.Grove;
 import io.grove.client.ClientConfig;
@@ -16,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Timeout;
@@ -28,7 +25,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** All clients play these scenarios on an ensemble of three processes; this is the Java client. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class ScenarioIT {
-    private static final Path SCENARIOS = Path.of("../../client/scenarios");
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     static Path folder;
@@ -50,20 +46,13 @@ class ScenarioIT {
     }
 
     static List<String> files() throws IOException {
-        try (Stream<Path> files = Files.list(SCENARIOS)) {
-            List<String> names = files.map(file -> file.getFileName().toString())
-                    .filter(name -> name.endsWith(".json") && !name.endsWith(".schema.json"))
-                    .sorted()
-                    .toList();
-            assertThat(names).hasSizeGreaterThan(15);
-            return names;
-        }
+        return ScenarioPlayer.files();
     }
 
     @ParameterizedTest
     @MethodSource("files")
     void theJavaClientPlays(String file) throws Exception {
-        Struct scenario = Json.parse(Files.readString(SCENARIOS.resolve(file)));
+        Struct scenario = Json.parse(Files.readString(ScenarioPlayer.SCENARIOS.resolve(file)));
         try (GroveClient client = Grove.connect(config)) {
             if (client.blocking().exists("/s")) {
                 client.blocking().deleteTree("/s", DeleteTreeOptions.any());

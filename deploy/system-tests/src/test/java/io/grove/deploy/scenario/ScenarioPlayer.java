@@ -1,5 +1,7 @@
 package io.grove.deploy.scenario;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.protobuf.Struct;
 import com.google.protobuf.Value;
 import io.grove.Grove;
@@ -7,6 +9,9 @@ import io.grove.client.ClientConfig;
 import io.grove.client.Credential;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,9 +19,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 
 /** Takes the steps of one scenario, as the README there defines them. */
 final class ScenarioPlayer implements AutoCloseable {
+    static final Path SCENARIOS = Path.of("../../client/scenarios");
+
     private static final int STEP_SECONDS = 60;
 
     private final ClientConfig config;
@@ -32,6 +40,17 @@ final class ScenarioPlayer implements AutoCloseable {
     ScenarioPlayer(ClientConfig config, Runnable killLeader) {
         this.config = config;
         this.killLeader = killLeader;
+    }
+
+    static List<String> files() throws IOException {
+        try (Stream<Path> files = Files.list(SCENARIOS)) {
+            List<String> names = files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.endsWith(".json") && !name.endsWith(".schema.json"))
+                    .sorted()
+                    .toList();
+            assertThat(names).hasSizeGreaterThan(15);
+            return names;
+        }
     }
 
     void play(Struct scenario) {
