@@ -96,7 +96,9 @@ public final class Access {
 
     /** Whether the policy can refuse this caller anything. If not, there is no need to ask for grants. */
     public boolean canRefuse() {
-        return isRevoked || (!isSuper && (table.hasClosedPaths() || closesReported));
+        return isRevoked
+                || (!isSuper && (table.hasClosedPaths() || closesReported))
+                || !table.index().frozen().isEmpty();
     }
 
     /** The names of the caller's roles. */
@@ -108,6 +110,18 @@ public final class Access {
             }
         }
         return names;
+    }
+
+    /** The tenants that the caller owns, by name. */
+    public List<Tenant> ownedTenants() {
+        List<Tenant> owned = new ArrayList<>();
+        for (String role : table.tenants().isEmpty() ? List.<String>of() : roleNames()) {
+            Tenant tenant = table.tenants().get(Tenant.nameIn(role));
+            if (tenant != null && tenant.ownerRole().equals(role)) {
+                owned.add(tenant);
+            }
+        }
+        return owned;
     }
 
     /** Whether a list gives a permission. That alone allows nothing: the path has to be granted, too. */
@@ -132,12 +146,29 @@ public final class Access {
         }
         Node closed = closing(permission, path);
         return closed == null
-                ? null
+                ? frozen(permission, path, false)
                 : new Denial(
                         closed.path() + " is closed, and no role of the caller grants " + permission + " at " + path,
                         permission,
                         false,
                         closed.path());
+    }
+
+    /** A frozen tenant refuses the writes of every caller: those of the superuser would be lost, too. */
+    private @Nullable Denial frozen(Permission permission, ZnodePath path, boolean isWholeTree) {
+        for (Tenant tenant : permission == Permission.READ
+                ? List.<Tenant>of()
+                : table.index().frozen()) {
+            if (path.isWithin(tenant.root()) || (isWholeTree && tenant.root().isWithin(path))) {
+                return new Denial(
+                        "the tenant " + tenant.name()
+                                + " is frozen for its move to another ensemble, and takes no writes",
+                        permission,
+                        false,
+                        tenant.root());
+            }
+        }
+        return null;
     }
 
     /**
@@ -157,17 +188,18 @@ public final class Access {
     /** Why the policy refuses a permission at a path or somewhere below it; null if it does not. */
     public @Nullable Denial ungrantedInTree(Permission permission, ZnodePath top) {
         Denial own = ungranted(permission, top);
-        if (own != null || isSuper || grantingRole(permission, top) != null) {
+        if (own != null) {
             return own;
         }
+        boolean isGrantedBelow = isSuper || grantingRole(permission, top) != null;
         // The denial does not name that path: the caller may have no right to list its ancestors.
-        return hasClosedBelow(top, permission.bit())
+        return !isGrantedBelow && hasClosedBelow(top, permission.bit())
                 ? new Denial(
                         "a path below " + top + " is closed, and no role of the caller grants " + permission + " there",
                         permission,
                         false,
                         top)
-                : null;
+                : frozen(permission, top, true);
     }
 
     /** Whether the caller has ADMIN on {@code /zookeeper}, and so may change the policy and has all duties. */
@@ -198,7 +230,8 @@ public final class Access {
     }
 
     /** Why the caller may not set every quota; null if the caller may. */
-    @Nullable Denial quotasDenial(ZnodeTree tree) {
+    @Nullable
+    Denial quotasDenial(ZnodeTree tree) {
         Denial denial = quotaDenial(ZnodePath.ROOT, tree);
         return denial != null || closedAbove(ZnodePath.ROOT) != null ? denial : openQuotaDenial(tree);
     }
@@ -233,7 +266,8 @@ public final class Access {
     }
 
     /** The role of the caller with the highest grant that gives a permission at a path; null if there is none. */
-    @Nullable String grantingRole(Permission permission, ZnodePath path) {
+    @Nullable
+    String grantingRole(Permission permission, ZnodePath path) {
         for (Node node = table.index().root(); node != null; node = node.towards(path.value())) {
             int role = firstRole(node.grants(), permission.bit());
             if (role >= 0) {
@@ -244,7 +278,8 @@ public final class Access {
     }
 
     /** The highest closed path at or above a path; null if there is none. */
-    @Nullable ZnodePath closedAbove(ZnodePath path) {
+    @Nullable
+    ZnodePath closedAbove(ZnodePath path) {
         for (Node node = table.index().root(); node != null; node = node.towards(path.value())) {
             if (isClosed(node)) {
                 return node.path();
@@ -255,7 +290,7 @@ public final class Access {
 
     /** The highest closed path at or above a path, unless the permission is granted there. */
     private @Nullable Node closing(Permission permission, ZnodePath path) {
-        if (!canRefuse()) {
+        if (isSuper || !canRefuse()) {
             return null;
         }
         Node closed = null;

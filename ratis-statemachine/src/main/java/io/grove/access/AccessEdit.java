@@ -160,4 +160,33 @@ public sealed interface AccessEdit {
             return "set " + path + " to " + mode.name().toLowerCase(Locale.ROOT);
         }
     }
+
+    /** Adds a tenant, or changes its limits and whether it is frozen. The root of a tenant never changes. */
+    record SetTenant(Tenant tenant) implements AccessEdit {
+        @Override
+        public String text() {
+            Tenant.Limits limits = tenant.limits();
+            return "set tenant " + tenant.name() + " at " + tenant.root() + (tenant.isFrozen() ? ", frozen," : "")
+                    + " to" + limit("bytes", limits.bytes()) + limit("znodes", limits.znodes())
+                    + limit("sessions", limits.sessions()) + limit("watches", limits.watches())
+                    + limit("requests", limits.requestsPerSecond()) + limit("burst", limits.effectiveBurst());
+        }
+
+        private static String limit(String name, long value) {
+            return " " + name + "=" + (value == 0 ? "none" : value);
+        }
+    }
+
+    /** Removes a tenant. Its znodes, its roles and the mode of its root stay. */
+    record RemoveTenant(String tenant) implements AccessEdit {
+        /** Checks the name. */
+        public RemoveTenant {
+            Tenant.checkName(tenant);
+        }
+
+        @Override
+        public String text() {
+            return "remove tenant " + tenant;
+        }
+    }
 }

@@ -17,12 +17,16 @@ import org.jspecify.annotations.Nullable;
  * from the policy alone, and never changed after its construction.
  */
 final class AccessIndex {
+    /** The limits of a tenant count as this number of entries. */
+    private static final int TENANT_ENTRIES = 2;
+
     private final List<String> names = new ArrayList<>();
     private final List<Role> roles = new ArrayList<>();
     private final Map<Identity, Numbers> rolesByMember = new LinkedHashMap<>();
     private final List<Identity> networks = new ArrayList<>();
     private final Map<String, Secret> secretsById = new LinkedHashMap<>();
     private final Node root = new Node(ZnodePath.ROOT.value(), 1);
+    private final List<Tenant> frozen = new ArrayList<>();
     private boolean hasClosedPaths;
     private boolean hasReportedPaths;
     private long entries;
@@ -77,6 +81,7 @@ final class AccessIndex {
         private @Nullable Numbers grantsBelow;
         private PathMode mode = PathMode.OPEN;
         private boolean hasModeBelow;
+        private @Nullable Tenant tenant;
 
         private Node(String text, int length) {
             this.text = text;
@@ -92,12 +97,14 @@ final class AccessIndex {
         }
 
         /** The roles with a grant at this path, with their permissions. */
-        @Nullable Numbers grants() {
+        @Nullable
+        Numbers grants() {
             return grants;
         }
 
         /** The roles with a grant somewhere below this path. */
-        @Nullable Numbers grantsBelow() {
+        @Nullable
+        Numbers grantsBelow() {
             return grantsBelow;
         }
 
@@ -111,7 +118,8 @@ final class AccessIndex {
         }
 
         /** The next node on the way to a path that is at or below this one; null if there is none. */
-        @Nullable Node towards(String path) {
+        @Nullable
+        Node towards(String path) {
             return children == null || length == path.length() ? null : children.get(nextName(path));
         }
 
@@ -130,7 +138,8 @@ final class AccessIndex {
     AccessIndex(
             PersistentSortedMap<String, List<Secret>> users,
             PersistentSortedMap<String, Role> allRoles,
-            PersistentSortedMap<ZnodePath, PathMode> paths) {
+            PersistentSortedMap<ZnodePath, PathMode> paths,
+            PersistentSortedMap<String, Tenant> tenants) {
         users.forEach((name, secrets) -> {
             count(name);
             for (Secret secret : secrets) {
@@ -149,6 +158,35 @@ final class AccessIndex {
             hasClosedPaths |= mode == PathMode.CLOSED;
             hasReportedPaths |= mode == PathMode.REPORT;
         });
+        tenants.forEach((name, tenant) -> addTenant(tenant));
+    }
+
+    private void addTenant(Tenant tenant) {
+        String path = tenant.root().value();
+        count(tenant.name() + path);
+        entries += TENANT_ENTRIES;
+        Node node = root;
+        while (!node.isAt(path)) {
+            node = next(node, path);
+        }
+        node.tenant = tenant;
+        if (tenant.isFrozen()) {
+            frozen.add(tenant);
+        }
+    }
+
+    @Nullable
+    Tenant tenantAt(String path) {
+        Node node = root;
+        while (node != null && node.tenant == null) {
+            node = node.towards(path);
+        }
+        return node == null ? null : node.tenant;
+    }
+
+    /** The tenants that are frozen. */
+    List<Tenant> frozen() {
+        return frozen;
     }
 
     private void addRole(String name, Role role) {
@@ -205,7 +243,8 @@ final class AccessIndex {
         return roles.get(role);
     }
 
-    @Nullable Numbers rolesOf(Identity member) {
+    @Nullable
+    Numbers rolesOf(Identity member) {
         return rolesByMember.get(member);
     }
 

@@ -6,8 +6,11 @@ import io.grove.tree.Identity;
 import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
-/** The policy: users, roles and closed paths. Immutable. {@link Access} says what it means for a caller. */
+/** The policy: users, roles, closed paths and tenants. Immutable. {@link Access} says what it means for a caller. */
 public final class AccessTable {
     /** Largest {@link #size}. Each change takes time in proportion to it, and the policy must fit into one message. */
     public static final int SIZE_MAX = 3_000_000;
@@ -19,25 +22,32 @@ public final class AccessTable {
     private static final int ENTRY_SIZE = 40;
 
     /** The policy that was never changed. It adds nothing to digest and snapshot. */
-    public static final AccessTable EMPTY =
-            new AccessTable(0, PersistentSortedMap.empty(), PersistentSortedMap.empty(), PersistentSortedMap.empty());
+    public static final AccessTable EMPTY = new AccessTable(
+            0,
+            PersistentSortedMap.empty(),
+            PersistentSortedMap.empty(),
+            PersistentSortedMap.empty(),
+            PersistentSortedMap.empty());
 
     private final long version;
     private final PersistentSortedMap<String, List<Secret>> users;
     private final PersistentSortedMap<String, Role> roles;
     private final PersistentSortedMap<ZnodePath, PathMode> paths;
+    private final PersistentSortedMap<String, Tenant> tenants;
     private final AccessIndex index;
 
     AccessTable(
             long version,
             PersistentSortedMap<String, List<Secret>> users,
             PersistentSortedMap<String, Role> roles,
-            PersistentSortedMap<ZnodePath, PathMode> paths) {
+            PersistentSortedMap<ZnodePath, PathMode> paths,
+            PersistentSortedMap<String, Tenant> tenants) {
         this.version = version;
         this.users = users;
         this.roles = roles;
         this.paths = paths;
-        this.index = new AccessIndex(users, roles, paths);
+        this.tenants = tenants;
+        this.index = new AccessIndex(users, roles, paths, tenants);
     }
 
     /** The policy after these edits, with a new version. */
@@ -63,6 +73,44 @@ public final class AccessTable {
     /** The paths that are not open. */
     public PersistentSortedMap<ZnodePath, PathMode> paths() {
         return paths;
+    }
+
+    /** The tenants by name. */
+    public PersistentSortedMap<String, Tenant> tenants() {
+        return tenants;
+    }
+
+    /** The tenant whose subtree contains a path; null if there is none. The path need not be valid. */
+    public @Nullable Tenant tenantAt(String path) {
+        return tenants.isEmpty() || !path.startsWith("/") ? null : index.tenantAt(path);
+    }
+
+    /**
+     * The tenant whose owners manage a role; null if there is none. The name of the role begins with that of the
+     * tenant, and the role, if it exists, gives nothing outside of the tenant's subtree.
+     */
+    public @Nullable Tenant tenantOfRole(String name) {
+        Tenant tenant = tenants.get(Tenant.nameIn(name));
+        Role role = roles.get(name);
+        return tenant != null && (role == null || tenant.confines(role)) ? tenant : null;
+    }
+
+    /** The part of this policy that belongs to some tenants: they, their roles, and the modes of their roots. */
+    public AccessTable of(List<Tenant> some) {
+        PersistentSortedMap<String, Role> ownRoles = PersistentSortedMap.empty();
+        PersistentSortedMap<ZnodePath, PathMode> roots = PersistentSortedMap.empty();
+        PersistentSortedMap<String, Tenant> own = PersistentSortedMap.empty();
+        for (Tenant tenant : some) {
+            own = own.plus(tenant.name(), tenant);
+            roots = roots.plus(tenant.root(), Objects.requireNonNull(paths.get(tenant.root())));
+            for (Map.Entry<String, Role> role : roles.entriesFrom(tenant.rolePrefix())) {
+                if (!role.getKey().startsWith(tenant.rolePrefix())) {
+                    break;
+                }
+                ownRoles = tenant.confines(role.getValue()) ? ownRoles.plus(role.getKey(), role.getValue()) : ownRoles;
+            }
+        }
+        return new AccessTable(version, PersistentSortedMap.empty(), ownRoles, roots, own);
     }
 
     AccessIndex index() {
@@ -116,6 +164,7 @@ public final class AccessTable {
             role.members().forEach((member, unused) -> edits.add(new AccessEdit.Bind(name, member)));
         });
         paths.forEach((path, mode) -> edits.add(new AccessEdit.SetMode(path, mode)));
+        tenants.forEach((name, tenant) -> edits.add(new AccessEdit.SetTenant(tenant)));
         return edits;
     }
 
@@ -124,7 +173,7 @@ public final class AccessTable {
         return index.entries() * ENTRY_SIZE + index.textBytes();
     }
 
-    /** Number of the names in its paths, and of its users, secrets, roles, members and grants. */
+    /** Number of the names in its paths, and of its users, secrets, roles, members, grants and tenants. */
     public long entries() {
         return index.entries();
     }

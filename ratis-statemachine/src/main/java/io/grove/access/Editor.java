@@ -5,16 +5,20 @@ import io.grove.collection.PersistentSortedMap;
 import io.grove.tree.Identity;
 import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** The policy while edits are applied to it. */
 final class Editor {
     private PersistentSortedMap<String, List<Secret>> users;
     private PersistentSortedMap<String, Role> roles;
     private PersistentSortedMap<ZnodePath, PathMode> paths;
+
+    private PersistentSortedMap<String, Tenant> tenants;
 
     /** Users whose bindings still have to be removed. One pass over the roles serves a run of removals. */
     private final Set<Identity> removed = new TreeSet<>();
@@ -25,17 +29,70 @@ final class Editor {
         users = table.users();
         roles = table.roles();
         paths = table.paths();
+        tenants = table.tenants();
     }
 
     AccessTable apply(List<AccessEdit> edits, long version) throws EditRefusedException {
         for (index = 0; index < edits.size(); index++) {
             AccessEdit edit = edits.get(index);
-            if (!applyToUsers(edit) && !applyToRoles(edit)) {
+            if (!applyToUsers(edit) && !applyToRoles(edit) && !applyToTenants(edit)) {
                 setMode((AccessEdit.SetMode) edit);
             }
         }
         unbindRemoved();
-        return new AccessTable(version, users, roles, paths);
+        index = Math.max(0, edits.size() - 1);
+        checkTenants();
+        return new AccessTable(version, users, roles, paths, tenants);
+    }
+
+    private boolean applyToTenants(AccessEdit edit) throws EditRefusedException {
+        if (edit instanceof AccessEdit.SetTenant set) {
+            Tenant tenant = set.tenant();
+            Tenant old = tenants.get(tenant.name());
+            if (old != null && !old.root().equals(tenant.root())) {
+                throw new EditRefusedException(
+                        Kind.EXISTS, index, "the tenant " + old.name() + " exists, with the root " + old.root());
+            }
+            tenants = tenants.plus(tenant.name(), tenant);
+        } else if (edit instanceof AccessEdit.RemoveTenant remove) {
+            require(tenants.containsKey(remove.tenant()), Kind.MISSING, "there is no tenant " + remove.tenant());
+            tenants = tenants.minus(remove.tenant());
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    /** After all edits, each tenant has the role of its owners and a root of its own, which is not open. */
+    private void checkTenants() throws EditRefusedException {
+        Map<ZnodePath, Tenant> byRoot = new LinkedHashMap<>();
+        for (Map.Entry<String, Tenant> entry : tenants) {
+            Tenant tenant = entry.getValue();
+            requireApart(tenant, byRoot.put(tenant.root(), tenant));
+            require(
+                    roles.containsKey(tenant.ownerRole()),
+                    Kind.LIMIT,
+                    "the tenant " + tenant.name() + " needs the role " + tenant.ownerRole() + " for its owners");
+            require(
+                    paths.containsKey(tenant.root()),
+                    Kind.LIMIT,
+                    tenant.root() + " is the root of the tenant " + tenant.name() + ", and must not be open");
+        }
+        for (Tenant tenant : byRoot.values()) {
+            for (ZnodePath above = tenant.root().parent(); !above.isRoot(); above = above.parent()) {
+                requireApart(tenant, byRoot.get(above));
+            }
+        }
+    }
+
+    private void requireApart(Tenant tenant, @Nullable Tenant outer) throws EditRefusedException {
+        if (outer != null) {
+            throw new EditRefusedException(
+                    Kind.LIMIT,
+                    index,
+                    "the tenant " + tenant.name() + " at " + tenant.root() + " would be within the tenant "
+                            + outer.name() + " at " + outer.root());
+        }
     }
 
     private boolean applyToUsers(AccessEdit edit) throws EditRefusedException {

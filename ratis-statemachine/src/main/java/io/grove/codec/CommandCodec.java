@@ -43,6 +43,8 @@ final class CommandCodec {
             entry.setCloseSession(SessionCodec.encode(close));
         } else if (command instanceof Linger linger) {
             entry.setLinger(SessionCodec.encode(linger));
+        } else if (command instanceof Command.JoinTenant join) {
+            entry.setJoinTenant(SessionCodec.encode(join));
         } else if (command instanceof SetAcl setAcl) {
             entry.setSetAcl(setAcl(setAcl));
         } else if (command instanceof SetQuota setQuota) {
@@ -74,6 +76,7 @@ final class CommandCodec {
             case ATTACH_SESSION -> SessionCodec.decode(entry.getAttachSession());
             case CLOSE_SESSION -> SessionCodec.decode(entry.getCloseSession());
             case LINGER -> SessionCodec.decode(entry.getLinger());
+            case JOIN_TENANT -> SessionCodec.decode(entry.getJoinTenant());
             case SET_ACL -> setAcl(entry.getSetAcl());
             case SET_QUOTA -> setQuota(entry.getSetQuota());
             case REAP -> reap(entry.getReap());

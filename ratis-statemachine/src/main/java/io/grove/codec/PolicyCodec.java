@@ -6,6 +6,7 @@ import io.grove.access.AccessTable;
 import io.grove.access.EditRefusedException;
 import io.grove.access.PathMode;
 import io.grove.access.Secret;
+import io.grove.access.Tenant;
 import io.grove.command.Command.ChangeAccess;
 import io.grove.log.v1.AccessEditEntry;
 import io.grove.log.v1.AccessRecord;
@@ -17,6 +18,7 @@ import io.grove.log.v1.RemoveSecretEntry;
 import io.grove.log.v1.SetDutiesEntry;
 import io.grove.log.v1.SetGrantEntry;
 import io.grove.log.v1.SetModeEntry;
+import io.grove.log.v1.TenantEntry;
 import io.grove.tree.Identity;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,7 +85,37 @@ final class PolicyCodec {
             return entry.setSetMode(
                     SetModeEntry.newBuilder().setPath(set.path().value()).setMode(encode(set.mode())));
         }
-        return encodeOfRole(edit, entry);
+        if (edit instanceof AccessEdit.SetTenant set) {
+            return entry.setSetTenant(encode(set.tenant()));
+        }
+        return edit instanceof AccessEdit.RemoveTenant remove
+                ? entry.setRemoveTenant(remove.tenant())
+                : encodeOfRole(edit, entry);
+    }
+
+    private static TenantEntry.Builder encode(Tenant tenant) {
+        Tenant.Limits limits = tenant.limits();
+        return TenantEntry.newBuilder()
+                .setName(tenant.name())
+                .setRoot(tenant.root().value())
+                .setFrozen(tenant.isFrozen())
+                .setBytesMax(limits.bytes())
+                .setZnodesMax(limits.znodes())
+                .setSessionsMax(limits.sessions())
+                .setWatchesMax(limits.watches())
+                .setRequestsPerSecond(limits.requestsPerSecond())
+                .setBurst(limits.burst());
+    }
+
+    private static Tenant tenant(TenantEntry entry) throws FormatException {
+        Tenant.Limits limits = new Tenant.Limits(
+                entry.getBytesMax(),
+                entry.getZnodesMax(),
+                entry.getSessionsMax(),
+                entry.getWatchesMax(),
+                entry.getRequestsPerSecond(),
+                entry.getBurst());
+        return new Tenant(entry.getName(), Strict.path(entry, entry.getRoot()), limits, entry.getFrozen());
     }
 
     private static AccessEditEntry.Builder encodeOfRole(AccessEdit edit, AccessEditEntry.Builder entry) {
@@ -160,6 +192,8 @@ final class PolicyCodec {
                 yield new AccessEdit.SetDuties(set.getRole(), set.getDuties());
             }
             case SET_MODE -> setMode(known(entry.getSetMode()));
+            case SET_TENANT -> new AccessEdit.SetTenant(tenant(known(entry.getSetTenant())));
+            case REMOVE_TENANT -> new AccessEdit.RemoveTenant(entry.getRemoveTenant());
             case EDIT_NOT_SET -> throw Strict.missing(entry, "edit");
         };
     }

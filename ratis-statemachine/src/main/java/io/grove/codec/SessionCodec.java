@@ -3,11 +3,13 @@ package io.grove.codec;
 import io.grove.command.Command.AttachSession;
 import io.grove.command.Command.CloseReason;
 import io.grove.command.Command.CloseSession;
+import io.grove.command.Command.JoinTenant;
 import io.grove.command.Command.Linger;
 import io.grove.command.Command.OpenSession;
 import io.grove.log.v1.AttachSessionEntry;
 import io.grove.log.v1.CloseReasonEntry;
 import io.grove.log.v1.CloseSessionEntry;
+import io.grove.log.v1.JoinTenantEntry;
 import io.grove.log.v1.LabelEntry;
 import io.grove.log.v1.LingerEntry;
 import io.grove.log.v1.OpenSessionEntry;
@@ -114,5 +116,17 @@ final class SessionCodec {
                 SessionId.of(entry.getSessionId()),
                 Strict.notNegative(entry, "linger_ms", entry.getLingerMs()),
                 entry.getExpectedEpoch());
+    }
+
+    static JoinTenantEntry encode(JoinTenant join) {
+        return JoinTenantEntry.newBuilder()
+                .setSessionId(join.sessionId().value())
+                .setTenant(join.tenant())
+                .build();
+    }
+
+    static JoinTenant decode(JoinTenantEntry entry) throws FormatException {
+        Strict.refuseUnknownFields(entry);
+        return new JoinTenant(SessionId.of(entry.getSessionId()), entry.getTenant());
     }
 }

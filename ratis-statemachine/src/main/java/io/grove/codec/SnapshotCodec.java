@@ -133,6 +133,7 @@ public final class SnapshotCodec {
                 .setLingerMs(session.lingerMs())
                 .addAllLabels(SessionCodec.labels(session.terms().labels()))
                 .setEphemeralsMax(session.terms().ephemeralsMax())
+                .setTenant(session.tenant())
                 .build();
     }
 
@@ -150,7 +151,8 @@ public final class SnapshotCodec {
                 terms,
                 message.getAttachEpoch(),
                 Strict.notNegative(message, "linger_ms", message.getLingerMs()),
-                message.getLastWriteNumber());
+                message.getLastWriteNumber(),
+                message.getTenant());
     }
 
     private static SnapshotItem write(CachedResultRecord message) throws FormatException {

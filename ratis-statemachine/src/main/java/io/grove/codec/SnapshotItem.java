@@ -44,8 +44,15 @@ public sealed interface SnapshotItem {
      * @param attachEpoch its epoch
      * @param lingerMs how long its client announced to be away, 0 if it did not
      * @param lastWriteNumber number of its last applied write
+     * @param tenant the name of its tenant, empty if it has none
      */
-    record OfSession(SessionId id, Command.OpenSession terms, long attachEpoch, long lingerMs, long lastWriteNumber)
+    record OfSession(
+            SessionId id,
+            Command.OpenSession terms,
+            long attachEpoch,
+            long lingerMs,
+            long lastWriteNumber,
+            String tenant)
             implements SnapshotItem {}
 
     /**

@@ -304,6 +304,19 @@ public sealed interface Command {
     record Linger(SessionId sessionId, long lingerMs, long expectedEpoch) implements Command {}
 
     /**
+     * Gives a session to a tenant, unless it has one. Refused if the tenant has as many sessions as it may.
+     *
+     * @param sessionId the session
+     * @param tenant the name of the tenant; the command has no effect if there is none
+     */
+    record JoinTenant(SessionId sessionId, String tenant) implements Command {
+        @Override
+        public long encodedBytesMax() {
+            return EncodedBytes.ofText(tenant);
+        }
+    }
+
+    /**
      * Deletes a container that is still empty, or a znode without children whose time to live is over, if it is
      * unchanged since the leader found it (compare and delete).
      *

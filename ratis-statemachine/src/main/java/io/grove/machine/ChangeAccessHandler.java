@@ -7,10 +7,12 @@ import io.grove.command.ErrorCode;
 import io.grove.command.Explanation;
 import io.grove.command.FeatureLevel;
 import io.grove.command.Result;
-import io.grove.tree.SystemPaths;
 import org.jspecify.annotations.Nullable;
 
-/** Changes the policy. The checks are, in this order: feature level, caller, version, edits, size, safeguards. */
+/**
+ * Changes the policy. The checks are, in this order: feature level, caller, version, edits, size, roots of tenants,
+ * safeguards.
+ */
 final class ChangeAccessHandler {
     private ChangeAccessHandler() {}
 
@@ -23,8 +25,10 @@ final class ChangeAccessHandler {
         if (!draft.hasAccessLevel()) {
             return Refusal.of(ErrorCode.BAD_ARGUMENTS, FeatureLevel.notReached("the policy", FeatureLevel.ACCESS));
         }
-        if (!draft.access().isAdministrator(draft.tree())) {
-            return Refusal.of(ErrorCode.NO_AUTH, "changing the policy needs ADMIN on " + SystemPaths.ZOOKEEPER);
+        boolean isAdministrator = draft.access().isAdministrator(draft.tree());
+        Refusal refusal = isAdministrator ? null : OwnerChanges.refusalOfEdits(draft, change.edits());
+        if (refusal != null) {
+            return refusal;
         }
         AccessTable before = draft.policy();
         long expected = change.expectedVersion().orElse(before.version());
@@ -43,6 +47,16 @@ final class ChangeAccessHandler {
                     code(e.kind()),
                     Explanation.of(String.valueOf(e.getMessage())).with("edit", e.index()));
         }
+        refusal = isAdministrator ? refusalOfSize(after) : OwnerChanges.refusalOfSize(draft, after);
+        if (refusal != null) {
+            return refusal;
+        }
+        draft.setPolicy(after);
+        refusal = TenantHandler.follow(draft, before, change.edits());
+        return refusal == null && isAdministrator ? Safeguards.refusal(draft) : refusal;
+    }
+
+    private static @Nullable Refusal refusalOfSize(AccessTable after) {
         if (after.size() > AccessTable.SIZE_MAX) {
             return Refusal.limited(
                     ErrorCode.TOO_LARGE,
@@ -57,8 +71,7 @@ final class ChangeAccessHandler {
                     after.networks(),
                     AccessTable.NETWORKS_MAX);
         }
-        draft.setPolicy(after);
-        return Safeguards.refusal(draft);
+        return null;
     }
 
     private static ErrorCode code(EditRefusedException.Kind kind) {

@@ -93,13 +93,17 @@ public final class ContentCheck implements ZnodeVisitor {
     private static void checkDescendants(ZnodePath path, Znode znode) {
         long descendants = 0;
         long bytes = 0;
+        long metadataBytes = 0;
         for (Map.Entry<String, Znode> entry : znode.children()) {
             Znode child = entry.getValue();
             descendants += 1 + child.descendants();
             bytes += child.dataLength() + child.descendantBytes();
+            metadataBytes += child.metadataBytes(entry.getKey());
         }
         require(
-                znode.descendants() == descendants && znode.descendantBytes() == bytes,
+                znode.descendants() == descendants
+                        && znode.descendantBytes() == bytes
+                        && znode.descendantMetadataBytes() == metadataBytes,
                 "DESCENDANTS_ARE_COUNTED",
                 () -> path + " counts " + znode.descendants() + " descendants of " + znode.descendantBytes()
                         + " bytes");

@@ -33,8 +33,11 @@ final class Dispatch {
         if (command instanceof Command.Linger linger) {
             return LingerHandler.apply(draft, linger);
         }
+        if (command instanceof Command.JoinTenant join) {
+            return TenantHandler.apply(draft, join);
+        }
         if (command instanceof Command.SetAcl setAcl) {
-            return SetAclHandler.apply(draft, setAcl);
+            return TenantHandler.withinLimits(draft, setAcl, () -> SetAclHandler.apply(draft, setAcl));
         }
         if (command instanceof Command.SetQuota setQuota) {
             return SetQuotaHandler.apply(draft, setQuota);
@@ -68,13 +71,13 @@ final class Dispatch {
             return Refusal.of(denial).at(draft, operation.target());
         }
         if (operation instanceof Command.Create create) {
-            return CreateHandler.apply(draft, create);
+            return TenantHandler.withinLimits(draft, create, () -> CreateHandler.apply(draft, create));
         }
         if (operation instanceof Command.Delete delete) {
             return DeleteHandler.apply(draft, delete);
         }
         if (operation instanceof Command.SetData setData) {
-            return SetDataHandler.apply(draft, setData);
+            return TenantHandler.withinLimits(draft, setData, () -> SetDataHandler.apply(draft, setData));
         }
         if (operation instanceof Command.Check check) {
             return CheckHandler.apply(draft, check);

@@ -112,6 +112,11 @@ final class Draft {
         return featureLevel >= FeatureLevel.ACCESS;
     }
 
+    /** Whether a move from ZooKeeper is replacing the tree. */
+    boolean isMoving() {
+        return before.move().isRunning();
+    }
+
     SessionTable sessions() {
         return sessions;
     }
@@ -156,7 +161,8 @@ final class Draft {
         return changes;
     }
 
-    @Nullable Znode find(ZnodePath path) {
+    @Nullable
+    Znode find(ZnodePath path) {
         return tree.find(path);
     }
 

@@ -24,7 +24,7 @@ public final class HeapBytes {
     private static final int ZNODE = 104;
 
     /** The table of a znode's children, without their places in it. */
-    static final long PARENT = 144;
+    static final long PARENT = 152;
 
     /** Attributes that a znode does not share with all plain ones. */
     private static final int ATTRIBUTES = 40;

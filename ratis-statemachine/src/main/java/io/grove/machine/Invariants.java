@@ -9,7 +9,9 @@ import io.grove.tree.TreeWalk;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.StreamSupport;
 
 /**
@@ -38,6 +40,21 @@ public final class Invariants {
                                 .count(),
                 "APPLY_IS_DETERMINISTIC",
                 () -> "the number of clients' sessions kept by the commands is not that of the state");
+        checkTenants(state);
+    }
+
+    private static void checkTenants(MachineState state) {
+        Map<String, Integer> counts = new TreeMap<>();
+        state.access()
+                .tenants()
+                .forEach((name, tenant) -> counts.put(name, state.sessions().countOf(name)));
+        for (Session session : state.sessions()) {
+            if (!session.tenant().isEmpty()) {
+                counts.merge(session.tenant(), -1, Integer::sum);
+            }
+        }
+        counts.forEach((name, rest) -> require(
+                rest == 0, "APPLY_IS_DETERMINISTIC", () -> "the sessions of the tenant " + name + " are miscounted"));
     }
 
     /** Checks one step, and the state after it. */

@@ -1,6 +1,7 @@
 package io.grove.machine;
 
 import io.grove.access.AccessTable;
+import io.grove.access.Tenant;
 import io.grove.command.FeatureLevel;
 import io.grove.command.MoveEdit;
 import io.grove.command.MoveProgress;
@@ -222,7 +223,19 @@ public final class StateDigest {
                             (member, unused) -> fingerprint.add(member.scheme()).add(member.id()));
         });
         table.paths().forEach((path, mode) -> fingerprint.add(path.value()).add(mode.name()));
+        table.tenants().forEach((name, tenant) -> add(fingerprint, tenant));
         return fingerprint.value();
+    }
+
+    private static void add(Fingerprint fingerprint, Tenant tenant) {
+        Tenant.Limits limits = tenant.limits();
+        fingerprint.add(tenant.name()).add(tenant.root().value()).add(tenant.isFrozen() ? 1 : 0);
+        fingerprint
+                .add(limits.bytes())
+                .add(limits.znodes())
+                .add(limits.sessions())
+                .add(limits.watches());
+        fingerprint.add(limits.requestsPerSecond()).add(limits.burst());
     }
 
     private static long data(Text path, byte @Nullable [] data) {
@@ -242,7 +255,7 @@ public final class StateDigest {
                 .add(session.ephemeralsMax())
                 .add(session.terms().labels().size());
         session.terms().labels().forEach((name, value) -> fingerprint.add(name).add(value));
-        return fingerprint.value();
+        return (session.tenant().isEmpty() ? fingerprint : fingerprint.add(session.tenant())).value();
     }
 
     static long writes(Session session) {

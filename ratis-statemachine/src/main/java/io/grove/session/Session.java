@@ -13,13 +13,20 @@ import java.util.Arrays;
  * @param attachEpoch how often it was opened, attached, or left to linger; writes under an older epoch are refused
  * @param lingerMs how long its client announced to be away, in milliseconds; 0 if it did not, or has returned
  * @param window its numbered writes
+ * @param tenant the name of the tenant that it belongs to, empty if there is none
  */
-public record Session(SessionId id, Command.OpenSession terms, long attachEpoch, long lingerMs, WriteWindow window) {
+public record Session(
+        SessionId id, Command.OpenSession terms, long attachEpoch, long lingerMs, WriteWindow window, String tenant) {
     /** Refuses a negative linger with {@link IllegalArgumentException}. */
     public Session {
         if (lingerMs < 0) {
             throw new IllegalArgumentException("session " + id + " lingers " + lingerMs + " ms");
         }
+    }
+
+    /** A session of no tenant. */
+    public Session(SessionId id, Command.OpenSession terms, long attachEpoch, long lingerMs, WriteWindow window) {
+        this(id, terms, attachEpoch, lingerMs, window, "");
     }
 
     /** A new session. */
@@ -69,12 +76,12 @@ public record Session(SessionId id, Command.OpenSession terms, long attachEpoch,
 
     /** This session under the next epoch, with its client attached. */
     public Session attached() {
-        return new Session(id, terms, attachEpoch + 1, 0, window);
+        return new Session(id, terms, attachEpoch + 1, 0, window, tenant);
     }
 
     /** This session with a new write window. */
     public Session withWindow(WriteWindow windowAfter) {
-        return new Session(id, terms, attachEpoch, lingerMs, windowAfter);
+        return new Session(id, terms, attachEpoch, lingerMs, windowAfter, tenant);
     }
 
     /**
@@ -82,6 +89,11 @@ public record Session(SessionId id, Command.OpenSession terms, long attachEpoch,
      * so is an expiry that was proposed before.
      */
     public Session lingering(long lingerMsAfter) {
-        return new Session(id, terms, attachEpoch + 1, lingerMsAfter, window);
+        return new Session(id, terms, attachEpoch + 1, lingerMsAfter, window, tenant);
+    }
+
+    /** This session with another tenant, or without one if the name is empty. */
+    public Session withTenant(String name) {
+        return new Session(id, terms, attachEpoch, lingerMs, window, name);
     }
 }

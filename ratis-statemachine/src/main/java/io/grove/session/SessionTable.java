@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SessionTable implements Iterable<Session> {
     private static final SessionTable EMPTY =
-            new SessionTable(PersistentSortedMap.empty(), PersistentSortedMap.empty(), 0);
+            new SessionTable(PersistentSortedMap.empty(), PersistentSortedMap.empty(), 0, PersistentSortedMap.empty());
 
     private final PersistentSortedMap<SessionId, Session> sessions;
 
@@ -27,13 +27,18 @@ public final class SessionTable implements Iterable<Session> {
 
     private final int clientCount;
 
+    /** Numbers of sessions; a tenant without any has no entry. */
+    private final PersistentSortedMap<String, Integer> byTenant;
+
     private SessionTable(
             PersistentSortedMap<SessionId, Session> sessions,
             PersistentSortedMap<SessionId, PersistentSortedMap<ZnodePath, SessionId>> ephemerals,
-            int clientCount) {
+            int clientCount,
+            PersistentSortedMap<String, Integer> byTenant) {
         this.sessions = sessions;
         this.ephemerals = ephemerals;
         this.clientCount = clientCount;
+        this.byTenant = byTenant;
     }
 
     /** The table without sessions. */
@@ -69,6 +74,30 @@ public final class SessionTable implements Iterable<Session> {
     /** Number of open sessions of clients, without the members' own. */
     public int clientCount() {
         return clientCount;
+    }
+
+    /** Number of open sessions that belong to a tenant. */
+    public int countOf(String tenant) {
+        Integer count = byTenant.get(tenant);
+        return count == null ? 0 : count;
+    }
+
+    /** The numbers by tenant, after a session has left one tenant for another; an empty name is none. */
+    private PersistentSortedMap<String, Integer> counted(String left, String joined) {
+        if (left.equals(joined)) {
+            return byTenant;
+        }
+        PersistentSortedMap<String, Integer> counts =
+                joined.isEmpty() ? byTenant : byTenant.plus(joined, countOf(joined) + 1);
+        if (left.isEmpty()) {
+            return counts;
+        }
+        return countOf(left) == 1 ? counts.minus(left) : counts.plus(left, countOf(left) - 1);
+    }
+
+    private String tenantOf(SessionId id) {
+        Session session = byTenant.isEmpty() ? null : find(id);
+        return session == null ? "" : session.tenant();
     }
 
     private static int clients(@Nullable Session session) {
@@ -127,30 +156,43 @@ public final class SessionTable implements Iterable<Session> {
 
     /** This table with another version of a session that is open. */
     public SessionTable replace(Session session) {
-        return new SessionTable(sessions.replace(session.id(), session), ephemerals, clientCount);
+        return new SessionTable(
+                sessions.replace(session.id(), session),
+                ephemerals,
+                clientCount,
+                counted(tenantOf(session.id()), session.tenant()));
     }
 
     /** This table with a session, which replaces the one with the same id. */
     public SessionTable with(Session session) {
         int count = clientCount - clients(find(session.id())) + clients(session);
-        return new SessionTable(sessions.plus(session.id(), session), ephemerals, count);
+        return new SessionTable(
+                sessions.plus(session.id(), session),
+                ephemerals,
+                count,
+                counted(tenantOf(session.id()), session.tenant()));
     }
 
     /** This table without a session, whose ephemerals must already be removed. */
     public SessionTable without(SessionId id) {
-        return new SessionTable(sessions.minus(id), ephemerals, clientCount - clients(find(id)));
+        return new SessionTable(
+                sessions.minus(id), ephemerals, clientCount - clients(find(id)), counted(tenantOf(id), ""));
     }
 
     /** This table with an ephemeral. */
     public SessionTable withEphemeral(SessionId owner, ZnodePath path) {
-        return new SessionTable(sessions, ephemerals.plus(owner, paths(owner).plus(path, owner)), clientCount);
+        return new SessionTable(
+                sessions, ephemerals.plus(owner, paths(owner).plus(path, owner)), clientCount, byTenant);
     }
 
     /** This table without an ephemeral. */
     public SessionTable withoutEphemeral(SessionId owner, ZnodePath path) {
         PersistentSortedMap<ZnodePath, SessionId> paths = paths(owner).minus(path);
         return new SessionTable(
-                sessions, paths.isEmpty() ? ephemerals.minus(owner) : ephemerals.plus(owner, paths), clientCount);
+                sessions,
+                paths.isEmpty() ? ephemerals.minus(owner) : ephemerals.plus(owner, paths),
+                clientCount,
+                byTenant);
     }
 
     private PersistentSortedMap<ZnodePath, SessionId> paths(SessionId owner) {

@@ -180,8 +180,13 @@ public final class SnapshotReader {
             last = session.id();
             item = next();
             WriteWindow window = new WriteWindow(session.lastWriteNumber(), readWrites(session.id()));
-            sessions = sessions.with(
-                    new Session(session.id(), session.terms(), session.attachEpoch(), session.lingerMs(), window));
+            sessions = sessions.with(new Session(
+                    session.id(),
+                    session.terms(),
+                    session.attachEpoch(),
+                    session.lingerMs(),
+                    window,
+                    session.tenant()));
         }
     }
 

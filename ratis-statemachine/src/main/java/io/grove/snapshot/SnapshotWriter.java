@@ -61,7 +61,8 @@ public final class SnapshotWriter {
                     session.terms(),
                     session.attachEpoch(),
                     session.lingerMs(),
-                    session.lastWriteNumber()));
+                    session.lastWriteNumber(),
+                    session.tenant()));
             for (Map.Entry<Long, RecordedWrite> write : session.window().recorded()) {
                 RecordedWrite recorded = write.getValue();
                 write(new SnapshotItem.OfWrite(write.getKey(), recorded.zxid(), recorded.result()));

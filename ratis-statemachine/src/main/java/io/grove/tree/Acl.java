@@ -38,4 +38,17 @@ public record Acl(List<AclEntry> entries) {
     private static AclEntry masked(AclEntry entry) {
         return new AclEntry(entry.identity().masked(), entry.permissions());
     }
+
+    /** Bytes of the schemes and ids of its entries, and one for the permissions of each; 0 for {@link #OPEN}. */
+    public long bytes() {
+        if (isOpen()) {
+            return 0;
+        }
+        long bytes = entries.size();
+        for (AclEntry entry : entries) {
+            bytes += Utf8.length(entry.identity().scheme())
+                    + Utf8.length(entry.identity().id());
+        }
+        return bytes;
+    }
 }

@@ -25,13 +25,14 @@ public final class Znode {
 
     private record Rewrite(long mzxid, long mtimeMs, long version) {}
 
-    /** The last two fields are sums over all descendants, without the znode itself. */
+    /** The last three fields are sums over all descendants, without the znode itself. */
     private record Family(
             PersistentSortedMap<String, Znode> children,
             long pzxid,
             long createCount,
             long descendants,
-            long descendantBytes) {}
+            long descendantBytes,
+            long descendantMetadataBytes) {}
 
     private Znode(ZnodeAttributes attributes, byte @Nullable [] data, long czxid, long ctimeMs) {
         this.czxid = czxid;
@@ -99,7 +100,7 @@ public final class Znode {
         require(stat.numChildren() <= createCount || stat.czxid() == 0, "create count and children", stat);
         require(createCount > 0 || stat.pzxid() == stat.czxid(), "create count and pzxid", stat);
         Rewrite rewrite = stat.version() == 0 ? null : new Rewrite(stat.mzxid(), stat.mtimeMs(), stat.version());
-        Family family = isLeaf ? null : new Family(PersistentSortedMap.empty(), stat.pzxid(), createCount, 0, 0);
+        Family family = isLeaf ? null : new Family(PersistentSortedMap.empty(), stat.pzxid(), createCount, 0, 0, 0);
         ZnodeAttributes attributes =
                 new ZnodeAttributes(stat.kind(), stat.ephemeralOwner(), stat.ttlMs(), acl, stat.aversion());
         Znode created = new Znode(attributes.canonical(), data, stat.czxid(), stat.ctimeMs());
@@ -187,6 +188,16 @@ public final class Znode {
         return family == null ? 0 : family.descendantBytes;
     }
 
+    /** Bytes of the names and access control lists of its descendants, without its own. */
+    public long descendantMetadataBytes() {
+        return family == null ? 0 : family.descendantMetadataBytes;
+    }
+
+    /** Bytes of the names and access control lists of its descendants and of its own, if it has this name. */
+    public long metadataBytes(String name) {
+        return Utf8.length(name) + acl().bytes() + descendantMetadataBytes();
+    }
+
     /** Number of its descendants and itself. */
     long znodes() {
         return 1 + descendants();
@@ -250,7 +261,9 @@ public final class Znode {
                 attributes,
                 data,
                 first.version() == 0 ? null : new Rewrite(czxid, ctimeMs, first.version()),
-                first.sequence() == 0 ? null : new Family(PersistentSortedMap.empty(), czxid, first.sequence(), 0, 0));
+                first.sequence() == 0
+                        ? null
+                        : new Family(PersistentSortedMap.empty(), czxid, first.sequence(), 0, 0, 0));
     }
 
     /** This znode with new data. */
@@ -271,7 +284,8 @@ public final class Znode {
                 zxid,
                 createCount() + 1,
                 descendants() + child.znodes(),
-                descendantBytes() + child.bytes()));
+                descendantBytes() + child.bytes(),
+                descendantMetadataBytes() + child.metadataBytes(name)));
     }
 
     /** This znode after the deletion of a child, which must exist and have no children. */
@@ -285,18 +299,27 @@ public final class Znode {
                 zxid,
                 createCount(),
                 descendants() - child.znodes(),
-                descendantBytes() - child.bytes()));
+                descendantBytes() - child.bytes(),
+                descendantMetadataBytes() - child.metadataBytes(name)));
     }
 
     /** This znode with another version of a child. */
+    @SuppressWarnings("ReferenceEquality")
     Znode withChild(String name, Znode before, Znode child) {
+        long listGrowth = child.acl() == before.acl()
+                ? 0
+                : child.acl().bytes() - before.acl().bytes();
         Family now = Objects.requireNonNull(family, "a child is replaced in a znode that never had one");
         return withFamily(new Family(
                 now.children.replace(name, child),
                 now.pzxid,
                 now.createCount,
                 now.descendants + child.znodes() - before.znodes(),
-                now.descendantBytes + child.bytes() - before.bytes()));
+                now.descendantBytes + child.bytes() - before.bytes(),
+                now.descendantMetadataBytes
+                        + listGrowth
+                        + child.descendantMetadataBytes()
+                        - before.descendantMetadataBytes()));
     }
 
     /** This restored znode with the children of another. */
@@ -304,7 +327,12 @@ public final class Znode {
         return other.children().isEmpty()
                 ? this
                 : withFamily(new Family(
-                        other.children(), pzxid(), createCount(), other.descendants(), other.descendantBytes()));
+                        other.children(),
+                        pzxid(),
+                        createCount(),
+                        other.descendants(),
+                        other.descendantBytes(),
+                        other.descendantMetadataBytes()));
     }
 
     /** This znode with a child that was added, replaced or, for null, removed. Its own numbers stay. */
@@ -315,7 +343,10 @@ public final class Znode {
                 pzxid(),
                 createCount(),
                 descendants() + (child == null ? 0 : child.znodes()) - (before == null ? 0 : before.znodes()),
-                descendantBytes() + (child == null ? 0 : child.bytes()) - (before == null ? 0 : before.bytes())));
+                descendantBytes() + (child == null ? 0 : child.bytes()) - (before == null ? 0 : before.bytes()),
+                descendantMetadataBytes()
+                        + (child == null ? 0 : child.metadataBytes(name))
+                        - (before == null ? 0 : before.metadataBytes(name))));
     }
 
     /** This restored znode with all its children. */
@@ -325,11 +356,14 @@ public final class Znode {
         }
         long descendants = 0;
         long descendantBytes = 0;
+        long metadataBytes = 0;
         for (Map.Entry<String, Znode> child : children) {
             descendants += child.getValue().znodes();
             descendantBytes += child.getValue().bytes();
+            metadataBytes += child.getValue().metadataBytes(child.getKey());
         }
-        return withFamily(new Family(children, family.pzxid, family.createCount, descendants, descendantBytes));
+        return withFamily(
+                new Family(children, family.pzxid, family.createCount, descendants, descendantBytes, metadataBytes));
     }
 
     private Znode withFamily(Family familyAfter) {

@@ -245,7 +245,7 @@ final class SnapshotDamageTest {
     }
 
     private static SnapshotItem session(long id) {
-        return new SnapshotItem.OfSession(new SessionId(id), new OpenSession(1, new byte[0], "", false), 1, 0, 0);
+        return new SnapshotItem.OfSession(new SessionId(id), new OpenSession(1, new byte[0], "", false), 1, 0, 0, "");
     }
 
     private static List<SnapshotItem> without(List<SnapshotItem> items, SnapshotItem left) {

@@ -97,6 +97,9 @@ public record ChangeRecords(String member) {
         if (edit instanceof AccessEdit.SetGrant grant) {
             return Stream.of(grant.path());
         }
+        if (edit instanceof AccessEdit.SetTenant set) {
+            return Stream.of(set.tenant().root());
+        }
         return edit instanceof AccessEdit.SetMode set ? Stream.of(set.path()) : Stream.empty();
     }
 
@@ -169,7 +172,7 @@ public record ChangeRecords(String member) {
         SessionId about = session(command, envelope.sessionId());
         Session session = before.sessions().find(about);
         boolean isInternal = session != null && session.isInternal();
-        if (isInternal && command instanceof Command.CloseSession) {
+        if ((isInternal && command instanceof Command.CloseSession) || command instanceof Command.JoinTenant) {
             return null;
         }
         String name = session == null || isInternal ? "" : session.clientName();

@@ -1,12 +1,15 @@
 package io.grove.server.read;
 
 import io.grove.access.Access;
+import io.grove.access.AccessTable;
 import io.grove.access.Decision;
+import io.grove.access.Tenant;
 import io.grove.server.request.Query;
 import io.grove.server.request.RefusalReason;
 import io.grove.server.request.Reply;
 import io.grove.tree.Caller;
 import io.grove.tree.Identity;
+import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -16,11 +19,13 @@ final class AccessReader {
 
     static Reply policy(Reading reading) {
         Reply.Refusal refusal = reading.refusalOfObserver();
-        return refusal != null
-                ? refusal
-                : new Reply.Policy(
-                        reading.state().access(),
-                        reading.access().isAdministrator(reading.state().tree()));
+        AccessTable table = reading.state().access();
+        if (refusal == null) {
+            return new Reply.Policy(
+                    table, reading.access().isAdministrator(reading.state().tree()));
+        }
+        List<Tenant> owned = reading.access().ownedTenants();
+        return owned.isEmpty() ? refusal : new Reply.Policy(table.of(owned), true);
     }
 
     static Reply check(Reading reading, Query.CheckPermission query) {

@@ -137,6 +137,10 @@ public final class AccessMapping {
                 new AccessEdit.SetMode(
                         path(edit.getSetMode().getPath()),
                         mode(edit.getSetMode().getMode()));
+            case SET_TENANT ->
+                new AccessEdit.SetTenant(TenantMapping.tenant(
+                        edit.getSetTenant(), path(edit.getSetTenant().getRoot())));
+            case REMOVE_TENANT -> new AccessEdit.RemoveTenant(edit.getRemoveTenant());
             case EDIT_NOT_SET -> throw new IllegalArgumentException("an edit is empty, or unknown to this member");
         };
     }
@@ -206,6 +210,7 @@ public final class AccessMapping {
                 .forEach((path, mode) -> message.addClosedPaths(ClosedPath.newBuilder()
                         .setPath(path.value())
                         .setMode(io.grove.api.v1.PathMode.valueOf("PATH_MODE_" + mode))));
+        table.tenants().forEach((name, tenant) -> message.addTenants(TenantMapping.toProto(tenant)));
         return message;
     }
 

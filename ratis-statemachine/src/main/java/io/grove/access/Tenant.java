@@ -1,0 +1,109 @@
+package io.grove.access;
+
+import io.grove.tree.Identity;
+import io.grove.tree.SystemPaths;
+import io.grove.tree.Znode;
+import io.grove.tree.ZnodePath;
+import io.grove.tree.ZnodeTree;
+import java.util.Map;
+
+/**
+ * A closed subtree with owners and limits. Its owners are the members of {@link #ownerRole}.
+ *
+ * @param name 1 to 40 letters, digits, '-' and '_'
+ * @param root the top of its subtree
+ * @param limits what it may use
+ * @param isFrozen whether all writes to its subtree are refused, because it moves to another ensemble
+ */
+public record Tenant(String name, ZnodePath root, Limits limits, boolean isFrozen) {
+    private static final int NAME_CHARS_MAX = 40;
+    private static final int ROOT_DEPTH_MAX = 16;
+    private static final char ROLE_SEPARATOR = '.';
+
+    /**
+     * The limits of a tenant; 0 is no limit.
+     *
+     * @param bytes data, names and access control lists of its znodes
+     * @param znodes its root and all descendants
+     * @param sessions sessions of the ensemble that belong to it
+     * @param watches watches of its clients at one member
+     * @param requestsPerSecond requests that one member serves, and writes that the ensemble applies
+     * @param burst requests that pass at once after a pause; 0 for those of one second
+     */
+    public record Limits(long bytes, long znodes, long sessions, long watches, long requestsPerSecond, long burst) {
+        /** No limit. */
+        public static final Limits NONE = new Limits(0, 0, 0, 0, 0, 0);
+
+        /** Refuses negative limits, and a burst without a rate, with {@link IllegalArgumentException}. */
+        public Limits {
+            if ((bytes | znodes | sessions | watches | requestsPerSecond | burst) < 0) {
+                throw new IllegalArgumentException("a limit of a tenant is negative");
+            }
+            if (burst > 0 && requestsPerSecond == 0) {
+                throw new IllegalArgumentException("a burst needs a limit on requests a second");
+            }
+        }
+
+        /** The burst that applies. */
+        public long effectiveBurst() {
+            return burst == 0 ? requestsPerSecond : burst;
+        }
+    }
+
+    /** Refuses a malformed name, and a root that no tenant can have, with {@link IllegalArgumentException}. */
+    public Tenant {
+        checkName(name);
+        if (root.isRoot() || root.isWithin(SystemPaths.ZOOKEEPER)) {
+            throw new IllegalArgumentException(root + " belongs to the ensemble, and can't be the root of a tenant");
+        }
+        if (root.depth() > ROOT_DEPTH_MAX) {
+            throw new IllegalArgumentException("the root of a tenant may have at most " + ROOT_DEPTH_MAX + " levels");
+        }
+    }
+
+    /** Refuses a malformed name with {@link IllegalArgumentException}. */
+    public static void checkName(String name) {
+        if (name.length() > NAME_CHARS_MAX || name.indexOf(ROLE_SEPARATOR) >= 0 || !Identity.isName(name)) {
+            throw new IllegalArgumentException(
+                    "the name of a tenant must have 1 to " + NAME_CHARS_MAX + " letters, digits, '-' and '_'");
+        }
+        Names.check("tenant", name);
+    }
+
+    /** The name of the tenant to which a role would belong by its name; empty if it has no such form. */
+    static String nameIn(String role) {
+        return role.substring(0, Math.max(0, role.indexOf(ROLE_SEPARATOR)));
+    }
+
+    /** The beginning of the names of its roles. */
+    public String rolePrefix() {
+        return name + ROLE_SEPARATOR;
+    }
+
+    /** The name of the role whose members own it. */
+    public String ownerRole() {
+        return rolePrefix() + "owner";
+    }
+
+    /** Whether a role gives nothing outside of the subtree. */
+    boolean confines(Role role) {
+        for (Map.Entry<ZnodePath, Integer> grant : role.grants()) {
+            if (!grant.getKey().isWithin(root)) {
+                return false;
+            }
+        }
+        return role.duties() == 0;
+    }
+
+    /** What counts towards {@link Limits#znodes}. */
+    public long znodesIn(ZnodeTree tree) {
+        Znode top = tree.find(root);
+        return top == null ? 0 : 1 + top.descendants();
+    }
+
+    /** What counts towards {@link Limits#bytes}. */
+    public long bytesIn(ZnodeTree tree) {
+        Znode top = tree.find(root);
+        return top == null ? 0 : top.dataLength() + top.descendantBytes() + top.metadataBytes(root.name());
+    }
+}

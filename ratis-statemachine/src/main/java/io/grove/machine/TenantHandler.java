@@ -1,0 +1,126 @@
+package io.grove.machine;
+
+import io.grove.access.AccessEdit;
+import io.grove.access.AccessTable;
+import io.grove.access.Tenant;
+import io.grove.command.Command;
+import io.grove.command.ErrorCode;
+import io.grove.command.Result;
+import io.grove.session.Session;
+import io.grove.tree.Acl;
+import io.grove.tree.FirstNumbers;
+import io.grove.tree.NodeKind;
+import io.grove.tree.SessionId;
+import io.grove.tree.Znode;
+import io.grove.tree.ZnodePath;
+import io.grove.tree.ZnodeTree;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps the roots, sessions and limits of tenants. */
+final class TenantHandler {
+    private TenantHandler() {}
+
+    /** Gives a session to a tenant, unless it has one. */
+    static Result apply(Draft draft, Command.JoinTenant join) {
+        Session session = draft.sessions().find(join.sessionId());
+        if (session == null || session.isInternal()) {
+            return Result.Failure.of(ErrorCode.SESSION_EXPIRED, "");
+        }
+        Tenant tenant = draft.policy().tenants().get(join.tenant());
+        if (tenant == null || !session.tenant().isEmpty()) {
+            return new Result.Done();
+        }
+        long used = draft.sessions().countOf(tenant.name());
+        Refusal refusal =
+                exceeded(tenant, "sessions", used, used + 1, tenant.limits().sessions());
+        if (refusal != null) {
+            return refusal.at(draft, "");
+        }
+        draft.replace(session, session.withTenant(tenant.name()));
+        return new Result.Done();
+    }
+
+    /**
+     * Applies a write, and refuses it if it takes its tenant beyond a limit; the caller then discards the draft. A
+     * write that adds nothing is never refused.
+     */
+    static Result withinLimits(Draft draft, Command write, Supplier<Result> apply) {
+        Tenant tenant = draft.policy().tenantAt(write.target());
+        ZnodeTree before = draft.tree();
+        Result result = apply.get();
+        if (tenant == null && result instanceof Result.Created created) {
+            // The number of a sequential znode may complete the name of a root.
+            tenant = draft.policy().tenantAt(created.path());
+        }
+        if (tenant == null || result instanceof Result.Failure) {
+            return result;
+        }
+        Tenant.Limits limits = tenant.limits();
+        Refusal refusal = limits.znodes() == 0
+                ? null
+                : exceeded(tenant, "znodes", tenant.znodesIn(before), tenant.znodesIn(draft.tree()), limits.znodes());
+        if (refusal == null && limits.bytes() > 0) {
+            refusal = exceeded(tenant, "bytes", tenant.bytesIn(before), tenant.bytesIn(draft.tree()), limits.bytes());
+        }
+        return refusal == null ? result : refusal.at(draft, write.target());
+    }
+
+    private static @Nullable Refusal exceeded(Tenant tenant, String unit, long used, long after, long limit) {
+        if (limit == 0 || after <= Math.max(used, limit)) {
+            return null;
+        }
+        Refusal refusal = Refusal.limited(
+                ErrorCode.QUOTA_EXCEEDED,
+                "the tenant " + tenant.name() + " may have " + limit + " " + unit + ", of which " + used
+                        + " are used, and this needs " + (after - used)
+                        + " more: try again when some are free, or the limit is raised",
+                used,
+                limit);
+        return new Refusal(
+                refusal.code(),
+                refusal.explanation().with("tenant", tenant.name()).with("limited_by", "tenant_" + unit));
+    }
+
+    /**
+     * Follows edits that were applied to the policy: creates the missing roots of new tenants, and frees the sessions
+     * of removed ones. Returns null, or the refusal.
+     *
+     * @param earlier the policy before the edits
+     */
+    static @Nullable Refusal follow(Draft draft, AccessTable earlier, List<AccessEdit> edits) {
+        if (edits.stream().anyMatch(AccessEdit.RemoveTenant.class::isInstance)) {
+            for (Session session : draft.sessions()) {
+                if (!session.tenant().isEmpty() && !draft.policy().tenants().containsKey(session.tenant())) {
+                    draft.replace(session, session.withTenant(""));
+                }
+            }
+        }
+        for (AccessEdit edit : edits) {
+            if (edit instanceof AccessEdit.SetTenant set
+                    && !earlier.tenants().containsKey(set.tenant().name())
+                    && !draft.isMoving()
+                    && !createsIfMissing(draft, set.tenant().root())) {
+                return Refusal.of(
+                        ErrorCode.NO_CHILDREN_FOR_EPHEMERALS,
+                        set.tenant().root() + " is an ephemeral or below one, and can't be the root of a tenant");
+            }
+        }
+        return null;
+    }
+
+    /** Returns whether the znode can have children. */
+    private static boolean createsIfMissing(Draft draft, ZnodePath path) {
+        Znode znode = draft.find(path);
+        if (znode != null) {
+            return znode.kind() != NodeKind.EPHEMERAL;
+        }
+        if (!createsIfMissing(draft, path.parent())) {
+            return false;
+        }
+        Znode parent = draft.existing(path.parent());
+        draft.create(path, parent, NodeKind.PERSISTENT, SessionId.NONE, 0, Acl.OPEN, null, FirstNumbers.NONE);
+        return true;
+    }
+}

@@ -1,0 +1,41 @@
+package io.grove.server.endpoint.grpc.mapping;
+
+import io.grove.access.Tenant;
+import io.grove.api.v1.TenantLimits;
+import io.grove.tree.ZnodePath;
+
+/** Converts tenants to messages and back. */
+public final class TenantMapping {
+    private TenantMapping() {}
+
+    /** Throws {@link IllegalArgumentException} for an invalid tenant. */
+    static Tenant tenant(io.grove.api.v1.Tenant message, ZnodePath root) {
+        TenantLimits limits = message.getLimits();
+        return new Tenant(
+                message.getName(),
+                root,
+                new Tenant.Limits(
+                        limits.getBytes(),
+                        limits.getZnodes(),
+                        limits.getSessions(),
+                        limits.getWatches(),
+                        limits.getRequestsPerSecond(),
+                        limits.getBurst()),
+                message.getFrozen());
+    }
+
+    static io.grove.api.v1.Tenant.Builder toProto(Tenant tenant) {
+        Tenant.Limits limits = tenant.limits();
+        return io.grove.api.v1.Tenant.newBuilder()
+                .setName(tenant.name())
+                .setRoot(tenant.root().value())
+                .setFrozen(tenant.isFrozen())
+                .setLimits(TenantLimits.newBuilder()
+                        .setBytes(limits.bytes())
+                        .setZnodes(limits.znodes())
+                        .setSessions(limits.sessions())
+                        .setWatches(limits.watches())
+                        .setRequestsPerSecond(limits.requestsPerSecond())
+                        .setBurst(limits.burst()));
+    }
+}
