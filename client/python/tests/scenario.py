@@ -80,7 +80,8 @@ def _bytes(text: str) -> bytes:
 class Player:
     """Plays one scenario."""
 
-    def __init__(self, ensemble: Ensemble) -> None:
+    def __init__(self, ensemble: Ensemble, root: str) -> None:
+        self._root = root
         self._ensemble = ensemble
         self._clients: dict[str, grove.Client] = {}
         self._watches: dict[str, grove.Watch] = {}
@@ -106,7 +107,7 @@ class Player:
         name = step["client"]
         if name not in self._clients:
             credential = step.get("open", {})
-            self._clients[name] = await self._ensemble.client(name=name, **credential).open()
+            self._clients[name] = await self._ensemble.client(name=name, root=self._root, **credential).open()
             self._variables.set(f"$session.{name}", str(self._clients[name].session_id))
         outcome = self._outcome(self._clients[name], step)
         if "begin" in step:

@@ -12,11 +12,13 @@ from typing import Any
 import pytest
 
 from conftest import Ensemble, new_ensemble
-from grove import errors
+from grove import CreateParents, errors
 from scenario import FEATURES, FOLDER, Player
 
 FILES = sorted(FOLDER.glob("*.json"))
 FILES = [file for file in FILES if not file.name.endswith(".schema.json")]
+# Each one also runs below a root, except the last: the ensemble can lose only one member.
+RUNS = [(file, "/a/root") for file in FILES[:-1]] + [(file, "/") for file in FILES]
 
 
 def load(file: Path) -> Any:
@@ -33,13 +35,13 @@ def members() -> Iterator[Ensemble]:
         yield ensemble
 
 
-@pytest.mark.parametrize("file", FILES, ids=lambda file: file.stem)
-async def test_scenario(members: Ensemble, file: Path) -> None:
+@pytest.mark.parametrize(("file", "root"), RUNS, ids=[file.stem + root for file, root in RUNS])
+async def test_scenario(members: Ensemble, file: Path, root: str) -> None:
     scenario = load(file)
     if not FEATURES.get(scenario.get("needs", ""), True):
         pytest.skip(f"this client has no {scenario['needs']}")
-    async with members.client() as client:
+    async with members.client(root=root) as client:
         with contextlib.suppress(errors.NoNodeError):
             await client.delete_tree("/s")
-        await client.create("/s")
-    await Player(members).play(scenario)
+        await client.create("/s", parents=CreateParents.PERSISTENT)
+    await Player(members, root).play(scenario)

@@ -8,7 +8,7 @@ from collections.abc import Callable
 
 from google.protobuf.duration_pb2 import Duration
 
-from grove import errors
+from grove import _root, errors
 from grove._lease import Heartbeats, Lease
 from grove._members import Members
 from grove._stream import Stream
@@ -34,7 +34,13 @@ class Session:
     """
 
     def __init__(
-        self, members: Members, dial: Callable[[str], Stream], name: str, timeout: float, token: Supplier | None
+        self,
+        members: Members,
+        dial: Callable[[str], Stream],
+        name: str,
+        timeout: float,
+        token: Supplier | None,
+        root: str,
     ) -> None:
         self._members = members
         self._dial = dial
@@ -42,7 +48,8 @@ class Session:
         self._credential: common_pb2.SessionCredential | None = None
         self._cluster = ""
         self.lease = Lease(timeout)
-        self.window = Window()
+        self._root = root
+        self.window = Window(root)
         self.watches = Watches(self._send_of_stream)
         self.last_zxid = 0
         self.is_connected = False
@@ -280,6 +287,8 @@ class Session:
             self._members.learn(answer.members)
 
     def _take(self, item: session_pb2.Item) -> None:
+        if self._root:
+            _root.remove(self._root, item)
         if item.HasField("event"):
             self._saw(item.event.zxid)
             self.watches.take(item.event)

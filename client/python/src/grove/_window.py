@@ -6,7 +6,7 @@ import asyncio
 from collections import deque
 from collections.abc import Callable
 
-from grove import errors
+from grove import _root, errors
 from grove.v1 import session_pb2
 
 _FRAME_BYTES_MAX = 256 << 10
@@ -60,7 +60,8 @@ class Pending:
 class Window:
     """Numbers the writes when they are first sent, and returns them to the front when a stream breaks."""
 
-    def __init__(self) -> None:
+    def __init__(self, root: str) -> None:
+        self._root = root
         self._outgoing: deque[Pending] = deque()
         self._in_flight: dict[int, Pending] = {}
         self._unanswered: deque[int] = deque()
@@ -76,11 +77,17 @@ class Window:
         """Add a request at the end."""
         if len(self._outgoing) + len(self._in_flight) >= _WAITING_MAX:
             raise errors.OverloadedError(f"{_WAITING_MAX} requests are waiting", "OVERLOADED")
-        self._outgoing.append(pending)
+        self._outgoing.append(self._with_root(pending))
 
     def add_first(self, requests: list[Pending]) -> None:
         """Add requests before all others, in this order."""
-        self._outgoing.extendleft(reversed(requests))
+        self._outgoing.extendleft(map(self._with_root, reversed(requests)))
+
+    def _with_root(self, pending: Pending) -> Pending:
+        if self._root:
+            _root.add(self._root, pending.request)
+            pending.size = pending.request.ByteSize()
+        return pending
 
     @property
     def is_empty(self) -> bool:

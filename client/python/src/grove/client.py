@@ -12,7 +12,7 @@ from types import TracebackType
 
 import grpc
 
-from grove import _pem, _tokens, errors
+from grove import _pem, _root, _tokens, errors
 from grove._calls import Calls
 from grove._members import Members, is_address
 from grove._session import Session
@@ -69,6 +69,7 @@ class Client(Calls):
         learn_members: bool = True,
         token_file: str | Path | None = None,
         token: Callable[[], str | Awaitable[str]] | None = None,
+        root: str | None = None,
     ) -> None:
         """Prepare a client; `async with` or `open` connects it.
 
@@ -76,12 +77,14 @@ class Client(Calls):
         seconds after the client has disappeared. `user` and `password` prove an identity of scheme `digest`. With
         `learn_members`, the client also tries the addresses that the ensemble names for its members.
 
+        With a `root`, which may also end `servers` (`a:4101,b:4101/billing`), all paths are relative to that znode.
+
         With a user's secret as `password`, the client proves that user. A JWT comes from `token_file`, or from the
         function `token`, which is called in another thread; a coroutine that it returns runs in the client's loop. The
         client asks well before the token expires, at least every minute, and soon after a failure; a call has 10 s.
         Only `open` fails with the source. Later, requests wait for a valid token while the session continues.
         """
-        addresses = [a.strip() for a in (servers.split(",") if isinstance(servers, str) else servers)]
+        addresses, self._root = _root.split(servers, root)
         for address in addresses:
             if not is_address(address):
                 raise ValueError(f"{address!r} is no address of a member, host:port")
@@ -111,7 +114,8 @@ class Client(Calls):
         if self._session:
             raise RuntimeError("a client is opened once")
         members = Members(self._addresses, self._learn_members)
-        self._session = session = Session(members, self._dial, self._name, self._session_timeout, self._token)
+        session = Session(members, self._dial, self._name, self._session_timeout, self._token, self._root)
+        self._session = session
         try:
             async with asyncio.timeout(self._request_timeout):
                 await asyncio.shield(session.opened)

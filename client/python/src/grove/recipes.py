@@ -158,7 +158,7 @@ class Group:
     async def members(self) -> list[str]:
         """Return the names of the members, sorted."""
         try:
-            return await self._client.children(self._path)
+            return await self._client.children(self._path or "/")
         except errors.NoNodeError:
             return []
 
@@ -168,7 +168,7 @@ class Group:
         Only the start has a time limit; afterwards it waits as long as the session lives.
         """
         patient = Group(self._client._patient(), self._path)
-        async with self._client.watch(self._path) as watch:
+        async with self._client.watch(self._path or "/") as watch:
             known: list[str] | None = None
             while True:
                 members = await repeated(patient.members)

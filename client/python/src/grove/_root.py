@@ -1,0 +1,96 @@
+"""The root of a client. Only this module knows whole paths: it changes requests, answers and events at the stream."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from typing import Any
+
+from google.protobuf.message import Message
+
+from grove import errors
+from grove.v1 import common_pb2, session_pb2, tree_pb2
+
+_PATH = re.compile(r"(/(?!\.\.?(/|\Z))[ -.0-~\xa0-\ud7ff\uf900-\uffef]+)+")
+_ABOVE = "(above the root) "
+_SEQUENTIAL = frozenset(value for name, value in tree_pb2.CreateMode.items() if name.endswith("_SEQUENTIAL"))
+
+
+def split(servers: str | Sequence[str], option: str | None) -> tuple[list[str], str]:
+    """Return the addresses, and the root that they or the option name; it is empty when there is none."""
+    entries = [entry.strip() for entry in (servers.split(",") if isinstance(servers, str) else servers)]
+    parts = [entry.partition("/") for entry in entries]
+    for entry in entries:
+        if "://" in entry:
+            raise ValueError(f"{entry!r} is no address of a member, host:port")
+    named = [slash + rest for _, slash, rest in parts] + [option or ""]
+    roots = sorted({root.removesuffix("/") for root in named} - {""})
+    for root in roots:
+        if not _PATH.fullmatch(root):
+            raise ValueError(
+                f"the root {root!r} is no valid path: each name follows a '/', is not empty, '.' or '..',"
+                " and has only the characters that a path allows"
+            )
+    if len(roots) > 1:
+        raise ValueError(f"a client has one root, but {roots[0]!r} and {roots[1]!r} are given")
+    return [address for address, _, _ in parts], roots[0] if roots else ""
+
+
+def add(root: str, request: session_pb2.Request) -> None:
+    """Make the paths of a request whole. An invalid path stays invalid, so that the member refuses it."""
+    for index, part in enumerate(request.commit.operations or [request]):
+        for message in _with_paths(part):
+            if message.path == "/" and isinstance(message, tree_pb2.DeleteRequest | tree_pb2.DeleteTreeRequest):
+                facts = {"path": "/"} if part is request else {"path": "/", "failed_operation": str(index)}
+                raise errors.BadArgumentsError("the root '/' can't be deleted", "BAD_ARGUMENTS", facts)
+            message.path = _whole(root, message)
+
+
+def _whole(root: str, message: Any) -> str:
+    path: str = message.path
+    if not path and isinstance(message, tree_pb2.ListEphemeralsRequest | tree_pb2.ListQuotasRequest):
+        return root
+    # With a sequential mode, the number at `/` is the name of a child.
+    if path == "/" and not (isinstance(message, tree_pb2.CreateRequest) and message.mode in _SEQUENTIAL):
+        return root
+    return root + path if path.startswith("/") else path
+
+
+def remove(root: str, item: session_pb2.Item) -> None:
+    """Make the paths of an answer or an event relative."""
+    for message in _with_paths(item):
+        if isinstance(message, common_pb2.Error):
+            _remove_from_error(root, message)
+        elif isinstance(message, tree_pb2.ListEphemeralsResponse):
+            message.paths[:] = [_relative(root, path) for path in message.paths]
+        else:
+            message.path = _relative(root, message.path)
+
+
+def _remove_from_error(root: str, error: common_pb2.Error) -> None:
+    paths = {name: value for name, value in error.metadata.items() if value.startswith("/")}
+    error.metadata.update({name: _relative(root, path) for name, path in paths.items()})
+    # A name may have spaces, so the known paths are matched first.
+    known = "|".join(map(re.escape, sorted({*paths.values(), root, "/"}, key=len, reverse=True)))
+    text = re.sub(rf"(?<![^ '(])(?:{known})[^ ',:;)]*", lambda path: _relative(root, path[0]), error.message)
+    if error.reason == common_pb2.ERROR_REASON_BAD_ARGUMENTS and paths:
+        text = re.sub(r"(?<= at place )[0-9]+\Z", lambda place: str(int(place[0]) - len(root)), text)
+    error.message = text
+
+
+def _relative(root: str, path: str) -> str:
+    if path == root or path.startswith(f"{root}/"):
+        return path[len(root) :] or "/"
+    return _ABOVE + path if path.startswith("/") else path
+
+
+def _with_paths(message: Any) -> Iterator[Any]:
+    """Yield the messages within this one that have paths."""
+    fields = message.DESCRIPTOR.fields_by_name
+    if "path" in fields or "paths" in fields or isinstance(message, common_pb2.Error):
+        yield message
+        return
+    for field, value in message.ListFields():
+        if field.message_type and field.name != "stat":
+            for part in (value,) if isinstance(value, Message) else value:
+                yield from _with_paths(part)
