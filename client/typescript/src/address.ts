@@ -14,8 +14,7 @@ export function isAddress(text: string): boolean {
 }
 
 /** Returns the addresses of members, each once. */
-export function addressesOf(servers: string | readonly string[]): string[] {
-  const addresses = (typeof servers === "string" ? servers.split(",") : servers).map((address) => address.trim());
+export function addressesOf(addresses: readonly string[]): string[] {
   for (const address of addresses) {
     if (!isAddress(address)) {
       throw refused(`${JSON.stringify(address)} is no address of a member, host:port`);

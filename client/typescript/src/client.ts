@@ -7,6 +7,7 @@ import { Group } from "./group.js";
 import { contend, type Held, type LockOptions } from "./lock.js";
 import { Members } from "./members.js";
 import { parentOf, refused, text, type CallOptions } from "./model.js";
+import { splitRoot } from "./root.js";
 import { Session } from "./session.js";
 import { tokenOfFile, type TokenSupplier } from "./tokens.js";
 import { waitFor } from "./waiting.js";
@@ -24,6 +25,8 @@ export interface ClientOptions extends CallOptions {
    * given ones, such as a proxy.
    */
   readonly learnMembers?: boolean | undefined;
+  /** The znode to which all paths are relative. It may also end the list of servers: `a:4101,b:4101/billing`. */
+  readonly root?: string | undefined;
   /** Secures the connections. */
   readonly tls?: TlsOptions | undefined;
   /** Proves an identity of scheme `digest`. */
@@ -69,7 +72,8 @@ export class Client extends Calls {
       throw refused("token is a function that returns the token, and excludes tokenFile");
     }
     const supplier = tokenFile === undefined ? token : tokenOfFile(tokenFile);
-    const members = new Members(addressesOf(servers), learnMembers);
+    const { addresses, root } = splitRoot(servers, options.root);
+    const members = new Members(addressesOf(addresses), learnMembers);
     const dialer = new Dialer(options.tls);
     const proof = Buffer.from(`${user ?? ""}:${password}`).toString("base64");
     const headers: Record<string, string> = user === undefined ? {} : { authorization: `Basic ${proof}` };
@@ -77,7 +81,7 @@ export class Client extends Calls {
     const seconds = Math.floor(sessionTimeoutMs / 1_000);
     const timeout = { seconds: BigInt(seconds), nanos: Math.floor((sessionTimeoutMs - seconds * 1_000) * 1e6) };
     const open = { timeout, clientName: text(name), labels: {} };
-    const session = new Session(members, dialer, headers, open, sessionTimeoutMs, supplier);
+    const session = new Session(members, dialer, headers, open, sessionTimeoutMs, supplier, root);
     const late = (): Error =>
       new RequestTimeoutError(`no session in time: ${session.problem.message}`, "REQUEST_TIMEOUT");
     try {

@@ -33,7 +33,7 @@ export class Group {
 
   /** Returns the names of the members, sorted. */
   async members(options: CallOptions = {}): Promise<string[]> {
-    return (await unlessMissing(this.client.children(this.#path, options), options.signal)) ?? [];
+    return (await unlessMissing(this.client.children(this.#path || "/", options), options.signal)) ?? [];
   }
 
   /**
@@ -45,7 +45,7 @@ export class Group {
   }
 
   async *#changes(signal: AbortSignal | undefined): AsyncGenerator<string[], void, undefined> {
-    await using watch = this.client.watch(this.#path, { signal });
+    await using watch = this.client.watch(this.#path || "/", { signal });
     let known: string | undefined;
     do {
       const members = await patiently(() => this.members({ signal }), this.client.ended, signal);

@@ -7,6 +7,7 @@ import type { ConnectResponse, Item, Open, Opened, Response } from "./generated/
 import { Heartbeats } from "./heartbeats.js";
 import { Lease, now, type Moment } from "./lease.js";
 import type { Members } from "./members.js";
+import { withoutRoot } from "./root.js";
 import { Stream } from "./stream.js";
 import { Tokens, type TokenSupplier } from "./tokens.js";
 import { onAbort, pause, sharedController } from "./waiting.js";
@@ -27,7 +28,7 @@ const IS_TRIED_AGAIN = new Set(["OVERLOADED", "NO_LEADER", "OUTCOME_UNKNOWN"]);
  */
 export class Session {
   readonly lease: Lease;
-  readonly window = new Window();
+  readonly window: Window;
   readonly watches = new Watches((...request) => this.#sendOfStream(...request));
   /** Settled when the session is open, or has ended before. */
   readonly opened: Promise<void>;
@@ -64,7 +65,9 @@ export class Session {
     private readonly open: Open,
     timeoutMs: number,
     token: TokenSupplier | undefined,
+    private readonly root: string,
   ) {
+    this.window = new Window(root);
     this.#tokens = token && new Tokens(token, () => this.#wake());
     this.lease = new Lease(timeoutMs);
     onAbort(this.end.signal, () => this.lease.ended()); // Before all listeners of the program.
@@ -298,7 +301,7 @@ export class Session {
   #take({ frame }: ConnectResponse, stream: Stream, heartbeats: Heartbeats): void {
     switch (frame?.$case) {
       case "items":
-        frame.value.items.forEach((item) => this.#takeItem(item));
+        frame.value.items.forEach((item) => this.#takeItem(this.root ? withoutRoot(this.root, item) : item));
         this.#wake();
         break;
       case "heartbeatAck":

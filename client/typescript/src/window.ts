@@ -1,6 +1,7 @@
 import { errorOf, OverloadedError, type GroveError } from "./errors.js";
 import { Request, type Requests, type Response } from "./generated/grove/v1/session.js";
 import { Queue } from "./queue.js";
+import { withRoot } from "./root.js";
 
 const FRAME_BYTES_MAX = 256 * 1024;
 const READS_IN_FLIGHT_MAX = 1_000;
@@ -21,7 +22,7 @@ export type Operation = NonNullable<Request["operation"]>;
 /** A request that waits for its answer. */
 export class Pending {
   readonly isWrite: boolean;
-  readonly size: number;
+  size: number;
   readonly request: Request;
   /** The caller has given up. A numbered write is sent nevertheless, since later ones cannot take effect before it. */
   isAbandoned = false;
@@ -45,6 +46,15 @@ export class Pending {
     return this.request.xid !== 0n;
   }
 
+  /** Makes its paths whole, before it is sent for the first time. */
+  below(root: string): this {
+    if (root) {
+      this.request.operation = withRoot(root, this.request.operation);
+      this.size = Request.encode(this.request).finish().length;
+    }
+    return this;
+  }
+
   fail(why: GroveError): void {
     const mayBeApplied = this.isWrite && this.isNumbered;
     this.failed(errorOf(why.reason, why.message, why.metadata, mayBeApplied));
@@ -66,6 +76,8 @@ export class Window {
   writesMax = 1;
   requestBytesMax = 0;
 
+  constructor(private readonly root: string) {}
+
   /** Adds a request at the end. */
   add(pending: Pending): void {
     if (this.#outgoing.length + this.#inFlight.size >= WAITING_MAX) {
@@ -73,12 +85,12 @@ export class Window {
         limit: String(WAITING_MAX),
       });
     }
-    this.#outgoing.push(pending);
+    this.#outgoing.push(pending.below(this.root));
   }
 
   /** Adds requests before all others, in this order. */
   addFirst(requests: readonly Pending[]): void {
-    this.#outgoing = new Queue([...requests, ...this.#outgoing.toArray()]);
+    this.#outgoing = new Queue([...requests.map((pending) => pending.below(this.root)), ...this.#outgoing.toArray()]);
   }
 
   /** Whether there is nothing to send. */

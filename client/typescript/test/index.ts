@@ -6,6 +6,7 @@ import "./installed.test.js";
 import "./recipes.test.js";
 import "./process.test.js";
 import "./client.test.js";
+import "./root.test.js";
 import "./tls.test.js";
 import "./tokens.test.js";
 import "./faults.test.js";

@@ -75,6 +75,8 @@ export class Player {
   /** The values of variables, which the first comparison gives them. */
   readonly #variables = new Map<string, JsonValue>();
 
+  constructor(private readonly root: string) {}
+
   async play(steps: readonly Step[]): Promise<void> {
     try {
       for (const [index, step] of steps.entries()) {
@@ -106,6 +108,7 @@ export class Player {
     if (!client) {
       client = await connect({
         name: step.client,
+        root: this.root,
         ...(step["open"] as { user: string; password: string } | undefined),
       });
       this.#clients.set(step.client, client);

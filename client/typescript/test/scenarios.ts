@@ -9,22 +9,27 @@ import { Player, type Step } from "./scenario.js";
 
 const FOLDER = resolve(import.meta.dirname, "../../../scenarios");
 
-for (const file of readdirSync(FOLDER).sort()) {
-  if (file.endsWith(".json") && !file.endsWith(".schema.json")) {
+const FILES = readdirSync(FOLDER)
+  .filter((file) => file.endsWith(".json") && !file.endsWith(".schema.json"))
+  .sort();
+
+// Each one also runs below a root, except the last: the ensemble can lose only one member.
+for (const root of ["/a/root", "/"]) {
+  for (const file of root === "/" ? FILES : FILES.slice(0, -1)) {
     const text = readFileSync(join(FOLDER, file), "utf8");
     const { title, steps, needs } = JSON.parse(text) as { title: string; steps: Step[]; needs?: string };
-    void test(`${file}: ${title}`, { skip: needs && `this client has no ${needs}` }, async () => {
+    void test(`${file} at ${root}: ${title}`, { skip: needs && `this client has no ${needs}` }, async () => {
       {
-        await using own = await client();
+        await using own = await client({ root });
         await own.deleteTree("/s").catch((failure: unknown) => {
           if (!(failure instanceof NoNodeError)) {
             throw failure;
           }
         });
-        await own.create("/s");
+        await own.create("/s", null, { parents: "persistent" });
       }
       process.env["GROVE_KILL_LEADER"] ??= killing();
-      await new Player().play(steps);
+      await new Player(root).play(steps);
     });
   }
 }

@@ -1,0 +1,103 @@
+/** The root of a client. Only this module knows whole paths: it translates requests, answers and events. */
+import { ErrorReason, type Error as Refusal } from "./generated/grove/v1/common.js";
+import { CreateMode } from "./generated/grove/v1/tree.js";
+import { refused, text } from "./model.js";
+
+const PATH = /^(\/(?!\.\.?(\/|$))[ -.0-~\xa0-\ud7ff\uf900-\uffef]+)+$/;
+const ABOVE = "(above the root) ";
+const SEQUENTIAL: readonly unknown[] = [
+  CreateMode.CREATE_MODE_PERSISTENT_SEQUENTIAL,
+  CreateMode.CREATE_MODE_EPHEMERAL_SEQUENTIAL,
+  CreateMode.CREATE_MODE_TTL_SEQUENTIAL,
+];
+
+type Message = Record<string, unknown>;
+
+/** Returns the addresses, and the root that they or the option name; it is empty when there is none. */
+export function splitRoot(servers: string | readonly string[], option = ""): { addresses: string[]; root: string } {
+  const entries = (typeof servers === "string" ? servers.split(",") : servers).map((entry) => entry.trim());
+  const ends = entries.map((entry) => (entry.includes("://") ? entry.length : entry.search(/\/|$/)));
+  const named = [...entries.map((entry, index) => entry.slice(ends[index])), text(option)];
+  const roots = [...new Set(named.map((root) => root.replace(/\/$/, "")))].filter(Boolean);
+  for (const root of roots) {
+    if (!PATH.test(root)) {
+      const rule = "each name follows a '/', is not empty, '.' or '..', and has only the characters that a path allows";
+      throw refused(`the root ${JSON.stringify(root)} is no valid path: ${rule}`);
+    }
+  }
+  const [root = "", other] = roots;
+  if (other !== undefined) {
+    throw refused(`a client has one root, but ${JSON.stringify(root)} and ${JSON.stringify(other)} are given`);
+  }
+  return { addresses: entries.map((entry, index) => entry.slice(0, ends[index])), root };
+}
+
+/** Returns a copy of a request with whole paths. An invalid path stays invalid, so that the member refuses it. */
+export function withRoot<T>(root: string, request: T): T {
+  return translated(request, (message, kind, index) => {
+    const path = message["path"] as string;
+    if (path === "/" && (kind === "delete" || kind === "deleteTree")) {
+      const facts = index === undefined ? { path } : { path, failed_operation: String(index) };
+      throw refused("the root '/' can't be deleted", facts);
+    }
+    const isAll = path === "" && (kind === "listEphemerals" || kind === "listQuotas");
+    // With a sequential mode, the number at `/` is the name of a child.
+    const isRoot = path === "/" && !(kind === "create" && SEQUENTIAL.includes(message["mode"]));
+    return { path: isAll || isRoot ? root : path.startsWith("/") ? root + path : path };
+  }) as T;
+}
+
+/** Returns a copy of an answer or an event with relative paths. */
+export function withoutRoot<T>(root: string, item: T): T {
+  return translated(item, (message, kind) => {
+    if (kind === "error") {
+      return relativeRefusal(root, message as unknown as Refusal);
+    }
+    return kind === "listEphemerals"
+      ? { paths: (message["paths"] as string[]).map((path) => relative(root, path)) }
+      : { path: relative(root, message["path"] as string) };
+  }) as T;
+}
+
+function relativeRefusal(root: string, { reason, message, metadata }: Refusal): Message {
+  const paths = Object.values(metadata).filter((value) => value.startsWith("/"));
+  // A name may have spaces, so the known paths are matched first.
+  const known = [...paths, root, "/"]
+    .sort((a, b) => b.length - a.length)
+    .map((path) => path.replace(/[$()*+.?[\\\]^{|}]/g, "\\$&"));
+  const anyPath = new RegExp(`(?<![^ '(])(?:${known.join("|")})[^ ',:;)]*`, "g");
+  let sentence = message.replace(anyPath, (path) => relative(root, path));
+  if (reason === ErrorReason.ERROR_REASON_BAD_ARGUMENTS && paths.length > 0) {
+    sentence = sentence.replace(/(?<= at place )\d+$/, (place) => String(Number(place) - root.length));
+  }
+  const facts = Object.entries(metadata).map(([name, value]) => [name, relative(root, value)]);
+  return { message: sentence, metadata: Object.fromEntries(facts) };
+}
+
+function relative(root: string, path: string): string {
+  if (path === root || path.startsWith(`${root}/`)) {
+    return path.slice(root.length) || "/";
+  }
+  return path.startsWith("/") ? ABOVE + path : path;
+}
+
+/** Returns the fields that change. `kind` is the message's case of a oneof, and `index` its place in a list. */
+type Translation = (message: Message, kind: unknown, index: number | undefined) => Message;
+
+/** Copies a message, and translates those within it that have paths. The copy shares the data of znodes. */
+function translated(value: unknown, translation: Translation, kind?: unknown, index?: number): unknown {
+  if (Array.isArray(value)) {
+    return value.map((element, place) => translated(element, translation, undefined, place));
+  }
+  if (typeof value !== "object" || value === null || ArrayBuffer.isView(value)) {
+    return value;
+  }
+  const message = { ...value } as Message;
+  if (kind === "error" || "path" in message || "paths" in message) {
+    return { ...message, ...translation(message, kind, index) };
+  }
+  for (const name of Object.keys(message)) {
+    message[name] = translated(message[name], translation, message["$case"], index);
+  }
+  return message;
+}

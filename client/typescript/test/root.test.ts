@@ -1,0 +1,92 @@
+/** What the scenarios, which also run below a root, do not show. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { ListEphemeralsRequest, ListQuotasRequest } from "../src/generated/grove/v1/tree.js";
+import { BadArgumentsError, Client, operations as op, QuotaExceededError } from "../src/index.js";
+import { client, Line, servers } from "./ensemble.js";
+
+void test("refuses a bad root", async () => {
+  const [a = "", b = ""] = servers();
+  const reason = "BAD_ARGUMENTS";
+  await assert.rejects(Client.connect(`${a}/x,${b}/y`), { reason, message: /one root/ });
+  await assert.rejects(Client.connect(`${a}/x`, { root: "/y" }), { reason, message: /one root/ });
+  await assert.rejects(Client.connect("/x"), { reason, message: /no address/ });
+  for (const root of ["x", "//", "/x//y", "/x/..", "/./x", "/x\0", "/🌳"]) {
+    await assert.rejects(Client.connect(a, { root }), { reason, message: /no valid path/ });
+  }
+});
+
+void test("the ways to name a root", async () => {
+  const [a = "", b = ""] = servers();
+  await using whole = await Client.connect(`${a}/`);
+  await whole.create("/named", "data");
+  for (const [list = "", root] of [[`${a},${b}/named`], [`${a}/named/, ${b}/named`, "/named"], [a, "/named/"]]) {
+    await using own = await Client.connect(list, { root });
+    assert.equal(String((await own.get("/")).data), "data");
+  }
+});
+
+void test("no path leaves the root", async () => {
+  await using whole = await client();
+  await using own = await client({ root: "/kept/in" });
+  await assert.rejects(own.create("/"), { reason: "NO_NODE", message: /no znode \(above the root\) \/kept$/ });
+  const create = op.create("/own", "/kept/in/own", { parents: "persistent" });
+  for (const each of [own, whole]) {
+    assert.equal((await each.commit([create]))[0].path, "/own");
+    assert.equal(String((await each.get("/own")).data), "/kept/in/own");
+  }
+  const { path } = await own.create("/", null, { mode: "ephemeralSequential" });
+  assert.ok(await whole.exists(`/kept/in${path}`));
+  const { result } = await own.request({ $case: "listEphemerals", value: ListEphemeralsRequest.create() });
+  assert.deepEqual(result?.$case === "listEphemerals" && result.value.paths, [path]);
+  for (const bad of ["", "2", "//", "/..", "/../in"]) {
+    await assert.rejects(own.create(bad), BadArgumentsError);
+    await assert.rejects(own.scan(bad).next(), BadArgumentsError);
+  }
+  await assert.rejects(own.get("/a//b"), { message: /path '\/a\/\/b' has an empty name at place 3/ });
+  const metadata = { path: "/", failed_operation: "1" };
+  await assert.rejects(own.commit([op.check("/"), op.deleteTree("/")]), { reason: "BAD_ARGUMENTS", metadata });
+  assert.deepEqual(await whole.children("/kept"), ["in"]);
+});
+
+void test("quotas and their errors below a root", async () => {
+  await using whole = await client();
+  await using own = await client({ root: "/limited/a b" });
+  await own.create("/q", null, { parents: "persistent" });
+  await own.setQuota("/q", { hardCount: 1 });
+  await whole.setQuota("/limited", { hardBytes: 1 });
+  await whole.setQuota("/limited/a b2", { hardBytes: 1 });
+  const { result } = await own.request({ $case: "listQuotas", value: ListQuotasRequest.create() });
+  assert.deepEqual(result?.$case === "listQuotas" && result.value.quotas.map(({ path }) => path), ["/q"]);
+  for (const [path, data, quota] of [
+    ["/q/x", "", "/q"],
+    ["/x", "12", "(above the root) /limited"],
+  ] as const) {
+    const refusal: unknown = await own.create(path, data).catch((failure: unknown) => failure);
+    assert.ok(refusal instanceof QuotaExceededError);
+    assert.deepEqual([refusal.metadata["path"], refusal.metadata["quota_path"]], [path, quota]);
+    assert.ok(refusal.message.includes(`the quota of ${quota} allows`), refusal.message);
+  }
+});
+
+void test("watches and recipes below a root, across a reconnect", async () => {
+  await using line = await Line.to(servers()[0] ?? "");
+  await using whole = await client();
+  await whole.create("/rooted");
+  await using own = await line.client({ root: "/rooted" });
+  await using changes = own.watch("/", { recursive: true });
+  await own.sync();
+  line.cut();
+  await whole.create("/rooted2");
+  await whole.create("/rooted/missed");
+  line.mend();
+  for await (const { path } of changes) {
+    assert.equal(path, "/missed");
+    break;
+  }
+  assert.deepEqual(await own.group("/").members(), ["missed"]);
+  await using held = await own.lock("/");
+  await own.commit([held.check()]);
+  await whole.commit([op.check(`/rooted${held.path}`, { mzxid: held.fencingToken })]);
+});
