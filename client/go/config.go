@@ -27,7 +27,7 @@ const answerBytesMax = 64 << 20
 // Config has the settings of a [Client]. Only Servers is needed.
 type Config struct {
 	// Servers are members or load balancers, host:port, separated by commas. The client learns the addresses of all
-	// members, and tries them in alternation with these.
+	// members, and tries them in alternation with these. The list may end in a root: a:4101,b:4101/billing.
 	Servers string
 	// SessionTimeout is the time after which the session ends when the client has disappeared. 0 means 10 s; the
 	// ensemble adjusts it to its limits.
@@ -50,6 +50,8 @@ type Config struct {
 	// a context that ends after 10 s: well before the token expires, at least every minute, and soon after a failure.
 	// Only [Open] fails with it; later, requests wait for a valid token while the session continues. nil means no token.
 	Token func(context.Context) (string, error)
+	// Root is the znode to which all paths are relative. Empty means that of Servers, or none.
+	Root string
 }
 
 // TLSFiles returns a function for [Config] that reads files in PEM format: the certificates of the authorities that
@@ -76,7 +78,7 @@ func TLSFiles(authorities, certificate, key string) func() (*tls.Config, error) 
 	}
 }
 
-// complete fills in the defaults, and returns the addresses of the members.
+// complete fills in the defaults and the root, and returns the addresses of the members.
 func (c *Config) complete() ([]string, error) {
 	if c.SessionTimeout < 0 || c.RequestTimeout < 0 {
 		return nil, failure(ErrBadArguments, "timeouts are not negative")
@@ -101,9 +103,19 @@ func (c *Config) complete() ([]string, error) {
 			return nil, err
 		}
 	}
+	top, err := root("").with(c.Root)
+	if err != nil {
+		return nil, err
+	}
 	var addresses []string
 	for address := range strings.SplitSeq(c.Servers, ",") {
 		address = strings.TrimSpace(address)
+		if slash := strings.Index(address, "/"); slash >= 0 && isAddress(address[:slash]) {
+			if top, err = top.with(address[slash:]); err != nil {
+				return nil, err
+			}
+			address = address[:slash]
+		}
 		if !isAddress(address) {
 			return nil, failure(ErrBadArguments, "%q is no address of a member, host:port", address)
 		}
@@ -111,6 +123,7 @@ func (c *Config) complete() ([]string, error) {
 			addresses = append(addresses, address)
 		}
 	}
+	c.Root = string(top)
 	return addresses, nil
 }
 

@@ -1,6 +1,7 @@
 package grove
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"iter"
@@ -36,7 +37,7 @@ func (g *Group) Leave(ctx context.Context, name string) error {
 
 // Members returns the names of the members, sorted.
 func (g *Group) Members(ctx context.Context) ([]string, error) {
-	names, err := g.client.Children(ctx, g.path)
+	names, err := g.client.Children(ctx, cmp.Or(g.path, "/"))
 	if errors.Is(err, ErrNoNode) {
 		return nil, nil
 	}
@@ -49,7 +50,7 @@ func (g *Group) Changes(ctx context.Context) iter.Seq2[[]string, error] {
 	return func(yield func([]string, error) bool) {
 		ctx, cancel := context.WithCancel(ctx)
 		defer cancel()
-		watch, err := g.client.Watch(ctx, g.path)
+		watch, err := g.client.Watch(ctx, cmp.Or(g.path, "/"))
 		if err != nil {
 			yield(nil, err)
 			return

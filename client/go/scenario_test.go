@@ -44,32 +44,37 @@ func TestScenarios(t *testing.T) {
 		if strings.HasSuffix(name, ".schema") {
 			continue
 		}
-		t.Run(name, func(t *testing.T) {
-			var scenario struct {
-				Needs string
-				Steps []object
-			}
-			check(json.Unmarshal(must(os.ReadFile(file))(t), &scenario))
-			if scenario.Needs != "" {
-				t.Skip("this client has no " + scenario.Needs)
-			}
-			ctx := begin(t)
-			client := open(ctx, t, members.Servers)
-			if _, err := client.DeleteTree(ctx, "/s"); err != nil && !errors.Is(err, grove.ErrNoNode) {
-				t.Fatal(err)
-			}
-			must(client.Create(ctx, "/s", nil))(t)
-			p := &player{
-				servers: members.Servers, clients: map[string]*grove.Client{}, watches: map[string]*grove.Watch{},
-				begun: map[string]chan func() error{}, variables: object{},
-			}
-			defer p.close()
-			for number, step := range scenario.Steps {
-				if err := p.take(step); err != nil {
-					t.Fatalf("step %d, %.300s: %v", number+1, fmt.Sprint(step), err)
-				}
-			}
-		})
+		if file != files[len(files)-1] { // The last one kills a member, and the ensemble can lose only one.
+			t.Run(name+" below a root", func(t *testing.T) { play(t, file, members.Servers+"/a/root") })
+		}
+		t.Run(name, func(t *testing.T) { play(t, file, members.Servers) })
+	}
+}
+
+func play(t *testing.T, file, servers string) {
+	var scenario struct {
+		Needs string
+		Steps []object
+	}
+	check(json.Unmarshal(must(os.ReadFile(file))(t), &scenario))
+	if scenario.Needs != "" {
+		t.Skip("this client has no " + scenario.Needs)
+	}
+	ctx := begin(t)
+	client := open(ctx, t, servers)
+	if _, err := client.DeleteTree(ctx, "/s"); err != nil && !errors.Is(err, grove.ErrNoNode) {
+		t.Fatal(err)
+	}
+	must(client.Create(ctx, "/s", nil, grove.PersistentParents))(t)
+	p := &player{
+		servers: servers, clients: map[string]*grove.Client{}, watches: map[string]*grove.Watch{},
+		begun: map[string]chan func() error{}, variables: object{},
+	}
+	defer p.close()
+	for number, step := range scenario.Steps {
+		if err := p.take(step); err != nil {
+			t.Fatalf("step %d, %.300s: %v", number+1, fmt.Sprint(step), err)
+		}
 	}
 }
 

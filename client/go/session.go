@@ -52,7 +52,7 @@ func newSession(config *Config, addresses []string) *session {
 		done:    make(chan struct{}),
 		members: newMembers(addresses, !config.IgnoreMemberList),
 		window:  newWindow(),
-		watches: watches{all: map[int64]*Watch{}, turns: map[int64]*turn{}},
+		watches: watches{root: root(config.Root), all: map[int64]*Watch{}, turns: map[int64]*turn{}},
 		tokens:  newTokens(),
 		pulse:   pulse{timeout: config.SessionTimeout},
 		problem: failure(ErrTimeout,
@@ -64,6 +64,7 @@ func newSession(config *Config, addresses []string) *session {
 
 // send sends a request when its turn comes.
 func (s *session) send(p *pending) {
+	root(s.config.Root).add(p)
 	s.mu.Lock()
 	switch {
 	case p.malformed != nil:
@@ -277,6 +278,7 @@ func (s *session) finish(end *Error) {
 
 // take processes a frame from the member. An error ends the stream.
 func (s *session) take(frame *grovev1.ConnectResponse) *Error {
+	root(s.config.Root).remove(frame.GetItems())
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.pulse.heard = time.Now()

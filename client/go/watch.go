@@ -224,6 +224,7 @@ func (w *Watch) wasDelivered(zxid int64) bool {
 // event does not prove that much, because several may have the same zxid and the stream may break between them. So a
 // watch resumes from there, and skips what it has delivered of the next zxid.
 type watches struct {
+	root     root
 	all      map[int64]*Watch
 	turns    map[int64]*turn
 	lastID   int64
@@ -239,6 +240,7 @@ func (ws *watches) add(w *Watch) *pending {
 
 func (ws *watches) registration(w *Watch, request *grovev1.AddWatchRequest) *pending {
 	p := newPending(&grovev1.Request{Operation: &grovev1.Request_AddWatch{AddWatch: request}})
+	ws.root.add(p)
 	p.isOfStream = true
 	p.then = func(answer *grovev1.Response) {
 		if refusal := answer.GetError(); refusal != nil {

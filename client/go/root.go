@@ -1,0 +1,182 @@
+package grove
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	"grove/client/go/grovev1"
+)
+
+const aboveRoot = "(above the root) "
+
+var (
+	validRoot   = regexp.MustCompile(`^(/[ -.0-~\x{a0}-\x{d7ff}\x{f900}-\x{ffef}]+)+$`)
+	placeInPath = regexp.MustCompile(`^(?s)(.* at place )([0-9]+)$`)
+)
+
+// root is that of a client, or empty. Only its methods know whole paths: they change requests, answers and events.
+type root string
+
+// with returns the root after one more was named, by an address or by the configuration.
+func (r root) with(named string) (root, error) {
+	named = strings.TrimSuffix(named, "/")
+	switch {
+	case named == "":
+		return r, nil
+	case !validRoot.MatchString(named) || strings.Contains(named+"/", "/./") || strings.Contains(named+"/", "/../"):
+		return "", failure(ErrBadArguments, "the root %q is no valid path: each name follows a '/', is not empty, "+
+			"'.' or '..', and has only the characters that a path allows", named)
+	case r != "" && string(r) != named:
+		return "", failure(ErrBadArguments, "a client has one root, but %q and %q are given", r, named)
+	}
+	return root(named), nil
+}
+
+// add gives a request that is not sent yet whole paths. An invalid path stays invalid, so that the member refuses it.
+func (r root) add(p *pending) {
+	if r == "" || p.malformed != nil {
+		return
+	}
+	p.request = proto.CloneOf(p.request) // An Op may be used again, also by another client.
+	index := 0
+	eachWithPaths(p.request.ProtoReflect(), func(message protoreflect.Message) {
+		changePath(message, func(path string) string { return r.whole(message.Interface(), path) })
+		if isDeletion(message.Interface(), string(r)) && p.malformed == nil {
+			p.malformed = failure(ErrBadArguments, "the root '/' can't be deleted")
+			p.malformed.Metadata = map[string]string{"path": "/"}
+			if p.request.GetCommit() != nil {
+				p.malformed.Metadata["failed_operation"] = strconv.Itoa(index)
+			}
+		}
+		index++
+	})
+	p.size = proto.Size(p.request)
+}
+
+func isDeletion(request proto.Message, path string) bool {
+	switch request := request.(type) {
+	case *grovev1.DeleteRequest:
+		return request.Path == path
+	case *grovev1.DeleteTreeRequest:
+		return request.Path == path
+	}
+	return false
+}
+
+func (r root) whole(request proto.Message, path string) string {
+	switch request := request.(type) {
+	case *grovev1.ListEphemeralsRequest, *grovev1.ListQuotasRequest:
+		path = cmp.Or(path, "/")
+	case *grovev1.CreateRequest:
+		if path == "/" && strings.HasSuffix(request.Mode.String(), "_SEQUENTIAL") {
+			return string(r) + path // The number is the name of a child.
+		}
+	}
+	if path == "/" {
+		return string(r)
+	}
+	if strings.HasPrefix(path, "/") {
+		return string(r) + path
+	}
+	return path
+}
+
+// remove makes the paths of answers and events relative.
+func (r root) remove(items *grovev1.Items) {
+	if r == "" || items == nil {
+		return
+	}
+	eachWithPaths(items.ProtoReflect(), func(message protoreflect.Message) {
+		switch answer := message.Interface().(type) {
+		case *grovev1.Error:
+			r.removeFromError(answer)
+		case *grovev1.ListEphemeralsResponse:
+			for i, path := range answer.Paths {
+				answer.Paths[i] = r.relative(path)
+			}
+		default:
+			changePath(message, r.relative)
+		}
+	})
+}
+
+func (r root) removeFromError(refusal *grovev1.Error) {
+	var paths []string
+	for name, value := range refusal.Metadata {
+		if strings.HasPrefix(value, "/") {
+			paths = append(paths, value)
+			refusal.Metadata[name] = r.relative(value)
+		}
+	}
+	parts := placeInPath.FindStringSubmatch(refusal.Message)
+	if parts != nil && paths != nil && refusal.Reason == grovev1.ErrorReason_ERROR_REASON_BAD_ARGUMENTS {
+		place, _ := strconv.Atoi(parts[2])
+		refusal.Message = parts[1] + strconv.Itoa(place-utf8.RuneCountInString(string(r)))
+	}
+	refusal.Message = r.removeFromText(refusal.Message, append(paths, string(r)))
+}
+
+// removeFromText makes the paths in a sentence relative. A name may have spaces, so the known paths are matched first.
+func (r root) removeFromText(text string, known []string) string {
+	slices.SortFunc(known, func(a, b string) int { return len(b) - len(a) })
+	var result strings.Builder
+	for start, end := 0, 0; start < len(text); start = end {
+		end = start + 1
+		if text[start] != '/' || (start > 0 && !strings.ContainsRune(" '(", rune(text[start-1]))) {
+			result.WriteByte(text[start])
+			continue
+		}
+		if i := slices.IndexFunc(known, func(path string) bool { return strings.HasPrefix(text[start:], path) }); i >= 0 {
+			end = start + len(known[i])
+		}
+		for end < len(text) && !strings.ContainsRune(" ',:;)", rune(text[end])) {
+			end++
+		}
+		result.WriteString(r.relative(text[start:end]))
+	}
+	return result.String()
+}
+
+func (r root) relative(path string) string {
+	if rest, has := strings.CutPrefix(path, string(r)); has && (rest == "" || rest[0] == '/') {
+		return cmp.Or(rest, "/")
+	}
+	if strings.HasPrefix(path, "/") {
+		return aboveRoot + path
+	}
+	return path
+}
+
+func changePath(message protoreflect.Message, change func(string) string) {
+	field := message.Descriptor().Fields().ByName("path")
+	message.Set(field, protoreflect.ValueOfString(change(message.Get(field).String())))
+}
+
+// eachWithPaths visits the messages within this one that have paths, those of a list in its order.
+func eachWithPaths(message protoreflect.Message, visit func(protoreflect.Message)) {
+	fields := message.Descriptor().Fields()
+	_, isError := message.Interface().(*grovev1.Error)
+	if isError || fields.ByName("path") != nil || fields.ByName("paths") != nil {
+		visit(message)
+		return
+	}
+	message.Range(func(field protoreflect.FieldDescriptor, value protoreflect.Value) bool {
+		switch {
+		case field.Message() == nil || field.IsMap() || field.Name() == "stat":
+		case field.IsList():
+			for i := range value.List().Len() {
+				eachWithPaths(value.List().Get(i).Message(), visit)
+			}
+		default:
+			eachWithPaths(value.Message(), visit)
+		}
+		return true
+	})
+}

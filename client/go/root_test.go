@@ -1,0 +1,113 @@
+package grove_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	grove "grove/client/go"
+	"grove/client/go/grovev1"
+)
+
+// These tests have what the scenarios, which also run below a root, do not show.
+
+func says(t *testing.T, err *grove.Error, text string) {
+	t.Helper()
+	if !strings.Contains(err.Message, text) {
+		t.Fatalf("%q does not say %q", err.Message, text)
+	}
+}
+
+func TestABadRootIsRefused(t *testing.T) {
+	ctx := begin(t)
+	refused := func(servers, root, cause string) {
+		_, err := grove.Open(ctx, grove.Config{Servers: servers, Root: root})
+		says(t, fails(t, err, grove.ErrBadArguments), cause)
+	}
+	refused(ensemble.Servers+"/x,"+ensemble.Servers+"/y", "", "one root")
+	refused(ensemble.Servers+"/x", "/y", "one root")
+	refused("/x", "", "no address")
+	for _, root := range []string{"x", "//", "/x//y", "/x/..", "/./x", "/x\x00", "/🌳", "/\xff"} {
+		refused(ensemble.Servers, root, "no valid path")
+	}
+}
+
+func TestTheWaysToNameARoot(t *testing.T) {
+	ctx, all := begin(t), ensemble.Servers
+	must(open(ctx, t, all+"/").Create(ctx, "/named", []byte("data")))(t)
+	for servers, root := range map[string]string{
+		all + "/named": "", all + "/named/, " + all + "/named": "/named", all: "/named/",
+	} {
+		client := openWith(ctx, t, grove.Config{Servers: servers, Root: root})
+		equal(t, string(must(client.Get(ctx, "/"))(t).Data), "data")
+	}
+}
+
+func TestNoPathLeavesTheRoot(t *testing.T) {
+	ctx := begin(t)
+	whole, client := open(ctx, t, ensemble.Servers), open(ctx, t, ensemble.Servers+"/kept/in")
+	_, err := client.Create(ctx, "/", nil)
+	says(t, fails(t, err, grove.ErrNoNode), "no znode (above the root) /kept")
+	create := grove.OpCreate("/own", []byte("/kept/in/own"), grove.PersistentParents)
+	for _, each := range []*grove.Client{client, whole} {
+		equal(t, must(each.Do(ctx, create))(t).Path, "/own")
+		equal(t, string(must(each.Get(ctx, "/own"))(t).Data), "/kept/in/own")
+	}
+	own := must(client.Create(ctx, "/", nil, grove.EphemeralSequential))(t)
+	must(whole.Get(ctx, "/kept/in"+own.Path))(t)
+	list := &grovev1.Request_ListEphemerals{ListEphemerals: &grovev1.ListEphemeralsRequest{}}
+	listed := must(client.Do(ctx, grove.OpRequest(&grovev1.Request{Operation: list})))(t)
+	equal(t, strings.Join(listed.Response.GetListEphemerals().GetPaths(), " "), own.Path)
+	for _, path := range []string{"", "2", "//", "/..", "/../in"} {
+		_, err = client.Create(ctx, path, nil)
+		fails(t, err, grove.ErrBadArguments)
+		for _, err := range client.Scan(ctx, path) {
+			fails(t, err, grove.ErrBadArguments)
+		}
+	}
+	_, err = client.Get(ctx, "/a//b")
+	says(t, fails(t, err, grove.ErrBadArguments), "path '/a//b' has an empty name at place 3")
+	_, err = client.Commit(ctx, grove.OpCheck("/"), grove.OpDeleteTree("/"))
+	equal(t, fmt.Sprint(fails(t, err, grove.ErrBadArguments).Metadata), "map[failed_operation:1 path:/]")
+	equal(t, fmt.Sprint(must(whole.Children(ctx, "/kept"))(t)), "[in]")
+}
+
+func TestQuotasAndTheirErrorsBelowARoot(t *testing.T) {
+	ctx, one := begin(t), int64(1)
+	whole, client := open(ctx, t, ensemble.Servers), open(ctx, t, ensemble.Servers+"/limited/a b")
+	must(client.Create(ctx, "/q", nil, grove.PersistentParents))(t)
+	check(client.SetQuota(ctx, "/q", grove.Quota{HardCount: &one}))
+	check(whole.SetQuota(ctx, "/limited", grove.Quota{HardBytes: &one}))
+	check(whole.SetQuota(ctx, "/limited/a b2", grove.Quota{HardBytes: &one}))
+	list := &grovev1.Request_ListQuotas{ListQuotas: &grovev1.ListQuotasRequest{}}
+	quotas := must(client.Do(ctx, grove.OpRequest(&grovev1.Request{Operation: list})))(t).Response.GetListQuotas().Quotas
+	equal(t, len(quotas), 1)
+	equal(t, quotas[0].Path, "/q")
+	for path, quota := range map[string]string{"/q/x": "/q", "/x": "(above the root) /limited"} {
+		_, err := client.Create(ctx, path, []byte("12"))
+		refusal := fails(t, err, grove.ErrQuotaExceeded)
+		equal(t, refusal.Metadata["path"], path)
+		equal(t, refusal.Metadata["quota_path"], quota)
+		says(t, refusal, "the quota of "+quota+" allows")
+	}
+}
+
+func TestWatchesAndRecipesBelowARootAcrossAReconnect(t *testing.T) {
+	ctx := begin(t)
+	whole, line := open(ctx, t, ensemble.Servers), lineTo(t, strings.Split(ensemble.Servers, ",")[0])
+	must(whole.Create(ctx, "/rooted", nil))(t)
+	client := openWith(ctx, t, grove.Config{
+		Servers: line.address, Root: "/rooted", SessionTimeout: sessionTimeout, IgnoreMemberList: true,
+	})
+	must(client.Sync(ctx))(t)
+	watch := must(client.Watch(ctx, "/", grove.Recursive()))(t)
+	line.cut()
+	must(whole.Create(ctx, "/rooted2", nil))(t)
+	must(whole.Create(ctx, "/rooted/missed", nil))(t)
+	line.mend()
+	equal(t, (<-watch.Changes()).Path, "/missed")
+	equal(t, fmt.Sprint(must(client.Group("/").Members(ctx))(t)), "[missed]")
+	held := must(client.Lock(ctx, "/"))(t)
+	must(client.Commit(ctx, held.Check()))(t)
+	must(whole.Commit(ctx, grove.OpCheck("/rooted"+held.Path, grove.IfMzxid(held.FencingToken))))(t)
+}
