@@ -34,9 +34,9 @@ func TestABadRootIsRefused(t *testing.T) {
 
 func TestTheWaysToNameARoot(t *testing.T) {
 	ctx, all := begin(t), ensemble.Servers
-	must(open(ctx, t, all+"/").Create(ctx, "/named", []byte("data")))(t)
+	must(open(ctx, t, all+"/").Create(ctx, "/typed", []byte("data")))(t)
 	for servers, root := range map[string]string{
-		all + "/named": "", all + "/named/, " + all + "/named": "/named", all: "/named/",
+		all + "/typed": "", all + "/typed/, " + all + "/typed": "/typed", all: "/typed/",
 	} {
 		client := openWith(ctx, t, grove.Config{Servers: servers, Root: root})
 		equal(t, string(must(client.Get(ctx, "/"))(t).Data), "data")
@@ -45,16 +45,17 @@ func TestTheWaysToNameARoot(t *testing.T) {
 
 func TestNoPathLeavesTheRoot(t *testing.T) {
 	ctx := begin(t)
-	whole, client := open(ctx, t, ensemble.Servers), open(ctx, t, ensemble.Servers+"/kept/in")
+	whole, client := open(ctx, t, ensemble.Servers), open(ctx, t, ensemble.Servers+"/wall/in")
 	_, err := client.Create(ctx, "/", nil)
-	says(t, fails(t, err, grove.ErrNoNode), "no znode (above the root) /kept")
-	create := grove.OpCreate("/own", []byte("/kept/in/own"), grove.PersistentParents)
+	says(t, fails(t, err, grove.ErrNoNode), "no znode (above the root) /wall")
+	create := grove.OpCreate("/own", []byte("/wall/in/own"), grove.PersistentParents)
 	for _, each := range []*grove.Client{client, whole} {
 		equal(t, must(each.Do(ctx, create))(t).Path, "/own")
-		equal(t, string(must(each.Get(ctx, "/own"))(t).Data), "/kept/in/own")
+		equal(t, string(must(each.Get(ctx, "/own"))(t).Data), "/wall/in/own")
 	}
 	own := must(client.Create(ctx, "/", nil, grove.EphemeralSequential))(t)
-	must(whole.Get(ctx, "/kept/in"+own.Path))(t)
+	must(whole.Sync(ctx))(t)
+	must(whole.Get(ctx, "/wall/in"+own.Path))(t)
 	list := &grovev1.Request_ListEphemerals{ListEphemerals: &grovev1.ListEphemeralsRequest{}}
 	listed := must(client.Do(ctx, grove.OpRequest(&grovev1.Request{Operation: list})))(t)
 	equal(t, strings.Join(listed.Response.GetListEphemerals().GetPaths(), " "), own.Path)
@@ -69,7 +70,7 @@ func TestNoPathLeavesTheRoot(t *testing.T) {
 	says(t, fails(t, err, grove.ErrBadArguments), "path '/a//b' has an empty name at place 3")
 	_, err = client.Commit(ctx, grove.OpCheck("/"), grove.OpDeleteTree("/"))
 	equal(t, fmt.Sprint(fails(t, err, grove.ErrBadArguments).Metadata), "map[failed_operation:1 path:/]")
-	equal(t, fmt.Sprint(must(whole.Children(ctx, "/kept"))(t)), "[in]")
+	equal(t, fmt.Sprint(must(whole.Children(ctx, "/wall"))(t)), "[in]")
 }
 
 func TestQuotasAndTheirErrorsBelowARoot(t *testing.T) {
@@ -79,6 +80,7 @@ func TestQuotasAndTheirErrorsBelowARoot(t *testing.T) {
 	check(client.SetQuota(ctx, "/q", grove.Quota{HardCount: &one}))
 	check(whole.SetQuota(ctx, "/limited", grove.Quota{HardBytes: &one}))
 	check(whole.SetQuota(ctx, "/limited/a b2", grove.Quota{HardBytes: &one}))
+	must(client.Sync(ctx))(t)
 	list := &grovev1.Request_ListQuotas{ListQuotas: &grovev1.ListQuotasRequest{}}
 	quotas := must(client.Do(ctx, grove.OpRequest(&grovev1.Request{Operation: list})))(t).Response.GetListQuotas().Quotas
 	equal(t, len(quotas), 1)

@@ -28,21 +28,22 @@ def test_refuses_a_bad_root(servers: str, root: str | None, cause: str) -> None:
 async def test_the_ways_to_name_a_root(ensemble: Ensemble) -> None:
     a, b, _ = ensemble.servers.split(",")
     async with grove.Client(f"{a}/") as whole:
-        await whole.create("/named", b"data")
-    for servers, root in [(f"{a},{b}/named", None), (f"{a}/named/, {b}/named", "/named"), (a, "/named/")]:
+        await whole.create("/typed", b"data")
+    for servers, root in [(f"{a},{b}/typed", None), (f"{a}/typed/, {b}/typed", "/typed"), (a, "/typed/")]:
         async with grove.Client(servers, root=root) as client:
             assert (await client.get("/")).data == b"data"
 
 
 async def test_no_path_leaves_the_root(ensemble: Ensemble) -> None:
-    async with ensemble.client() as whole, ensemble.client(root="/kept/in") as client:
-        with pytest.raises(grove.NoNodeError, match=r"no znode \(above the root\) /kept$"):
+    async with ensemble.client() as whole, ensemble.client(root="/wall/in") as client:
+        with pytest.raises(grove.NoNodeError, match=r"no znode \(above the root\) /wall$"):
             await client.create("/")
-        create = op.create("/own", b"/kept/in/own", parents=grove.CreateParents.PERSISTENT)
+        create = op.create("/own", b"/wall/in/own", parents=grove.CreateParents.PERSISTENT)
         assert (await client.commit(create))[0].path == (await whole.commit(create))[0].path == "/own"
-        assert (await client.get("/own")).data == (await whole.get("/kept/in/own")).data == b"/kept/in/own"
+        assert (await client.get("/own")).data == (await whole.get("/wall/in/own")).data == b"/wall/in/own"
         own = await client.create("/", mode=grove.CreateMode.EPHEMERAL_SEQUENTIAL)
-        assert await whole.exists(f"/kept/in{own.path}")
+        await whole.sync()
+        assert await whole.exists(f"/wall/in{own.path}")
         assert (await client.request(Request(list_ephemerals={}))).list_ephemerals.paths == [own.path]
         for path in ("", "2", "//", "/..", "/../in"):
             for request in (Request(create={"path": path}), Request(scan={"path": path})):
@@ -53,7 +54,7 @@ async def test_no_path_leaves_the_root(ensemble: Ensemble) -> None:
         with pytest.raises(grove.BadArgumentsError, match="can't be deleted") as refusal:
             await client.commit(op.check("/"), op.delete_tree("/"))
         assert refusal.value.metadata == {"path": "/", "failed_operation": "1"}
-        assert await whole.children("/kept") == ["in"]
+        assert await whole.children("/wall") == ["in"]
 
 
 async def test_quotas_and_their_errors(ensemble: Ensemble) -> None:
@@ -62,6 +63,7 @@ async def test_quotas_and_their_errors(ensemble: Ensemble) -> None:
         await client.request(Request(set_quota={"path": "/q", "quota": {"hard_count": 1}}))
         for path in ("/limited", "/limited/a b2"):
             await whole.request(Request(set_quota={"path": path, "quota": {"hard_bytes": 1}}))
+        await client.sync()
         assert [q.path for q in (await client.request(Request(list_quotas={}))).list_quotas.quotas] == ["/q"]
         for path, data, quota in [("/q/x", b"", "/q"), ("/x", b"12", "(above the root) /limited")]:
             with pytest.raises(grove.QuotaExceededError) as refusal:

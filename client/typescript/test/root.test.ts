@@ -20,8 +20,8 @@ void test("refuses a bad root", async () => {
 void test("the ways to name a root", async () => {
   const [a = "", b = ""] = servers();
   await using whole = await Client.connect(`${a}/`);
-  await whole.create("/named", "data");
-  for (const [list = "", root] of [[`${a},${b}/named`], [`${a}/named/, ${b}/named`, "/named"], [a, "/named/"]]) {
+  await whole.create("/typed", "data");
+  for (const [list = "", root] of [[`${a},${b}/typed`], [`${a}/typed/, ${b}/typed`, "/typed"], [a, "/typed/"]]) {
     await using own = await Client.connect(list, { root });
     assert.equal(String((await own.get("/")).data), "data");
   }
@@ -29,15 +29,16 @@ void test("the ways to name a root", async () => {
 
 void test("no path leaves the root", async () => {
   await using whole = await client();
-  await using own = await client({ root: "/kept/in" });
-  await assert.rejects(own.create("/"), { reason: "NO_NODE", message: /no znode \(above the root\) \/kept$/ });
-  const create = op.create("/own", "/kept/in/own", { parents: "persistent" });
+  await using own = await client({ root: "/wall/in" });
+  await assert.rejects(own.create("/"), { reason: "NO_NODE", message: /no znode \(above the root\) \/wall$/ });
+  const create = op.create("/own", "/wall/in/own", { parents: "persistent" });
   for (const each of [own, whole]) {
     assert.equal((await each.commit([create]))[0].path, "/own");
-    assert.equal(String((await each.get("/own")).data), "/kept/in/own");
+    assert.equal(String((await each.get("/own")).data), "/wall/in/own");
   }
   const { path } = await own.create("/", null, { mode: "ephemeralSequential" });
-  assert.ok(await whole.exists(`/kept/in${path}`));
+  await whole.sync();
+  assert.ok(await whole.exists(`/wall/in${path}`));
   const { result } = await own.request({ $case: "listEphemerals", value: ListEphemeralsRequest.create() });
   assert.deepEqual(result?.$case === "listEphemerals" && result.value.paths, [path]);
   for (const bad of ["", "2", "//", "/..", "/../in"]) {
@@ -47,7 +48,7 @@ void test("no path leaves the root", async () => {
   await assert.rejects(own.get("/a//b"), { message: /path '\/a\/\/b' has an empty name at place 3/ });
   const metadata = { path: "/", failed_operation: "1" };
   await assert.rejects(own.commit([op.check("/"), op.deleteTree("/")]), { reason: "BAD_ARGUMENTS", metadata });
-  assert.deepEqual(await whole.children("/kept"), ["in"]);
+  assert.deepEqual(await whole.children("/wall"), ["in"]);
 });
 
 void test("quotas and their errors below a root", async () => {
@@ -57,6 +58,7 @@ void test("quotas and their errors below a root", async () => {
   await own.setQuota("/q", { hardCount: 1 });
   await whole.setQuota("/limited", { hardBytes: 1 });
   await whole.setQuota("/limited/a b2", { hardBytes: 1 });
+  await own.sync();
   const { result } = await own.request({ $case: "listQuotas", value: ListQuotasRequest.create() });
   assert.deepEqual(result?.$case === "listQuotas" && result.value.quotas.map(({ path }) => path), ["/q"]);
   for (const [path, data, quota] of [
