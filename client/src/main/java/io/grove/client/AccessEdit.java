@@ -62,4 +62,10 @@ public sealed interface AccessEdit {
 
     /** Sets the mode of a path, which need not exist. To be opened, it must have another mode. */
     record SetMode(String path, PathMode mode) implements AccessEdit {}
+
+    /** Adds a tenant, and creates its root if that is missing; or changes its limits and whether it is frozen. */
+    record SetTenant(Tenant tenant) implements AccessEdit {}
+
+    /** Removes a tenant. Its znodes, its roles and the mode of its root stay. */
+    record RemoveTenant(String name) implements AccessEdit {}
 }

@@ -12,21 +12,41 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * The users, roles and closed paths of an ensemble. At and below a closed path, a request needs a grant of one of the
- * caller's roles, and also what the access control lists demand. Immutable; the maps are in the order of their keys.
+ * The users, roles, closed paths and tenants of an ensemble. At and below a closed path, a request needs a grant of one
+ * of the caller's roles, and also what the access control lists demand. Immutable; the maps are in the order of their
+ * keys.
  *
  * @param version zxid of its last change; 0 before the first
  * @param users for each user's name at most two secrets, the older one first
  * @param roles the roles by their names
  * @param paths the paths that are not open
+ * @param tenants the tenants by their names
  */
 public record AccessPolicy(
-        long version, Map<String, List<Secret>> users, Map<String, Role> roles, Map<String, PathMode> paths) {
+        long version,
+        Map<String, List<Secret>> users,
+        Map<String, Role> roles,
+        Map<String, PathMode> paths,
+        Map<String, Tenant> tenants) {
     /** Copies the maps. */
     public AccessPolicy {
         users = sorted(users, List::copyOf);
         roles = sorted(roles, Function.identity());
         paths = sorted(paths, Function.identity());
+        tenants = sorted(tenants, Function.identity());
+    }
+
+    /** The roles that the owners of a tenant manage: they have its prefix, no duty, and no grant outside of it. */
+    public Map<String, Role> rolesOf(Tenant tenant) {
+        SortedMap<String, Role> own = new TreeMap<>();
+        roles.forEach((name, role) -> {
+            if (name.startsWith(tenant.rolePrefix())
+                    && role.duties().isEmpty()
+                    && role.grants().keySet().stream().allMatch(path -> (path + "/").startsWith(tenant.root() + "/"))) {
+                own.put(name, role);
+            }
+        });
+        return Collections.unmodifiableMap(own);
     }
 
     /**

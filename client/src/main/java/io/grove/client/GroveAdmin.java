@@ -55,8 +55,8 @@ public interface GroveAdmin extends AutoCloseable {
     }
 
     /**
-     * Returns the policy, with every change that was acknowledged before. Needs {@link Duty#OBSERVE}. Errors: NO_AUTH;
-     * UNIMPLEMENTED from members of earlier versions.
+     * Returns the policy, with every change that was acknowledged before. Needs {@link Duty#OBSERVE}; an owner of
+     * tenants gets these with their roles. Errors: NO_AUTH; UNIMPLEMENTED from members of earlier versions.
      */
     default CompletableFuture<AccessPolicy> policy() {
         throw new UnsupportedOperationException("policy");
@@ -68,7 +68,8 @@ public interface GroveAdmin extends AutoCloseable {
     }
 
     /**
-     * Applies 1 to 10,000 edits in their order, all or none. Needs ADMIN on {@code /zookeeper}. Errors: NO_AUTH,
+     * Applies 1 to 10,000 edits in their order, all or none. Needs ADMIN on {@code /zookeeper}, unless all edits are
+     * about the roles of tenants that the caller owns. Errors: NO_AUTH,
      * UPGRADE_NOT_FINISHED, BAD_VERSION, TOO_LARGE; NO_NODE and NODE_EXISTS for a user, secret, role, grant or binding
      * that is missing or exists, with the index of the edit as "edit" in the metadata; BAD_ARGUMENTS, also if the
      * caller would no longer be an administrator, or if a path would be closed while everyone is one. A change is never

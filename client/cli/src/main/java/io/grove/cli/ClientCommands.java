@@ -26,6 +26,7 @@ final class ClientCommands {
             UserCommand.class,
             RoleCommand.class,
             AccessCommand.class,
+            TenantCommand.class,
             CanICommand.class,
             QuotaCommand.class,
             WatchCommand.class,

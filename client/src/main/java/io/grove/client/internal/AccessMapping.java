@@ -7,6 +7,7 @@ import io.grove.api.v1.CheckAccessRequest;
 import io.grove.api.v1.ClosedPath;
 import io.grove.api.v1.GetAccessResponse;
 import io.grove.api.v1.Grant;
+import io.grove.api.v1.TenantLimits;
 import io.grove.client.AccessEdit;
 import io.grove.client.AccessPolicy;
 import io.grove.client.Duty;
@@ -14,6 +15,7 @@ import io.grove.client.Identity;
 import io.grove.client.PathMode;
 import io.grove.client.Permission;
 import io.grove.client.ReadOptions;
+import io.grove.client.Tenant;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -47,6 +49,10 @@ final class AccessMapping {
             message.getRemoveSecretBuilder().setUser(remove.user()).setId(remove.id());
         } else if (edit instanceof AccessEdit.SetMode set) {
             message.getSetModeBuilder().setPath(set.path()).setMode(mode(set.mode()));
+        } else if (edit instanceof AccessEdit.SetTenant set) {
+            message.setSetTenant(tenant(set.tenant()));
+        } else if (edit instanceof AccessEdit.RemoveTenant remove) {
+            message.setRemoveTenant(remove.name());
         } else {
             fillForRole(message, edit);
         }
@@ -105,7 +111,41 @@ final class AccessMapping {
                 users,
                 answer.getRolesList().stream().collect(Collectors.toMap(AccessRole::getName, AccessMapping::role)),
                 answer.getClosedPathsList().stream()
-                        .collect(Collectors.toMap(ClosedPath::getPath, path -> mode(path.getMode()))));
+                        .collect(Collectors.toMap(ClosedPath::getPath, path -> mode(path.getMode()))),
+                answer.getTenantsList().stream()
+                        .map(AccessMapping::tenant)
+                        .collect(Collectors.toMap(Tenant::name, tenant -> tenant)));
+    }
+
+    static Tenant tenant(io.grove.api.v1.Tenant tenant) {
+        TenantLimits limits = tenant.getLimits();
+        return new Tenant(
+                tenant.getName(),
+                tenant.getRoot(),
+                new Tenant.Limits(
+                        limits.getBytes(),
+                        limits.getZnodes(),
+                        limits.getSessions(),
+                        limits.getWatches(),
+                        limits.getRequestsPerSecond(),
+                        limits.getBurst()),
+                tenant.getFrozen());
+    }
+
+    private static io.grove.api.v1.Tenant tenant(Tenant tenant) {
+        Tenant.Limits limits = tenant.limits();
+        return io.grove.api.v1.Tenant.newBuilder()
+                .setName(tenant.name())
+                .setRoot(tenant.root())
+                .setFrozen(tenant.isFrozen())
+                .setLimits(TenantLimits.newBuilder()
+                        .setBytes(limits.bytes())
+                        .setZnodes(limits.znodes())
+                        .setSessions(limits.sessions())
+                        .setWatches(limits.watches())
+                        .setRequestsPerSecond(limits.requestsPerSecond())
+                        .setBurst(limits.burst()))
+                .build();
     }
 
     private static AccessPolicy.Role role(AccessRole role) {
