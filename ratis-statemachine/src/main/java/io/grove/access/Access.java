@@ -14,8 +14,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,6 +111,14 @@ public final class Access {
                 names.add(table.index().name(some.number(i)));
             }
         }
+        return names;
+    }
+
+    /** The same without the roles that the owners of some tenants manage. */
+    public SortedSet<String> roleNamesWithout(Predicate<Tenant> some) {
+        SortedSet<String> names = roleNames();
+        names.removeIf(name ->
+                Optional.ofNullable(table.tenantOfRole(name)).filter(some).isPresent());
         return names;
     }
 

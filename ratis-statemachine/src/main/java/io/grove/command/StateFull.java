@@ -54,8 +54,11 @@ public final class StateFull {
             return null;
         }
         String limit = failure.path().substring(PREFIX.length());
-        return Explanation.of("the ensemble is full: this request would grow its state beyond " + SETTING
-                        + ", which is " + limit + " bytes. Delete znodes, or give every member more memory")
+        return Explanation.of(
+                        "the ensemble is full: this request would grow its state beyond " + SETTING + ", which is "
+                                + limit
+                                + " bytes, or its tenant beyond its share of them. Delete znodes, or"
+                                + " give every member more memory")
                 .with(SETTING_FACT, SETTING)
                 .with("limit", limit);
     }

@@ -1,6 +1,7 @@
 package io.grove.machine;
 
 import io.grove.access.AccessTable;
+import io.grove.access.Tenant;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
 import io.grove.command.MoveEdit;
@@ -12,6 +13,7 @@ import io.grove.tree.Identity;
 import io.grove.tree.NodeKind;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
+import io.grove.tree.ZnodeTree;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -88,6 +90,11 @@ public final class HeapBytes {
 
     private static long ofEntry(Identity identity) {
         return LIST_ENTRY + ofText(identity.scheme(), 0) + ofText(identity.id(), 0);
+    }
+
+    /** The least that the znodes of a tenant need. */
+    public static long ofTenantMin(Tenant tenant, ZnodeTree tree) {
+        return tenant.bytesIn(tree) + tenant.znodesIn(tree) * (ZNODE + STRING + ARRAY);
     }
 
     static long ofQuota(ZnodePath path) {

@@ -94,6 +94,7 @@ class ArchitectureTest {
             server("members", "audit", "tracing", "backup"),
             server("pipeline"),
             server("read"),
+            server("tenant"),
             server("write", "leader", "digest"),
             server("state"),
             server("session", "metrics"),
@@ -348,7 +349,8 @@ class ArchitectureTest {
     void theCoreOfAMemberKnowsNeitherTracesNorTheAuditTrail() {
         check(noClasses()
                 .that()
-                .resideInAnyPackage(server("members", "pipeline", "read", "write", "leader", "state", "session"))
+                .resideInAnyPackage(
+                        server("members", "pipeline", "tenant", "read", "write", "leader", "state", "session"))
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(server("tracing", "audit")));

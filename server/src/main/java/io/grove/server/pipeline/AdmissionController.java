@@ -67,7 +67,7 @@ final class AdmissionController {
 
     /** The requests that one client has in flight. Thread-safe. */
     final class Share {
-        private final Owner owner;
+        private Owner owner;
         private int requests;
         private long bytes;
 
@@ -100,13 +100,24 @@ final class AdmissionController {
                     limit,
                     "this member has room for " + free + " of " + max + " " + limit.label()
                             + " in flight, and a client may hold no more than is free: " + own + " are of this client"
-                            + Usage.NEIGHBOURS,
+                            + Usage.neighboursOf(owner),
                     RETRY_AFTER_MS);
         }
 
         void release(long requestBytes) {
             synchronized (AdmissionController.this) {
                 add(-1, -requestBytes);
+            }
+        }
+
+        /** Counts what it holds for a tenant from now on, or for none if the name is empty. */
+        void moveTo(String tenant) {
+            synchronized (AdmissionController.this) {
+                int heldRequests = requests;
+                long heldBytes = bytes;
+                add(-heldRequests, -heldBytes);
+                owner = owner.in(tenant);
+                add(heldRequests, heldBytes);
             }
         }
 

@@ -23,6 +23,7 @@ import io.grove.server.session.SessionRegistry;
 import io.grove.server.state.AppliedObserver;
 import io.grove.server.state.LocalState;
 import io.grove.server.state.RootHistory;
+import io.grove.server.tenant.TenantUse;
 import io.grove.server.time.ClockWatch;
 import io.grove.server.time.LogClock;
 import io.grove.server.time.ScheduledTask;
@@ -122,6 +123,7 @@ public final class MemberCore {
         state.observe(new ApplyFanout(writes, registry, duties, clock));
         state.observe(sessions.places());
         state.observe(pipeline.revocations());
+        state.observe(pipeline.throttle());
     }
 
     /** The listener for the commands that the log applies. */
@@ -336,5 +338,10 @@ public final class MemberCore {
                 roots.size(),
                 roots.bytes(),
                 roots.pinCount());
+    }
+
+    /** What a tenant uses of this member. Needs no lock. */
+    public TenantUse tenantUse(String tenant) {
+        return pipeline.throttle().use(tenant, watches.countOf(tenant));
     }
 }

@@ -8,12 +8,9 @@ import io.grove.server.config.Settings;
 import io.grove.server.read.ReadPath;
 import io.grove.server.request.Answer;
 import io.grove.server.request.ClientKind;
-import io.grove.server.request.Consistency;
 import io.grove.server.request.Credential;
 import io.grove.server.request.OpenSessionParams;
 import io.grove.server.request.Operation;
-import io.grove.server.request.Overload;
-import io.grove.server.request.ReadOptions;
 import io.grove.server.request.RefusalReason;
 import io.grove.server.request.Reply;
 import io.grove.server.request.Request;
@@ -23,16 +20,17 @@ import io.grove.server.session.OutboxRoom;
 import io.grove.server.session.SessionConnection;
 import io.grove.server.session.SessionOutbox;
 import io.grove.server.shares.Owner;
-import io.grove.server.shares.Usage;
 import io.grove.server.state.LocalState;
+import io.grove.server.tenant.Bill;
+import io.grove.server.tenant.Billing;
+import io.grove.server.tenant.TenantSessions;
+import io.grove.server.tenant.Tenants;
+import io.grove.server.tenant.Throttle;
 import io.grove.server.watch.Watch;
 import io.grove.server.write.WritePath;
 import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -66,8 +64,8 @@ import java.util.function.LongSupplier;
  *
  * <p><b>Overload.</b> All waiting requests are limited: for each stream, in total, and in every outbox. Requests beyond
  * a limit are refused with OVERLOADED before any work is done for them. The capacity is shared
- * ({@link AdmissionController}), and sessions take turns on the way to the log ({@link FairQueue}). Heartbeats need
- * neither: they set a flag, which is reported with every tick.
+ * ({@link AdmissionController}), and tenants, then sessions take turns on the way to the log ({@link FairQueue}).
+ * Heartbeats need neither: they set a flag, which is reported with every tick.
  *
  * <p>Thread-safe; no method blocks. Steps that must be atomic with an apply run under the state lock, see
  * {@link io.grove.server.state.LocalState}.
@@ -84,7 +82,6 @@ public final class RequestPipeline {
      */
     public static final int ENVELOPE_BYTES_MAX = 128 << 10;
 
-    private static final long RETRY_AFTER_MS = 1_000;
     private static final int SPARE_FRAMES = 64;
 
     private final LocalState state;
@@ -100,10 +97,9 @@ public final class RequestPipeline {
     private final AdmissionController admission;
     private final OutboxRoom outboxes;
     private final UnaryCalls unaryCalls;
-    /** Guarded by the state lock. */
-    private final Set<WatchStream> watchStreams = new LinkedHashSet<>();
-
-    private final Usage watchStreamUsage = new Usage();
+    private final TenantCalls tenantCalls;
+    private final WatchStreams watchStreams;
+    private final Tenants tenants;
 
     RequestPipeline(
             LocalState state,
@@ -129,7 +125,17 @@ public final class RequestPipeline {
                 config.get(Settings.REQUESTS_IN_FLIGHT_MAX), config.get(Settings.BYTES_IN_FLIGHT_MAX));
         credentials = new Credentials(state, reads.gate(), admission, config, ports);
         outboxes = new OutboxRoom(config.get(Settings.OUTBOXES_BYTES_MAX));
+        Throttle throttle = new Throttle(
+                state,
+                ports.scheduler(),
+                ports.ticker(),
+                session -> sessions.registry().has(session) || writes.isOwnSession(session));
+        tenants = new Tenants(
+                throttle, new TenantSessions(state, writes.internal(), throttle, config.get(Settings.SESSIONS_MAX)));
+        watchStreams = new WatchStreams(
+                new WatchRoom(state, throttle, config.get(Settings.WATCHES_BYTES_MAX)), reads.gate(), config);
         unaryCalls = new UnaryCalls(state, rules, admission, writes, reads, sessions, heartbeats, ports.scheduler());
+        tenantCalls = new TenantCalls(state, tenants, admission, unaryCalls);
     }
 
     /** Sets the source of the largest request for which the logs of all other members have room. */
@@ -147,7 +153,11 @@ public final class RequestPipeline {
 
     /** The observer that ends streams when the policy changes. */
     Revocations revocations() {
-        return new Revocations(state, sessions.registry(), () -> List.copyOf(watchStreams));
+        return new Revocations(state, sessions.registry(), watchStreams::all);
+    }
+
+    Throttle throttle() {
+        return tenants.throttle();
     }
 
     AdmissionController admission() {
@@ -196,8 +206,10 @@ public final class RequestPipeline {
             AdmissionController.Share share,
             long lastWriteNumber,
             Consumer<Reply.Refusal> end) {
-        StreamWatches watches = new StreamWatches(state, reads.costly(), config, connection);
-        StreamWrites ownWrites = new StreamWrites(state, writes, connection, share, watches, lastWriteNumber, end);
+        StreamWatches watches = new StreamWatches(state, reads.costly(), watchStreams.room(), config, connection);
+        StreamTenant tenant = new StreamTenant(state, tenants, connection, share);
+        StreamWrites ownWrites =
+                new StreamWrites(state, writes, connection, share, watches, tenant, lastWriteNumber, end);
         StreamOrder order =
                 new StreamOrder(state, reads.gate(), heartbeats, config, connection, share, ownWrites.lane());
         StreamReads ownReads = new StreamReads(state, reads, ports.scheduler(), connection, share, order, watches);
@@ -215,7 +227,10 @@ public final class RequestPipeline {
      */
     public CompletableFuture<Answer> submitUnary(Request request, Caller caller, Object connection, long timeoutMs) {
         reports.check(state.current(), caller, SessionId.NONE, request);
-        return unaryCalls.submit(request, new UnaryCalls.Client(caller, connection), timeoutMs);
+        Reply.Refusal refusal = rules.checkUnary(request);
+        return refusal == null
+                ? tenantCalls.submit(request, new UnaryCalls.Client(caller, connection), timeoutMs)
+                : CompletableFuture.completedFuture(Answer.at(state.current().zxid(), refusal));
     }
 
     /** The same for a request that is not told apart from others of its caller. */
@@ -254,10 +269,11 @@ public final class RequestPipeline {
 
     /** Changes the access policy: answers {@link Reply.Written}. Completes as above. */
     public CompletableFuture<Answer> changeAccess(Command.ChangeAccess change, Caller caller, long timeoutMs) {
-        Reply.Refusal lockout = credentials.refusalOfLockout(caller, change.edits());
-        return lockout == null
+        Reply.Refusal refusal = credentials.refusalOfLockout(caller, change.edits());
+        refusal = refusal == null ? tenantCalls.refusalOfPolicyChange(caller) : refusal;
+        return refusal == null
                 ? unaryCalls.atSecondLevel(change, "the access policy", new UnaryCalls.Client(caller), timeoutMs)
-                : CompletableFuture.completedFuture(Answer.at(state.current().zxid(), lockout));
+                : CompletableFuture.completedFuture(Answer.at(state.current().zxid(), refusal));
     }
 
     /** Applies a step of a move from ZooKeeper; answers {@link Reply.Written}. Completes as above. */
@@ -284,46 +300,20 @@ public final class RequestPipeline {
      * @param drain sends the frames in the stream's outbox, see {@link SessionOutbox}
      */
     public WatchStream watch(Watch watch, OptionalLong fromZxid, Caller caller, Executor executor, Runnable drain) {
-        OutboxRoom room = outboxes.of(Owner.of(caller, Owner.ANY_CONNECTION));
-        SessionOutbox outbox = new SessionOutbox(outboxLimits(), room, executor, drain);
-        WatchStream stream = new WatchStream(state, outbox, watch, caller, this::closed);
-        reports.check(state.current(), caller, SessionId.NONE, new Request.AddWatch(watch, fromZxid));
-        state.locked(() -> begin(stream, fromZxid));
+        Request.AddWatch request = new Request.AddWatch(watch, fromZxid);
+        Bill bill = Billing.of(state.current(), caller, "", request);
+        Owner owner = Owner.of(caller, new Object()).in(bill.tenant());
+        SessionOutbox outbox = new SessionOutbox(outboxLimits(), outboxes.of(owner), executor, drain);
+        WatchStream stream = new WatchStream(state, outbox, watch, caller, owner, watchStreams::closed);
+        reports.check(state.current(), caller, SessionId.NONE, request);
+        Reply.Refusal refusal = rules.checkPath(watch.path().value());
+        state.locked(refusal == null ? () -> watchStreams.begin(stream, fromZxid, bill) : () -> stream.end(refusal));
         return stream;
     }
 
-    private void begin(WatchStream stream, OptionalLong fromZxid) {
-        Reply.Refusal refusal = rules.checkPath(stream.watch().path().value());
-        if (refusal != null) {
-            stream.end(refusal);
-            return;
-        }
-        int streamsMax = config.get(Settings.SESSIONS_MAX);
-        if (!watchStreamUsage.allowsNearlyAll(stream.owner(), 1, streamsMax - watchStreams.size())) {
-            stream.end(Reply.Refusal.overloaded(
-                    Overload.WATCH_STREAMS,
-                    "this member has " + watchStreams.size() + " of " + streamsMax
-                            + " watch streams (sessions.max), and keeps the last ones for clients that have few",
-                    RETRY_AFTER_MS));
-            return;
-        }
-        Reply.Refusal noRoom = StreamWatches.checkMember(
-                state.watches(), stream, stream.watch(), config.get(Settings.WATCHES_BYTES_MAX));
-        if (noRoom != null) {
-            stream.end(noRoom);
-            return;
-        }
-        watchStreams.add(stream);
-        watchStreamUsage.add(stream.owner(), 1);
-        ReadOptions options = new ReadOptions(Consistency.STALE, fromZxid.orElse(0));
-        reads.gate()
-                .pass(options, config.get(Settings.REQUEST_TIMEOUT), root -> stream.begin(root, fromZxid), stream::end);
-    }
-
-    private void closed(WatchStream stream) {
-        if (watchStreams.remove(stream)) {
-            watchStreamUsage.add(stream.owner(), -1);
-        }
+    /** The tenant that a request without a session is charged to; empty if there is none. */
+    public String tenantOf(Request request, Caller caller) {
+        return Billing.of(state.current(), caller, "", request).tenant();
     }
 
     /**
@@ -350,6 +340,6 @@ public final class RequestPipeline {
         Reply.Refusal stopping =
                 Reply.Refusal.of(RefusalReason.NO_LEADER, "this member is stopping: attach at another one");
         sessions.registry().endAll(stopping);
-        List.copyOf(watchStreams).forEach(stream -> stream.end(stopping));
+        watchStreams.all().forEach(stream -> stream.end(stopping));
     }
 }

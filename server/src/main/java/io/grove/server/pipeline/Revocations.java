@@ -70,15 +70,20 @@ final class Revocations implements AppliedObserver {
         return refusal(
                 Access.of(before, sink.caller()),
                 Access.of(known, sink.caller()),
+                sink.owner().tenant(),
                 () -> state.watches().of(sink));
     }
 
-    /** Why a stream with these watches ends when its rights change; null if it continues. */
-    static Reply.@Nullable Refusal refusal(Access before, Access after, Supplier<List<Watch>> watches) {
+    /**
+     * Why a stream of a tenant with these watches ends when its rights change; null if it continues. The roles of other
+     * tenants do not count, because their owners could bind and unbind any client.
+     */
+    static Reply.@Nullable Refusal refusal(Access before, Access after, String tenant, Supplier<List<Watch>> watches) {
         if (after.isRevoked()) {
             return REMOVED;
         }
-        if (!after.roleNames().containsAll(before.roleNames())) {
+        if (!after.roleNames()
+                .containsAll(before.roleNamesWithout(other -> !other.name().equals(tenant)))) {
             return REDUCED;
         }
         boolean losesWatch = after.canRefuse()

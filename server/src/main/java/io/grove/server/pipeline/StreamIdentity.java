@@ -100,6 +100,7 @@ final class StreamIdentity {
         return Revocations.refusal(
                 state.current().accessOf(before),
                 state.current().accessOf(after),
+                connection.owner().tenant(),
                 () -> state.watches().of(connection));
     }
 

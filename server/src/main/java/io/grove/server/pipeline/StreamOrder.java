@@ -34,6 +34,13 @@ final class StreamOrder {
     private final int requestsMax;
     private final long timeoutMs;
 
+    /**
+     * A request that {@link #admit} has admitted.
+     *
+     * @param turn its wait for the limit of a tenant, if it has to wait
+     */
+    record Admitted(long xid, long bytes, StreamTenant.@Nullable Wait turn) {}
+
     StreamOrder(
             LocalState state,
             ReadGate gate,
@@ -72,8 +79,8 @@ final class StreamOrder {
     }
 
     /** Answers a request in its turn. */
-    void answer(long xid, ReadOptions options, long bytes, Function<MachineState, Answer> answerAt) {
-        run(xid, options, bytes, root -> connection.answer(xid, answerAt.apply(root)), null);
+    void answer(Admitted request, ReadOptions options, Function<MachineState, Answer> answerAt) {
+        run(request, options, root -> connection.answer(request.xid(), answerAt.apply(root)), null);
     }
 
     /** Answers a request in its turn, with a reply that comes from outside of the state. */
@@ -88,7 +95,9 @@ final class StreamOrder {
     }
 
     /** Runs a request in its turn, or {@code onOvertaken} instead, see {@link SessionLane#read}. */
-    void run(long xid, ReadOptions options, long bytes, Consumer<MachineState> body, @Nullable Runnable onOvertaken) {
+    void run(Admitted request, ReadOptions options, Consumer<MachineState> body, @Nullable Runnable onOvertaken) {
+        long bytes = request.bytes();
+        StreamTenant.Wait turn = request.turn();
         Consumer<MachineState> step = root -> {
             share.release(bytes);
             body.accept(root);
@@ -100,7 +109,7 @@ final class StreamOrder {
                     onOvertaken.run();
                 };
         MachineState current = state.current();
-        if (gate.isOpen(options, current)) {
+        if (turn == null && gate.isOpen(options, current)) {
             lane.read(current, step, overtaken);
             return;
         }
@@ -108,12 +117,24 @@ final class StreamOrder {
             heartbeats.report(List.of(connection.sessionId()));
         }
         SessionLane.ReadStep waiting = lane.waitingRead(step, overtaken);
-        gate.pass(options, timeoutMs, root -> lane.ready(waiting, root), refusal -> {
+        Consumer<Reply.Refusal> refuse = refusal -> {
             if (!connection.isReleased()) {
                 share.release(bytes);
             }
-            connection.answer(xid, refusal);
+            connection.answer(request.xid(), refusal);
             lane.skip(waiting, state.current());
-        });
+        };
+        Runnable pass = () -> gate.pass(options, timeoutMs, root -> lane.ready(waiting, root), refuse);
+        if (turn == null) {
+            pass.run();
+        } else {
+            turn.then(refusal -> {
+                if (refusal == null) {
+                    pass.run();
+                } else {
+                    refuse.accept(refusal);
+                }
+            });
+        }
     }
 }

@@ -93,20 +93,22 @@ final class StreamReads {
         return new Viewer(connection.sessionId(), connection.caller());
     }
 
-    /** Answers a read that {@link StreamOrder#admit} has admitted with these bytes. */
-    void read(long xid, Request.Read read, long bytes) {
+    /** Answers a read that has been admitted. */
+    void read(StreamOrder.Admitted admitted, Request.Read read) {
+        long xid = admitted.xid();
         MachineState current = state.current();
         // Capture the caller now: credentials added later do not apply to this read.
         Viewer viewer = viewer();
-        if (read.options().consistency() == Consistency.STALE && reads.gate().isOpen(read.options(), current)) {
-            share.release(bytes);
+        if (admitted.turn() == null
+                && read.options().consistency() == Consistency.STALE
+                && reads.gate().isOpen(read.options(), current)) {
+            share.release(admitted.bytes());
             answer(xid, current, read, viewer);
             return;
         }
         order.run(
-                xid,
+                admitted,
                 read.options(),
-                bytes,
                 root -> answer(xid, root, read, viewer),
                 () -> connection.answer(xid, Reply.Refusal.of(RefusalReason.STALE_READ_REFUSED, OVERTAKEN)));
     }

@@ -11,6 +11,7 @@ import io.grove.server.request.Request;
 import io.grove.server.request.RequestWeight;
 import io.grove.server.session.SessionConnection;
 import io.grove.server.state.LocalState;
+import io.grove.server.tenant.Bill;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,7 @@ final class StreamRequests {
     private final StreamReads reads;
     private final StreamWatches watches;
     private final StreamIdentity identity;
+    private final StreamTenant tenant;
     private final GrantReports reports;
 
     /** Guarded by the state lock. */
@@ -46,6 +48,7 @@ final class StreamRequests {
             StreamWatches watches,
             StreamIdentity identity,
             GrantReports reports) {
+        this.tenant = writes.tenant();
         this.identity = identity;
         this.reports = reports;
         this.state = state;
@@ -77,12 +80,24 @@ final class StreamRequests {
         if (refusal == null) {
             reports.check(state.current(), connection.caller(), connection.sessionId(), request);
         }
-        if (writeNumber != 0 || request instanceof Request.Write) {
-            Reply.Refusal actual = refusal == null && !(request instanceof Request.Write)
-                    ? Reply.Refusal.badArguments("only writes have a write_number")
-                    : refusal;
-            return state.computeLocked(() -> writes.write(xid, writeNumber, checked, actual));
+        boolean isWrite = writeNumber != 0 || request instanceof Request.Write;
+        if (isWrite && refusal == null && !(request instanceof Request.Write)) {
+            refusal = Reply.Refusal.badArguments("only writes have a write_number");
         }
+        Bill bill = tenant.bill(isWrite && refusal != null ? StreamWrites.REFUSED : request);
+        Reply.Refusal noPlace = refusal == null ? tenant.join(bill) : null;
+        if (noPlace != null && !connection.kind().repeatsRequests()) {
+            return noPlace;
+        }
+        Reply.Refusal actual = noPlace == null ? refusal : noPlace;
+        return isWrite
+                ? state.computeLocked(() -> writes.write(xid, writeNumber, checked, bill, actual))
+                : submitOther(xid, checked, bill, actual);
+    }
+
+    private Reply.@Nullable Refusal submitOther(
+            long xid, CheckedRequest checked, Bill bill, Reply.@Nullable Refusal refusal) {
+        Request request = checked.request();
         if (refusal != null) {
             return state.computeLocked(() -> refuse(xid, refusal));
         }
@@ -90,29 +105,29 @@ final class StreamRequests {
             if (!connection.kind().repeatsRequests() && reads.lacksRoomForData(read)) {
                 return Reply.Refusal.overloaded(Overload.OUTBOX, "too much data waits for all clients", RETRY_AFTER_MS);
             }
-            if (reads.answeredLockFree(xid, read)) {
+            if (tenant.servedAtOnce(bill, () -> reads.answeredLockFree(xid, read))) {
                 return null;
             }
         }
-        return state.computeLocked(() -> admit(xid, request, checked.weight()));
+        return state.computeLocked(() -> admit(xid, request, checked.weight(), bill));
     }
 
     private Reply.@Nullable Refusal refuse(long xid, Reply.Refusal refusal) {
         if (connection.kind().needsAnswersInOrder()) {
             Request malformed = new Request.Malformed(refusal);
-            return admit(xid, malformed, RequestWeight.of(malformed));
+            return admit(xid, malformed, RequestWeight.of(malformed), Bill.NONE);
         }
         connection.answer(xid, refusal);
         return null;
     }
 
-    private Reply.@Nullable Refusal admit(long xid, Request request, long bytes) {
+    private Reply.@Nullable Refusal admit(long xid, Request request, long bytes, Bill bill) {
         if (connection.isReleased()) {
             return null;
         }
         Reply.Refusal overload = order.admit(bytes);
         if (overload == null) {
-            dispatch(xid, request, bytes);
+            dispatch(new StreamOrder.Admitted(xid, bytes, tenant.pass(bill)), request);
         } else if (connection.kind().repeatsRequests()) {
             connection.answer(xid, overload);
             return null;
@@ -120,29 +135,29 @@ final class StreamRequests {
         return overload;
     }
 
-    private void dispatch(long xid, Request request, long bytes) {
+    private void dispatch(StreamOrder.Admitted admitted, Request request) {
         if (request instanceof Request.Read read) {
-            reads.read(xid, read, bytes);
+            reads.read(admitted, read);
         } else if (request instanceof Request.Sync) {
-            order.answer(xid, SYNC, bytes, root -> Answer.at(root.zxid(), new Reply.Synced()));
+            order.answer(admitted, SYNC, root -> Answer.at(root.zxid(), new Reply.Synced()));
         } else if (request instanceof Request.AddWatch add) {
             ReadOptions options =
                     new ReadOptions(Consistency.STALE, add.fromZxid().orElse(0));
-            order.answer(xid, options, bytes, root -> watches.add(root, add));
+            order.answer(admitted, options, root -> watches.add(root, add));
         } else if (request instanceof Request.RearmWatches rearm) {
             ReadOptions options = new ReadOptions(Consistency.STALE, rearm.seenZxid());
-            order.answer(xid, options, bytes, root -> watches.rearm(root, rearm));
+            order.answer(admitted, options, root -> watches.rearm(root, rearm));
         } else if (request instanceof Request.Elsewhere elsewhere) {
-            order.await(xid, bytes, elsewhere.start().apply(connection.caller()));
+            order.await(admitted.xid(), admitted.bytes(), elsewhere.start().apply(connection.caller()));
         } else if (request instanceof Request.FindWatch find) {
-            order.answer(xid, ANY_STATE, bytes, root -> watches.find(root, find));
+            order.answer(admitted, ANY_STATE, root -> watches.find(root, find));
         } else if (request instanceof Request.RemoveWatch remove) {
-            order.answer(xid, ANY_STATE, bytes, root -> watches.remove(root, remove));
+            order.answer(admitted, ANY_STATE, root -> watches.remove(root, remove));
         } else if (connection.kind().needsAnswersInOrder()) {
             Reply reply = withoutState(request);
-            order.answer(xid, ANY_STATE, bytes, root -> Answer.at(root.zxid(), reply));
+            order.answer(admitted, ANY_STATE, root -> Answer.at(root.zxid(), reply));
         } else {
-            order.answerNow(xid, bytes, withoutState(request));
+            order.answerNow(admitted.xid(), admitted.bytes(), withoutState(request));
         }
     }
 
@@ -204,6 +219,7 @@ final class StreamRequests {
     void release() {
         connection.released();
         identity.release();
+        tenant.release();
         writes.release();
     }
 }

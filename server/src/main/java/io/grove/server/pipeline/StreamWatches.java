@@ -18,7 +18,6 @@ import io.grove.server.request.Request;
 import io.grove.server.session.OutboundFrame;
 import io.grove.server.session.SessionConnection;
 import io.grove.server.session.SessionOutbox;
-import io.grove.server.shares.Usage;
 import io.grove.server.state.LocalState;
 import io.grove.server.watch.CatchUp;
 import io.grove.server.watch.ReplayBudget;
@@ -28,8 +27,6 @@ import io.grove.server.watch.WatchEvent;
 import io.grove.server.watch.WatchEventType;
 import io.grove.server.watch.WatchMode;
 import io.grove.server.watch.WatchSelection;
-import io.grove.server.watch.WatchSink;
-import io.grove.server.watch.WatchTable;
 import io.grove.tree.Permission;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
@@ -55,19 +52,24 @@ final class StreamWatches {
     private final SessionConnection connection;
     private final boolean clientNumbers;
     private final int watchesMax;
-    private final int watchesBytesMax;
+    private final WatchRoom room;
     private final int outboxBytesMax;
     private final CostlyReads costlyReads;
     private @Nullable ReplayBudget budget;
     /** The last id, if the member numbers watches. */
     private long lastId;
 
-    StreamWatches(LocalState state, CostlyReads costlyReads, GroveConfig config, SessionConnection connection) {
+    StreamWatches(
+            LocalState state,
+            CostlyReads costlyReads,
+            WatchRoom room,
+            GroveConfig config,
+            SessionConnection connection) {
         this.state = state;
         this.connection = connection;
         this.clientNumbers = connection.kind().numbersWatches();
         this.watchesMax = config.get(Settings.WATCHES_MAX);
-        this.watchesBytesMax = config.get(Settings.WATCHES_BYTES_MAX);
+        this.room = room;
         this.outboxBytesMax = config.get(Settings.OUTBOX_BYTES_MAX);
         this.costlyReads = costlyReads;
     }
@@ -320,23 +322,6 @@ final class StreamWatches {
                         Overload.WATCHES,
                         "the stream has " + watchesMax + " watches, as many as it may",
                         RETRY_AFTER_MS)
-                : checkMember(state.watches(), connection, watch, watchesBytesMax);
-    }
-
-    /**
-     * Checks whether the member has memory for another watch of a client, which may use four times as much as is free;
-     * returns null, or the refusal.
-     */
-    static Reply.@Nullable Refusal checkMember(WatchTable watches, WatchSink sink, Watch watch, int watchesBytesMax) {
-        long free = watchesBytesMax - watches.bytes();
-        long wanted = watches.bytes(sink) + WatchTable.bytes(watch.path());
-        return watches.hasRoom(sink, watch.path(), watchesBytesMax)
-                ? null
-                : Reply.Refusal.overloaded(
-                        Overload.WATCHES_BYTES,
-                        "this member has room for " + free + " of " + watchesBytesMax
-                                + " bytes of watches, and keeps a reserve for small clients: this client wants "
-                                + wanted + Usage.NEIGHBOURS,
-                        RETRY_AFTER_MS);
+                : room.check(connection, watch);
     }
 }

@@ -10,6 +10,7 @@ import io.grove.server.request.Reply;
 import io.grove.server.request.Request;
 import io.grove.server.session.SessionConnection;
 import io.grove.server.state.LocalState;
+import io.grove.server.tenant.Bill;
 import io.grove.server.write.SessionLane;
 import io.grove.server.write.WritePath;
 import io.grove.tree.Caller;
@@ -27,13 +28,15 @@ import org.jspecify.annotations.Nullable;
  * OVERLOADED: the client attaches again and sends everything unanswered again, so that nothing is skipped.
  */
 final class StreamWrites {
-    private static final Request.Write REFUSED = new Request.Write(new Command.Barrier(), null);
+    /** What the log gets in place of a refused write. */
+    static final Request.Write REFUSED = new Request.Write(new Command.Barrier(), null);
 
     private final LocalState state;
     private final WritePath path;
     private final SessionConnection connection;
     private final AdmissionController.Share share;
     private final StreamWatches watches;
+    private final StreamTenant tenant;
     private final long lastWriteNumber;
     private final Consumer<Reply.Refusal> end;
     private final SessionLane lane;
@@ -52,6 +55,7 @@ final class StreamWrites {
             SessionConnection connection,
             AdmissionController.Share share,
             StreamWatches watches,
+            StreamTenant tenant,
             long lastWriteNumber,
             Consumer<Reply.Refusal> end) {
         this.state = state;
@@ -59,6 +63,7 @@ final class StreamWrites {
         this.connection = connection;
         this.share = share;
         this.watches = watches;
+        this.tenant = tenant;
         this.lastWriteNumber = lastWriteNumber;
         this.end = end;
         this.lane = new SessionLane(connection.sessionId(), connection.attachEpoch(), path.forwarder());
@@ -68,12 +73,17 @@ final class StreamWrites {
         }
     }
 
+    StreamTenant tenant() {
+        return tenant;
+    }
+
     SessionLane lane() {
         return lane;
     }
 
     /** Takes a write; returns null, or why it was not taken, see {@link SessionStream#submit}. */
-    Reply.@Nullable Refusal write(long xid, long givenNumber, CheckedRequest checked, Reply.@Nullable Refusal refusal) {
+    Reply.@Nullable Refusal write(
+            long xid, long givenNumber, CheckedRequest checked, Bill bill, Reply.@Nullable Refusal refusal) {
         if (connection.isReleased()) {
             return null;
         }
@@ -97,6 +107,7 @@ final class StreamWrites {
             return null;
         }
         nextWriteNumber = writeNumber + 1;
+        awaitTurn(bill);
         Command sent = RequestRules.owned(write.command(), connection.sessionId());
         Request.TurnWatch turn = write.turn();
         Caller caller = state.current().access().withoutUnnamedGroups(connection.caller());
@@ -112,6 +123,21 @@ final class StreamWrites {
                             : Answer.at(applied.next().zxid(), refusal));
         });
         return null;
+    }
+
+    /** Holds back the write that follows, and all later requests, until the limit of its tenant lets it pass. */
+    private void awaitTurn(Bill bill) {
+        StreamTenant.Wait turn = tenant.pass(bill);
+        if (turn != null) {
+            SessionLane.ReadStep hold = lane.waitingRead(root -> {}, null);
+            turn.then(refusal -> {
+                if (refusal == null) {
+                    lane.ready(hold, state.current());
+                } else {
+                    endBehindWrites(refusal);
+                }
+            });
+        }
     }
 
     private long ownNumber() {

@@ -82,10 +82,6 @@ final class UnaryCalls {
     }
 
     CompletableFuture<Answer> submit(Request request, Client client, long timeoutMs) {
-        Reply.Refusal refusal = rules.checkUnary(request);
-        if (refusal != null) {
-            return answered(refusal);
-        }
         if (request instanceof Request.Write write) {
             return write(write, client, timeoutMs);
         }

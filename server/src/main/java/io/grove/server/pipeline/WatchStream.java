@@ -5,6 +5,7 @@ import io.grove.machine.MachineState;
 import io.grove.server.request.Reply;
 import io.grove.server.session.OutboundFrame;
 import io.grove.server.session.SessionOutbox;
+import io.grove.server.shares.Owner;
 import io.grove.server.state.LocalState;
 import io.grove.server.time.ScheduledTask;
 import io.grove.server.watch.Watch;
@@ -26,6 +27,7 @@ public final class WatchStream implements WatchSink {
     private final SessionOutbox outbox;
     private final Watch watch;
     private final Caller caller;
+    private final Owner owner;
     private final Consumer<WatchStream> onClose;
 
     /** Guarded by the state lock. */
@@ -33,11 +35,18 @@ public final class WatchStream implements WatchSink {
 
     private ScheduledTask expiry = () -> {};
 
-    WatchStream(LocalState state, SessionOutbox outbox, Watch watch, Caller caller, Consumer<WatchStream> onClose) {
+    WatchStream(
+            LocalState state,
+            SessionOutbox outbox,
+            Watch watch,
+            Caller caller,
+            Owner owner,
+            Consumer<WatchStream> onClose) {
         this.state = state;
         this.outbox = outbox;
         this.watch = watch;
         this.caller = caller;
+        this.owner = owner;
         this.onClose = onClose;
     }
 
@@ -70,6 +79,11 @@ public final class WatchStream implements WatchSink {
     @Override
     public Caller caller() {
         return caller;
+    }
+
+    @Override
+    public Owner owner() {
+        return owner;
     }
 
     @Override

@@ -74,7 +74,7 @@ public final class CostlyReads {
                         Overload.READ_COST,
                         "the reads that wait at this member may look at " + limits.waitingMax() + " znodes, of which "
                                 + free + " are free, and no client may have more than that: this client has " + own
-                                + " and wants " + read.cost() + " more" + Usage.NEIGHBOURS,
+                                + " and wants " + read.cost() + " more" + Usage.neighboursOf(client),
                         RETRY_AFTER_MS);
     }
 

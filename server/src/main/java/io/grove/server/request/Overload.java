@@ -41,7 +41,13 @@ public enum Overload {
     /** Tokens that wait for the check of their signature. */
     TOKENS,
     /** Data that waits to be sent to one client. */
-    OUTBOX;
+    OUTBOX,
+    /** Requests a second of a tenant. */
+    TENANT_REQUESTS,
+    /** Sessions of a tenant. */
+    TENANT_SESSIONS,
+    /** Watches of a tenant at the member. */
+    TENANT_WATCHES;
 
     /** The label. */
     public String label() {

@@ -317,6 +317,24 @@ public sealed interface Reply {
                     -1);
         }
 
+        /** OVERLOADED, because a tenant has reached a limit of this number of things. */
+        public static Refusal ofTenant(Overload limit, String tenant, long max, String things, long retryAfterMs) {
+            return new Refusal(
+                    RefusalReason.OVERLOADED,
+                    "the tenant " + tenant + " is at its limit of " + max + " " + things + ": try again in "
+                            + retryAfterMs + " ms",
+                    Map.of(
+                            LIMITED_BY,
+                            limit.label(),
+                            RETRY_AFTER_MS,
+                            Long.toString(retryAfterMs),
+                            "tenant",
+                            tenant,
+                            "limit",
+                            Long.toString(max)),
+                    -1);
+        }
+
         /** A refusal by the state machine. */
         public static Refusal of(Result.Failure failure) {
             return of(failure, Explanation.NONE, 0, "");

@@ -32,6 +32,13 @@ public final class OutboxRoom {
         return new OutboxRoom(bytesMax, usage, client);
     }
 
+    /** The same room for an outbox that holds this number of bytes, and belongs to this tenant from now on. */
+    OutboxRoom movedTo(String tenant, long held) {
+        give(held);
+        usage.add(owner.in(tenant), held);
+        return of(owner.in(tenant));
+    }
+
     /**
      * Reserves space for a frame, if there is enough.
      *

@@ -93,7 +93,13 @@ public final class SessionConnection implements WatchSink, Renewal {
      */
     public void authenticated(Caller callerAfter) {
         caller = callerAfter;
-        owner = Owner.of(callerAfter, sessionId);
+        owner = Owner.of(callerAfter, sessionId).in(owner().tenant());
+    }
+
+    /** The session belongs to this tenant from now on, or to none if the name is empty. Guarded by the state lock. */
+    public void moveTo(String tenant) {
+        owner = owner().in(tenant);
+        outbox.moveTo(tenant);
     }
 
     @Override

@@ -34,7 +34,7 @@ public final class SessionOutbox {
     private static final long EVENT_BYTES_MAX = 1 << 20;
 
     private final OutboxLimits limits;
-    private final OutboxRoom room;
+    private volatile OutboxRoom room;
     private final Executor executor;
     private final Runnable drain;
     private final AnswerEncoder encoder;
@@ -232,6 +232,11 @@ public final class SessionOutbox {
      */
     public synchronized boolean shouldWait(long size) {
         return bytes + takenBytes < size && !room.hasAmpleRoom(bytes, size);
+    }
+
+    /** Counts its frames for a tenant from now on, or for none if the name is empty. */
+    synchronized void moveTo(String tenant) {
+        room = room.movedTo(tenant, bytes + takenBytes);
     }
 
     /** Reserves this space, if it is free. */

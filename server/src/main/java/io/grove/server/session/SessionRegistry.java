@@ -161,4 +161,9 @@ public final class SessionRegistry {
     public int count() {
         return count;
     }
+
+    /** Whether a session is attached here. Needs no lock. */
+    public boolean has(SessionId sessionId) {
+        return connections.containsKey(sessionId);
+    }
 }

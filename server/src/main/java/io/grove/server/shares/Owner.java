@@ -8,16 +8,27 @@ import java.util.List;
  * The client that holds a part of a pool, from the widest group to the narrowest. The address comes before the user,
  * because a client can invent any number of {@code digest} users.
  *
+ * @param tenant the name of the tenant for which it holds the part, empty for none
  * @param address the client's address, empty when unknown
  * @param user the client's first proven identity, empty when it has none
  * @param connection identifies the connection or the stream, by {@code equals}
  */
-public record Owner(String address, String user, Object connection) {
+public record Owner(String tenant, String address, String user, Object connection) {
     /** The connection of requests that are not told apart by their connections. */
     public static final Object ANY_CONNECTION = "";
 
     /** Number of groups that an owner belongs to. */
-    static final int LEVELS = 3;
+    static final int LEVELS = 4;
+
+    /** An owner without a tenant. */
+    public Owner(String address, String user, Object connection) {
+        this("", address, user, connection);
+    }
+
+    /** The same client in a tenant, or in none if the name is empty. */
+    public Owner in(String name) {
+        return name.equals(tenant) ? this : new Owner(name, address, user, connection);
+    }
 
     /** The owner of what a caller requests on a connection. */
     public static Owner of(Caller caller, Object connection) {
@@ -33,11 +44,22 @@ public record Owner(String address, String user, Object connection) {
         return new Owner(address, user, connection);
     }
 
-    /** Identifies the group at a level: 0 is the address, 1 the user at that address, 2 the connection. */
+    /** Identifies the group at a level within that of the level before: tenant, address, user, connection. */
     Object group(int level) {
         return switch (level) {
-            case 0 -> address;
-            case 1 -> List.of(address, user);
+            case 0 -> tenant;
+            case 1 -> address;
+            case 2 -> user;
+            default -> connection;
+        };
+    }
+
+    /** Identifies the group at a level among all groups of that level. */
+    Object wholeGroup(int level) {
+        return switch (level) {
+            case 0 -> tenant;
+            case 1 -> List.of(tenant, address);
+            case 2 -> List.of(tenant, address, user);
             default -> this;
         };
     }

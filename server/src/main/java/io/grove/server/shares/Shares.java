@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A pool of places that can be taken back. One client alone may use all of them. When the pool is full, the largest
- * holder gives way: the address with most places, there the user with most, and there the connection with most.
+ * holder gives way: the tenant with most places, there the address with most, then the user, then the connection.
  *
  * <p>Idle items give way before busy ones, except that a holder of more than an eighth of the pool gives way before all
  * smaller ones in any case. Among equals the least recently used item gives way.
@@ -84,13 +84,13 @@ public final class Shares<T> {
         for (int next = 0; next < Owner.LEVELS; next++) {
             int level = next;
             Map<Object, Integer> counts = new HashMap<>();
-            left.forEach(held -> counts.merge(held.getValue().group(level), 1, Integer::sum));
+            left.forEach(held -> counts.merge(held.getValue().wholeGroup(level), 1, Integer::sum));
             Integer most = Collections.max(counts.values());
             if (most <= moreThan) {
                 break;
             }
             left = left.stream()
-                    .filter(held -> most.equals(counts.get(held.getValue().group(level))))
+                    .filter(held -> most.equals(counts.get(held.getValue().wholeGroup(level))))
                     .toList();
         }
         return left;

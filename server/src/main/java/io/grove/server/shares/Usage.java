@@ -1,5 +1,7 @@
 package io.grove.server.shares;
 
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 
@@ -12,13 +14,13 @@ import java.util.concurrent.atomic.AtomicLongArray;
  * While the pool fills, the largest holders are refused first. For a connection that holds very little, its neighbours
  * count eight times less, because it may be another program on the same host.
  *
+ * <p><b>Tenants</b> come first. A tenant gets as much as one connection would, however many it has, and at most four
+ * fifths. Its clients share that by the rule above, and those of other tenants are not their neighbours.
+ *
  * <p>Addresses and users are counted in tables of a fixed size, by their hashes, so that counting needs neither a lock
  * nor memory. One pair in a thousand shares a counter, and is treated as neighbours. Thread-safe.
  */
 public final class Usage {
-    /** The end of a refusal that says what a client holds. */
-    public static final String NEIGHBOURS = "; other connections from its address count in part";
-
     private static final int COUNTER_BITS = 10;
     private static final int GOLDEN_RATIO = 0x9E3779B9;
     private static final int NEIGHBOUR_PART = 8;
@@ -31,6 +33,7 @@ public final class Usage {
 
     private final AtomicLongArray byAddress = new AtomicLongArray(1 << COUNTER_BITS);
     private final AtomicLongArray byUser = new AtomicLongArray(1 << COUNTER_BITS);
+    private final Map<String, Long> byTenant = new ConcurrentHashMap<>();
     private final AtomicLong total = new AtomicLong();
 
     /** Records that an owner holds more, or less if the amount is negative. */
@@ -39,6 +42,9 @@ public final class Usage {
             byAddress.addAndGet(addressCounter(owner), amount);
             byUser.addAndGet(userCounter(owner), amount);
             total.addAndGet(amount);
+            if (!owner.tenant().isEmpty()) {
+                byTenant.merge(owner.tenant(), amount, (held, more) -> held + more == 0 ? null : held + more);
+            }
         }
     }
 
@@ -49,12 +55,14 @@ public final class Usage {
      * @param free what is free in the pool
      */
     public boolean allows(Owner owner, long own, long more, long free) {
-        return own + more + countedNeighbours(owner, own, more, free) <= free;
+        long left = free - ofTenant(owner);
+        return own + more + countedNeighbours(owner, own, more, left) <= left;
     }
 
     /** The same for a pool in which one connection gets four fifths, as one user does. */
     public boolean allowsMost(Owner owner, long own, long more, long free) {
-        return own / OWN_PART_FOR_MOST + more + countedNeighbours(owner, own, more, free) <= free;
+        long left = free - ofTenant(owner) / OWN_PART_FOR_MOST;
+        return own / OWN_PART_FOR_MOST + more + countedNeighbours(owner, own, more, left) <= left;
     }
 
     private long countedNeighbours(Owner owner, long own, long more, long free) {
@@ -64,7 +72,18 @@ public final class Usage {
 
     /** The same for a pool in which each item counts as a small connection: one user at one address gets 97 %. */
     public boolean allowsNearlyAll(Owner owner, long more, long free) {
-        return more + neighbours(owner, 0) / NEIGHBOUR_PART_IF_SMALL <= free;
+        return more + neighbours(owner, 0) / NEIGHBOUR_PART_IF_SMALL <= free - ofTenant(owner) / OWN_PART_FOR_MOST;
+    }
+
+    private long ofTenant(Owner owner) {
+        return owner.tenant().isEmpty() ? 0 : byTenant.getOrDefault(owner.tenant(), 0L);
+    }
+
+    /** The end of a refusal that says what a client holds. */
+    public static String neighboursOf(Owner owner) {
+        return owner.tenant().isEmpty()
+                ? "; other connections from its address count in part"
+                : "; the other clients of the tenant " + owner.tenant() + " count, too";
     }
 
     /** What the other connections of the address hold; those of the same user count twice. */
@@ -78,11 +97,15 @@ public final class Usage {
     }
 
     private static int addressCounter(Owner owner) {
-        return counter(owner.address().hashCode());
+        return counter(hash(owner));
     }
 
     private static int userCounter(Owner owner) {
-        return counter(owner.address().hashCode() * GOLDEN_RATIO + owner.user().hashCode());
+        return counter(hash(owner) * GOLDEN_RATIO + owner.user().hashCode());
+    }
+
+    private static int hash(Owner owner) {
+        return owner.tenant().hashCode() * GOLDEN_RATIO + owner.address().hashCode();
     }
 
     private static int counter(int hash) {

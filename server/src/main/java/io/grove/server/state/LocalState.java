@@ -70,6 +70,7 @@ public final class LocalState implements AppliedListener {
     private final List<AppliedObserver> observers = new ArrayList<>();
     private final PriorityQueue<ZxidWait> waits = new PriorityQueue<>();
     private long waitsCount;
+    private int lastReceivers;
 
     /** An empty state. */
     public LocalState(WatchTable watches, ChangeHistory history, RootHistory roots, Ticker ticker) {
@@ -95,6 +96,11 @@ public final class LocalState implements AppliedListener {
         return roots;
     }
 
+    /** Number of the streams that have received events of the last command. Needs the lock. */
+    public int lastReceivers() {
+        return lastReceivers;
+    }
+
     /** The recent changes. */
     public ChangeHistory history() {
         return history;
@@ -116,9 +122,13 @@ public final class LocalState implements AppliedListener {
         } else {
             roots.record(applied);
         }
+        history.follow(next.access(), current.zxid());
+        lastReceivers = 0;
         if (!changes.isEmpty()) {
             history.record(next.zxid(), changes);
-            deliver(next.zxid(), matcher.match(next, changes));
+            Map<WatchSink, List<WatchEvent>> events = matcher.match(next, changes);
+            lastReceivers = events.size();
+            deliver(next.zxid(), events);
         }
         current = next;
         for (AppliedObserver observer : observers) {
@@ -142,6 +152,7 @@ public final class LocalState implements AppliedListener {
 
     /** The changes that led to this state are unknown. */
     private void forget(MachineState state) {
+        history.follow(state.access(), state.zxid());
         history.reset(state.zxid());
         deliver(state.zxid(), matcher.resyncAll(state.zxid()));
         roots.reset(state);

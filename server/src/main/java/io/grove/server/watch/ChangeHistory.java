@@ -1,13 +1,25 @@
 package io.grove.server.watch;
 
 import io.grove.access.Access;
+import io.grove.access.AccessTable;
+import io.grove.access.Tenant;
 import io.grove.command.Change;
-import io.grove.server.collection.Timeline;
 import io.grove.server.past.KeptState;
-import io.grove.tree.Acl;
-import io.grove.tree.AclEntry;
+import io.grove.server.watch.RecentChanges.Placed;
+import io.grove.tree.ZnodePath;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,24 +28,29 @@ import org.jspecify.annotations.Nullable;
  * the watch gets RESYNC. Each change has the access control lists of its time, so that a late watch receives exactly
  * the events that it would have received then, if its roles allow them now;
  * the znodes in them also need the permission now ({@link KeptState}).
- * Guarded by the state lock.
+ *
+ * <p>Each tenant has a part of its own, and the largest part loses its oldest changes. So the writes of one tenant
+ * neither push out nor slow down the history of another. Guarded by the state lock.
  */
 public final class ChangeHistory {
-    /** Size of a change besides its path: objects and its entry here. */
-    private static final long CHANGE_BYTES = 200;
-
-    /** Size of an entry of an access control list besides its texts. */
-    private static final long ACL_ENTRY_BYTES = 96;
+    /** The largest part is searched again after this number of drops. */
+    private static final int DROPS_PER_SEARCH = 64;
 
     private final Limits limits;
     private final LongFunction<@Nullable KeptState> states;
-    private final Timeline<Kept> commandsByZxid = new Timeline<>();
     private final LastChanges lastChanges = new LastChanges();
+
+    /** The parts of the tenants, by their roots. */
+    private final NavigableMap<String, RecentChanges> ofTenants = new TreeMap<>();
+
+    private final RecentChanges rest = new RecentChanges(0);
+    private AccessTable policy = AccessTable.EMPTY;
+    private RecentChanges largest = rest;
+    private long drops;
+
     private volatile int size;
     private volatile long bytes;
     private long recorded;
-    /** The history contains every change after this zxid. */
-    private long completeAfterZxid;
 
     /**
      * The limits of a history.
@@ -42,13 +59,6 @@ public final class ChangeHistory {
      * @param bytesMax largest estimated size in bytes
      */
     public record Limits(int changesMax, long bytesMax) {}
-
-    /**
-     * The changes of a command.
-     *
-     * @param before number of changes that were recorded before them
-     */
-    private record Kept(List<Change> changes, long before, long bytes) {}
 
     /**
      * An empty history.
@@ -60,60 +70,117 @@ public final class ChangeHistory {
         this.states = states;
     }
 
+    /** The changes after a zxid belong to the tenants of this policy. */
+    public void follow(AccessTable next, long afterZxid) {
+        if (next.version() == policy.version()) {
+            return;
+        }
+        policy = next;
+        Set<String> roots = new HashSet<>();
+        next.tenants().forEach((name, tenant) -> roots.add(tenant.root().value()));
+        for (String root : List.copyOf(ofTenants.keySet())) {
+            if (!roots.remove(root)) {
+                RecentChanges removed = ofTenants.remove(root);
+                dropAll(removed);
+                rest.missUpTo(removed.droppedZxid());
+            }
+        }
+        roots.forEach(root -> ofTenants.put(root, new RecentChanges(afterZxid)));
+    }
+
     /** Adds the changes of a command; zxids come in order. */
     public void record(long zxid, List<Change> changes) {
         if (changes.isEmpty()) {
             return;
         }
-        long newBytes = 0;
-        for (Change change : changes) {
-            newBytes += bytes(change);
+        if (changes.size() == 1 || ofTenants.isEmpty()) {
+            add(partAt(changes.get(0).path()), zxid, changes, List.of());
+        } else {
+            Map<RecentChanges, List<Integer>> places = new LinkedHashMap<>();
+            for (int i = 0; i < changes.size(); i++) {
+                places.computeIfAbsent(partAt(changes.get(i).path()), part -> new ArrayList<>())
+                        .add(i);
+            }
+            places.forEach((part, own) ->
+                    add(part, zxid, own.stream().map(changes::get).toList(), places.size() == 1 ? List.of() : own));
         }
-        Kept newest = new Kept(changes, recorded, newBytes);
         recorded += changes.size();
-        commandsByZxid.add(zxid, newest);
         lastChanges.record(zxid, changes);
-        grow(newest, 1);
         while (size > limits.changesMax() || bytes > limits.bytesMax()) {
-            completeAfterZxid = commandsByZxid.time(0);
-            grow(commandsByZxid.value(0), -1);
-            lastChanges.forget(completeAfterZxid, commandsByZxid.value(0).changes());
-            commandsByZxid.removeFirst();
+            if (largest.size() == 0 || ++drops % DROPS_PER_SEARCH == 0) {
+                largest = rest;
+                ofTenants.values().forEach(this::compare);
+            }
+            dropOldest(largest);
+        }
+    }
+
+    private RecentChanges partAt(ZnodePath path) {
+        Tenant tenant = policy.tenantAt(path.value());
+        return tenant == null
+                ? rest
+                : Objects.requireNonNull(ofTenants.get(tenant.root().value()));
+    }
+
+    private void add(RecentChanges part, long zxid, List<Change> changes, List<Integer> places) {
+        grow(part.add(zxid, changes, places), 1);
+        compare(part);
+    }
+
+    private void compare(RecentChanges part) {
+        largest = share(part) > share(largest) ? part : largest;
+    }
+
+    private double share(RecentChanges part) {
+        return Math.max(part.size() / (limits.changesMax() + 1.0), part.bytes() / (limits.bytesMax() + 1.0));
+    }
+
+    private void dropOldest(RecentChanges part) {
+        RecentChanges.Run oldest = part.dropOldest();
+        grow(oldest, -1);
+        lastChanges.forget(oldest.zxid(), oldest.changes());
+    }
+
+    private void dropAll(RecentChanges part) {
+        while (part.size() > 0) {
+            dropOldest(part);
         }
     }
 
     // The state lock makes this safe; volatile is for readers of the gauges.
     @SuppressWarnings("NonAtomicVolatileUpdate")
-    private void grow(Kept command, int sign) {
-        size += sign * command.changes().size();
-        bytes += sign * command.bytes();
-    }
-
-    private static long bytes(Change change) {
-        long parentBytes = change instanceof Change.OfChildren child ? bytes(child.parentAcl()) : 0;
-        return CHANGE_BYTES + change.path().value().length() + bytes(change.acl()) + parentBytes;
-    }
-
-    /** Usually shared with the tree, but the tree may drop it. */
-    private static long bytes(Acl acl) {
-        long bytes = 0;
-        if (!acl.isOpen()) {
-            for (AclEntry entry : acl.entries()) {
-                bytes += ACL_ENTRY_BYTES
-                        + entry.identity().scheme().length()
-                        + entry.identity().id().length();
-            }
-        }
-        return bytes;
+    private void grow(RecentChanges.Run run, int sign) {
+        size += sign * run.changes().size();
+        bytes += sign * run.bytes();
     }
 
     /** The state was replaced by that of a zxid; earlier changes are unknown. */
     public void reset(long zxid) {
-        commandsByZxid.clear();
-        lastChanges.clear();
-        size = 0;
-        bytes = 0;
-        completeAfterZxid = zxid;
+        Stream.concat(Stream.of(rest), ofTenants.values().stream()).forEach(part -> {
+            dropAll(part);
+            part.missUpTo(zxid);
+        });
+    }
+
+    /** The parts that may have changes after a zxid for which a watch waits; none if one of them has lost some. */
+    private List<RecentChanges> partsFor(Watch watch, long zxid) {
+        RecentChanges own = partAt(watch.path());
+        List<RecentChanges> parts = new ArrayList<>(List.of(own));
+        if (zxid < own.sinceZxid()) {
+            parts.add(rest);
+        }
+        String below = watch.path().isRoot() ? "/" : watch.path().value() + "/";
+        for (Map.Entry<String, RecentChanges> tenant :
+                ofTenants.tailMap(below, true).entrySet()) {
+            if (!tenant.getKey().startsWith(below)) {
+                break;
+            }
+            if (watch.mode() == WatchMode.PERSISTENT_RECURSIVE
+                    || tenant.getKey().indexOf('/', below.length()) < 0) {
+                parts.add(tenant.getValue());
+            }
+        }
+        return parts.stream().anyMatch(part -> zxid < part.droppedZxid()) ? List.of() : parts;
     }
 
     /** Number of changes. Needs no lock. */
@@ -131,17 +198,13 @@ public final class ChangeHistory {
         return recorded;
     }
 
-    /** The cost of resuming a watch from a zxid: 0 if it is known to have missed nothing. */
+    /** The cost of resuming a watch from a zxid: 0 if it is known to have missed nothing, or gets RESYNC. */
     long changesAfter(long zxid, Watch watch) {
-        return lastChanges.hasAfter(zxid, watch) ? changesAfter(zxid) : 0;
-    }
-
-    /** Number of changes after a zxid. 0 if the history does not reach back so far, because then none is searched. */
-    long changesAfter(long zxid) {
-        int next = commandsByZxid.placeFrom(zxid + 1);
-        return zxid < completeAfterZxid || next == commandsByZxid.size()
-                ? 0
-                : recorded - commandsByZxid.value(next).before();
+        return lastChanges.hasAfter(zxid, watch)
+                ? partsFor(watch, zxid).stream()
+                        .mapToLong(part -> part.countAfter(zxid))
+                        .sum()
+                : 0;
     }
 
     /**
@@ -156,16 +219,21 @@ public final class ChangeHistory {
      * @param eventsMax the watch gets RESYNC instead of more events than this
      */
     public Replay replay(WatchSink sink, Watch watch, long fromZxid, long zxid, Access access, int eventsMax) {
-        if (fromZxid < completeAfterZxid) {
+        List<RecentChanges> parts = partsFor(watch, fromZxid);
+        if (parts.isEmpty()) {
             return resync(zxid, watch);
         }
         if (!lastChanges.hasAfter(fromZxid, watch)) {
             return new Replay(List.of(), false);
         }
         EventFrame missed = new EventFrame(sink, eventsMax);
-        for (int place = commandsByZxid.placeFrom(fromZxid + 1); place < commandsByZxid.size(); place++) {
-            long at = commandsByZxid.time(place);
-            for (WatchableChange watchable : awaited(watch, commandsByZxid.value(place))) {
+        for (Iterator<Placed> changes = inOrder(parts, fromZxid, watch); changes.hasNext(); ) {
+            Placed next = changes.next();
+            long at = next.zxid();
+            for (WatchableChange watchable : WatchableChange.of(next.change())) {
+                if (!watch.awaits(watchable)) {
+                    continue;
+                }
                 if (watchable.isVisibleTo(access)) {
                     missed.add(at, watchable, states.apply(at), FiredWatches.of(List.of(watch)));
                 }
@@ -181,12 +249,14 @@ public final class ChangeHistory {
         return new Replay(events.size() <= eventsMax ? events : LastEvents.of(events), false);
     }
 
-    private static List<WatchableChange> awaited(Watch watch, Kept command) {
-        return command.changes().stream()
-                .filter(change -> change.path().isWithin(watch.path()))
-                .flatMap(change -> WatchableChange.of(change).stream())
-                .filter(watch::awaits)
-                .toList();
+    private static Iterator<Placed> inOrder(List<RecentChanges> parts, long fromZxid, Watch watch) {
+        if (parts.size() == 1) {
+            return parts.get(0).after(fromZxid, watch.path());
+        }
+        List<Placed> all = new ArrayList<>();
+        parts.forEach(part -> part.after(fromZxid, watch.path()).forEachRemaining(all::add));
+        all.sort(Comparator.comparingLong(Placed::zxid).thenComparingInt(Placed::place));
+        return all.iterator();
     }
 
     /** RESYNC for a watch that may have missed events up to this zxid. */

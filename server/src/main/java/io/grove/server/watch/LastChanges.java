@@ -33,10 +33,6 @@ final class LastChanges {
         }
     }
 
-    void clear() {
-        zxids.clear();
-    }
-
     /** Whether the watch may wait for a change after a zxid; changes of whole subtrees are not distinguished. */
     boolean hasAfter(long zxid, Watch watch) {
         return watch.mode() == WatchMode.PERSISTENT_RECURSIVE || zxids.getOrDefault(watch.path(), 0L) > zxid;

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
@@ -29,6 +30,7 @@ public final class WatchTable {
 
     private final Map<WatchSink, Holding> holdings = new HashMap<>();
     private final Usage usage = new Usage();
+    private final Map<String, Integer> countsByTenant = new ConcurrentHashMap<>();
     private volatile int count;
     private int recursiveCount;
     private final Turns turns = new Turns();
@@ -116,6 +118,28 @@ public final class WatchTable {
     /** Number of watches. Needs no lock. */
     public int count() {
         return count;
+    }
+
+    /** Number of watches of the sinks of a tenant. Needs no lock. */
+    public int countOf(String tenant) {
+        return countsByTenant.getOrDefault(tenant, 0);
+    }
+
+    /** Counts the watches of a sink for its present owner. */
+    public void ownerChanged(WatchSink sink) {
+        Holding held = holdings.get(sink);
+        if (held != null) {
+            hold(held.owner(), -count(sink), -held.bytes());
+            hold(sink.owner(), count(sink), held.bytes());
+            holdings.put(sink, new Holding(sink.owner(), held.bytes()));
+        }
+    }
+
+    private void hold(Owner owner, int watches, long bytes) {
+        usage.add(owner, bytes);
+        if (!owner.tenant().isEmpty()) {
+            countsByTenant.merge(owner.tenant(), watches, (held, more) -> held + more == 0 ? null : held + more);
+        }
     }
 
     /** Estimated size of all watches. Needs no lock. */
@@ -247,7 +271,7 @@ public final class WatchTable {
         count += by;
         long more = by * bytes(watch.path());
         Holding held = holding(sink);
-        usage.add(held.owner(), more);
+        hold(held.owner(), by, more);
         if (held.bytes() + more == 0) {
             holdings.remove(sink);
         } else {

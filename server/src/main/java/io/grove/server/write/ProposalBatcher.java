@@ -26,9 +26,9 @@ import org.slf4j.LoggerFactory;
  * Combines commands into log entries, on the leader only. While earlier entries are in flight, new commands are
  * collected for the next one, which is proposed when as many commands wait as are in flight. So entries grow with the
  * load, and all busy clients share the cost of an entry, which hardly depends on its size, while a client that is
- * alone does not wait. Sessions take turns ({@link ProposalQueue}), so that one with continuous writes does not delay
- * the others. These include the sessions of the members, which open and attach client sessions and propose barriers for
- * reads. While commands come in pairs, the first waits a moment for the second ({@link Pairing}).
+ * alone does not wait. Tenants and sessions take turns ({@link ProposalQueue}), so that one with continuous writes does
+ * not delay the others. These include the sessions of the members, which open and attach client sessions and propose
+ * barriers for reads. While commands come in pairs, the first waits a moment for the second ({@link Pairing}).
  *
  * <p>The order of the log is the order of the calls to {@link ReplicatedLog#propose}, so one thread at a time makes
  * them: the executor's, or for a small entry in an idle log the thread that has brought it ({@link FollowUp}). An entry
@@ -129,7 +129,7 @@ public final class ProposalBatcher {
         this.executor = executor;
         this.commandsMax = limits.commandsMax();
         this.bytesInFlightMax = limits.bytesMax() / 4;
-        this.queue = new ProposalQueue(limits.queueMax(), MEMBERS_WAITING * limits.bytesMax());
+        this.queue = new ProposalQueue(limits.queueMax(), MEMBERS_WAITING * limits.bytesMax(), gate::tenantOf);
     }
 
     /** This member may propose from now on. */

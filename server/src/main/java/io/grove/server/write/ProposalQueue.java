@@ -1,19 +1,20 @@
 package io.grove.server.write;
 
 import io.grove.command.CommandEnvelope;
-import io.grove.server.collection.FairQueue;
 import io.grove.tree.SessionId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /**
- * The commands of all members that wait at the leader; sessions take turns. The number of commands is limited, and so
- * is the size of the large ones together: small ones pass a flood of those. Not thread-safe.
+ * The commands of all members that wait at the leader; tenants and sessions take turns. The number of commands is
+ * limited, and so is the size of the large ones together: small ones pass a flood of those. A tenant may have no more
+ * commands than there is room for. Not thread-safe.
  */
 final class ProposalQueue {
     private static final long SMALL_COMMAND_BYTES = 2 << 10;
 
-    private final FairQueue<SessionId, Queued> queue = new FairQueue<>();
+    private final SessionTurns<Queued> queue;
     private final int commandsMax;
     private final long largeBytesMax;
     private long bytes;
@@ -26,13 +27,18 @@ final class ProposalQueue {
         }
     }
 
-    ProposalQueue(int commandsMax, long largeBytesMax) {
+    /** {@code tenants} gives the tenant of a session, empty for none. */
+    ProposalQueue(int commandsMax, long largeBytesMax, Function<SessionId, String> tenants) {
+        this.queue = new SessionTurns<>(tenants, queued -> queued.envelope().sessionId());
         this.commandsMax = commandsMax;
         this.largeBytesMax = largeBytesMax;
     }
 
     boolean hasRoomFor(List<CommandEnvelope> commands) {
-        return queue.size() + commands.size() <= commandsMax
+        int free = commandsMax - queue.size() - commands.size();
+        return free >= 0
+                && (free >= queue.size()
+                        || commands.stream().allMatch(command -> queue.sizeOfTenant(command.sessionId()) <= free))
                 && (largeBytes < largeBytesMax
                         || commands.stream().allMatch(command -> command.encodedBytesMax() <= SMALL_COMMAND_BYTES));
     }
@@ -42,7 +48,7 @@ final class ProposalQueue {
             dropCopiesFrom(command);
         }
         Queued queued = new Queued(command, onLost, command.encodedBytesMax());
-        queue.add(command.sessionId(), queued);
+        queue.add(queued);
         count(queued, 1);
     }
 
@@ -87,7 +93,11 @@ final class ProposalQueue {
     List<Queued> drain() {
         bytes = 0;
         largeBytes = 0;
-        return queue.drain();
+        List<Queued> all = new ArrayList<>(queue.size());
+        for (Queued next = queue.poll(); next != null; next = queue.poll()) {
+            all.add(next);
+        }
+        return all;
     }
 
     int size() {
@@ -95,7 +105,7 @@ final class ProposalQueue {
     }
 
     boolean isEmpty() {
-        return queue.isEmpty();
+        return queue.size() == 0;
     }
 
     long bytes() {

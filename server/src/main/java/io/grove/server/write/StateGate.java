@@ -8,6 +8,7 @@ import io.grove.machine.CoordinationMachine;
 import io.grove.machine.HeapBytes;
 import io.grove.machine.MachineState;
 import io.grove.session.Session;
+import io.grove.tree.SessionId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -60,6 +61,14 @@ public final class StateGate {
         return new StateGate(() -> MachineState.EMPTY, new StateLimit(Long.MAX_VALUE));
     }
 
+    /** The tenant of a session in the current state; empty if it has none. */
+    String tenantOf(SessionId id) {
+        MachineState state = current.get();
+        Session session =
+                state.access().tenants().isEmpty() ? null : state.sessions().find(id);
+        return session == null ? "" : session.tenant();
+    }
+
     /** Proposes what may pass of a batch. The future of the log completes when the entry is applied or has failed. */
     CompletableFuture<Void> pass(Batch batch, Function<Batch, CompletableFuture<Void>> log) {
         Entry entry = admit(batch);
@@ -81,7 +90,7 @@ public final class StateGate {
             bytesMax += other.growthMax;
         }
         boolean isNear =
-                bytesMax > limit.bytesMax() && batch.envelopes().stream().anyMatch(StateGate::mayBeRefused);
+                limit.mayRefuse(state, bytesMax) && batch.envelopes().stream().anyMatch(StateGate::mayBeRefused);
         return isNear ? new Entry(tried(after(state, earlier), batch)) : entry;
     }
 

@@ -4,7 +4,10 @@ import io.grove.command.Change;
 import io.grove.machine.Applied;
 import io.grove.machine.Footprint;
 import io.grove.machine.HeapBytes;
+import io.grove.machine.MachineState;
+import java.util.Objects;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * How far the state may grow: to the smallest {@code state.bytes.max} of any member. Beyond it, lasting znodes do not
@@ -24,6 +27,9 @@ public final class StateLimit {
     private static final int UNACKNOWLEDGED_MAX_WHEN_FULL = 8;
     private static final int RESERVES_IN_LIMIT = 20;
     private static final long RESERVE_BYTES_MIN = 256 << 10;
+
+    /** A tenant grows until it holds this many times what is free. */
+    private static final int TENANT_TIMES_FREE_MAX = 8;
 
     private final long ownBytesMax;
     private volatile LongSupplier othersBytesMax = () -> Long.MAX_VALUE;
@@ -46,7 +52,7 @@ public final class StateLimit {
     boolean allows(Footprint before, Applied trial) {
         Footprint after = trial.next().footprint();
         if (after.bytes() <= bytesMax()) {
-            return true;
+            return after.lasting() <= before.lasting() || isWithinShare(trial);
         }
         long znodeGrowth = after.znodes() - before.znodes();
         // The results that the command acknowledges do not pay for its own, which could then grow with each write.
@@ -59,6 +65,23 @@ public final class StateLimit {
     }
 
     /** Even in exchange for data: each such znode can keep a table of children alive, which is not lasting itself. */
+    /** Whether {@link #allows} may refuse a write to a state that has this size at most afterwards. */
+    boolean mayRefuse(MachineState state, long bytes) {
+        return bytes > bytesMax() - (state.access().tenants().isEmpty() ? 0 : bytesMax() / (TENANT_TIMES_FREE_MAX + 1));
+    }
+
+    /** Whether the tenants that a write has changed leave a reserve for the smaller ones. */
+    private boolean isWithinShare(Applied trial) {
+        MachineState next = trial.next();
+        long free = bytesMax() - next.footprint().bytes();
+        return Stream.concat(
+                        Stream.of(trial.envelope().command().target()),
+                        trial.changes().stream().map(change -> change.path().value()))
+                .map(next.access()::tenantAt)
+                .filter(Objects::nonNull)
+                .allMatch(tenant -> HeapBytes.ofTenantMin(tenant, next.tree()) / TENANT_TIMES_FREE_MAX <= free);
+    }
+
     private static boolean createsLasting(Applied trial) {
         return trial.changes().stream()
                 .filter(Change.NodeCreated.class::isInstance)

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grove.server.request.RefusalReason;
 import io.grove.server.request.Reply;
 import io.grove.server.shares.Owner;
-import io.grove.server.shares.Usage;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -48,7 +47,8 @@ class AdmissionControllerTest {
         assertThat(refusal.metadata()).containsEntry("limited_by", "requests").containsKey("retry_after_ms");
         assertThat(refusal.message())
                 .isEqualTo("this member has room for 49 of 100 requests in flight, and a client"
-                        + " may hold no more than is free: 50 are of this client" + Usage.NEIGHBOURS);
+                        + " may hold no more than is free: 50 are of this client"
+                        + "; other connections from its address count in part");
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.grove.tree.ZnodePath;
 import org.junit.jupiter.api.Test;
 
 class ReplayBudgetTest {
+    private static final Watch EVERYTHING = new Watch(1, ZnodePath.ROOT, WatchMode.PERSISTENT_RECURSIVE);
     private static final Owner CLIENT = new Owner("10.0.0.1", "", Owner.ANY_CONNECTION);
     private static final Watch BELOW = new Watch(1, new ZnodePath("/a"), WatchMode.PERSISTENT_RECURSIVE);
 
@@ -25,18 +26,18 @@ class ReplayBudgetTest {
     void aWatchCostsWhatCameAfterItsZxid() {
         record(11, 20);
 
-        assertThat(history.changesAfter(0)).isEqualTo(10);
-        assertThat(history.changesAfter(11)).isEqualTo(9);
-        assertThat(history.changesAfter(20)).isZero();
+        assertThat(history.changesAfter(0, EVERYTHING)).isEqualTo(10);
+        assertThat(history.changesAfter(11, EVERYTHING)).isEqualTo(9);
+        assertThat(history.changesAfter(20, EVERYTHING)).isZero();
     }
 
     @Test
     void removedWatchesAreNotChecked() {
         record(1, 150);
 
-        assertThat(history.changesAfter(49)).isZero();
-        assertThat(history.changesAfter(50)).isEqualTo(100);
-        assertThat(history.changesAfter(149)).isEqualTo(1);
+        assertThat(history.changesAfter(49, EVERYTHING)).isZero();
+        assertThat(history.changesAfter(50, EVERYTHING)).isEqualTo(100);
+        assertThat(history.changesAfter(149, EVERYTHING)).isEqualTo(1);
     }
 
     @Test

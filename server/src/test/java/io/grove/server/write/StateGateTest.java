@@ -81,7 +81,7 @@ class StateGateTest {
 
     @Test
     void writesThatImplyManyPathsShareNoEntry() {
-        ProposalQueue queue = new ProposalQueue(100, LIMIT);
+        ProposalQueue queue = new ProposalQueue(100, LIMIT, session -> "");
         String deep = "/" + "n".repeat(3_000) + "/n".repeat(300);
         Stream.of(deleteTree("/a"), deleteTree("/b"), lock(deep, 0), lock(deep, 0), lock("/c/d", 0), lock("/c/e", 0))
                 .forEach(command -> queue.add(envelope(command), () -> {}));

@@ -171,7 +171,7 @@ public final class GrpcEndpoint implements AutoCloseable {
     private ScanCalls scans(Headers headers) {
         long timeoutMs = services.config().get(Settings.REQUEST_TIMEOUT);
         return new ScanCalls(
-                (page, caller) -> services.core().pipeline().submitUnary(page, caller, timeoutMs),
+                ScanCalls.Pages.of(services.core().pipeline(), timeoutMs),
                 headers::of,
                 services.meters(),
                 services.ticker(),

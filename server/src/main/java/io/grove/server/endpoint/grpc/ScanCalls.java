@@ -10,6 +10,7 @@ import io.grove.server.endpoint.grpc.mapping.ReadMapping;
 import io.grove.server.endpoint.grpc.mapping.ReadReplyMapping;
 import io.grove.server.endpoint.grpc.mapping.RefusedException;
 import io.grove.server.metrics.ServerMeters;
+import io.grove.server.pipeline.RequestPipeline;
 import io.grove.server.request.Answer;
 import io.grove.server.request.ClientAddress;
 import io.grove.server.request.Operation;
@@ -19,6 +20,7 @@ import io.grove.server.request.Reply;
 import io.grove.server.request.Reply.Refusal;
 import io.grove.server.request.Request;
 import io.grove.server.request.RequestWeight;
+import io.grove.server.shares.Owner;
 import io.grove.server.shares.Shares;
 import io.grove.server.time.ScheduledTask;
 import io.grove.server.time.Scheduler;
@@ -64,9 +66,28 @@ final class ScanCalls {
     private final Shares<Scan> places = new Shares<>(SCANS_MAX, Scan::isIdle);
 
     /** The source of the pages. */
-    @FunctionalInterface
     interface Pages {
         CompletableFuture<Answer> read(Request.Read page, Caller caller);
+
+        /** The tenant that the pages are charged to; empty if there is none. */
+        default String tenantOf(Request.Read page, Caller caller) {
+            return "";
+        }
+
+        /** The pages that a member reads. */
+        static Pages of(RequestPipeline pipeline, long timeoutMs) {
+            return new Pages() {
+                @Override
+                public CompletableFuture<Answer> read(Request.Read page, Caller caller) {
+                    return pipeline.submitUnary(page, caller, timeoutMs);
+                }
+
+                @Override
+                public String tenantOf(Request.Read page, Caller caller) {
+                    return pipeline.tenantOf(page, caller);
+                }
+            };
+        }
     }
 
     /**
@@ -113,9 +134,10 @@ final class ScanCalls {
     }
 
     private void begin(Scan scan) {
+        Owner owner = Callers.owner().in(pages.tenantOf(scan.next, scan.caller));
         Scan loser;
         synchronized (places) {
-            loser = places.add(Callers.owner(), scan);
+            loser = places.add(owner, scan);
             scan.isBegun = true;
         }
         if (scan.equals(loser)) {

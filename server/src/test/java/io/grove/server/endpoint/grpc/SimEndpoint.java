@@ -102,7 +102,7 @@ final class SimEndpoint {
         Headers headers = new Headers(CONFIG.ensemble(), member.log(), member.core()::staleMs);
         UnaryAnswers calls = new UnaryAnswers(METERS, member.time(), member.time(), REQUEST_TIMEOUT_MS, false);
         ScanCalls scans = new ScanCalls(
-                (page, caller) -> member.core().pipeline().submitUnary(page, caller, REQUEST_TIMEOUT_MS),
+                ScanCalls.Pages.of(member.core().pipeline(), REQUEST_TIMEOUT_MS),
                 headers::of,
                 METERS,
                 member.time(),

@@ -1,4 +1,4 @@
-package io.grove.server.pipeline;
+package io.grove.server.tenant;
 
 /**
  * What a tenant uses of one member. The use of bytes, znodes and sessions is in the replicated state.

@@ -1,0 +1,108 @@
+package io.grove.server.pipeline;
+
+import io.grove.access.Tenant;
+import io.grove.server.request.Reply;
+import io.grove.server.request.Request;
+import io.grove.server.session.SessionConnection;
+import io.grove.server.state.LocalState;
+import io.grove.server.tenant.Bill;
+import io.grove.server.tenant.Billing;
+import io.grove.server.tenant.Tenants;
+import io.grove.server.tenant.Ticket;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The tenant of one attached stream, and the requests of the stream that wait for their turn. */
+final class StreamTenant {
+    private final LocalState state;
+    private final Tenants tenants;
+    private final SessionConnection connection;
+    private final AdmissionController.Share share;
+
+    /** Guarded by the state lock. */
+    private final Set<Ticket> tickets = new LinkedHashSet<>(0);
+
+    /** A request that has to wait. */
+    @FunctionalInterface
+    interface Wait {
+        /** Sets what follows, under the state lock: it receives null if the request passes, or the refusal. */
+        void then(Consumer<Reply.@Nullable Refusal> step);
+    }
+
+    /** Guarded by the state lock. */
+    StreamTenant(LocalState state, Tenants tenants, SessionConnection connection, AdmissionController.Share share) {
+        this.state = state;
+        this.tenants = tenants;
+        this.connection = connection;
+        this.share = share;
+        Tenant attached = state.current().access().tenants().get(follow());
+        if (attached != null) {
+            tenants.throttle().countSession(attached);
+        }
+    }
+
+    /** Moves what the stream holds to the present tenant of its session, and returns the name of that tenant. */
+    private String follow() {
+        String tenant = tenants.sessions().tenantOf(connection.sessionId());
+        if (!tenant.equals(connection.owner().tenant())) {
+            state.locked(() -> {
+                connection.moveTo(tenant);
+                share.moveTo(tenant);
+                state.watches().ownerChanged(connection);
+            });
+        }
+        return tenant;
+    }
+
+    /** What a request costs. Needs no lock. */
+    Bill bill(Request request) {
+        return Billing.of(state.current(), connection.caller(), follow(), request);
+    }
+
+    /** Gives the session to the tenant of a request, unless it has one; returns null, or the refusal. Needs no lock. */
+    Reply.@Nullable Refusal join(Bill bill) {
+        if (bill.charges().isEmpty() || !connection.owner().tenant().isEmpty()) {
+            return null;
+        }
+        Reply.Refusal refusal = tenants.sessions().join(connection.sessionId(), connection.caller(), bill);
+        if (refusal == null) {
+            follow();
+        } else if (connection.kind().repeatsRequests()) {
+            tenants.throttle().countRefusal(bill.charges().get(0).tenant());
+        }
+        return refusal;
+    }
+
+    /** Tries to serve a request that need not wait, and counts it if that succeeds. Needs no lock. */
+    boolean servedAtOnce(Bill bill, BooleanSupplier serves) {
+        boolean isServed = tenants.throttle().isFree(bill) && serves.getAsBoolean();
+        if (isServed) {
+            tenants.throttle().count(bill);
+        }
+        return isServed;
+    }
+
+    /** Counts an admitted request; null if it need not wait. Guarded by the state lock. */
+    @Nullable
+    Wait pass(Bill bill) {
+        Ticket ticket = tenants.throttle()
+                .pass(bill, connection.owner(), !connection.kind().repeatsRequests());
+        if (ticket == null) {
+            return null;
+        }
+        tickets.add(ticket);
+        return step -> ticket.then(refusal -> {
+            tickets.remove(ticket);
+            step.accept(refusal);
+        });
+    }
+
+    /** The stream is gone. Guarded by the state lock. */
+    void release() {
+        tickets.forEach(tenants.throttle()::withdraw);
+        tickets.clear();
+    }
+}

@@ -1,0 +1,90 @@
+package io.grove.server.pipeline;
+
+import io.grove.server.config.GroveConfig;
+import io.grove.server.config.Settings;
+import io.grove.server.read.ReadGate;
+import io.grove.server.request.Consistency;
+import io.grove.server.request.Overload;
+import io.grove.server.request.ReadOptions;
+import io.grove.server.request.Reply;
+import io.grove.server.shares.Usage;
+import io.grove.server.tenant.Bill;
+import io.grove.server.tenant.Throttle;
+import io.grove.server.tenant.Ticket;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Admits the watch streams of this member, and knows the open ones. Guarded by the state lock. */
+final class WatchStreams {
+    private static final long RETRY_AFTER_MS = 1_000;
+
+    private final WatchRoom room;
+    private final ReadGate gate;
+    private final GroveConfig config;
+    private final Set<WatchStream> open = new LinkedHashSet<>();
+    private final Usage usage = new Usage();
+
+    WatchStreams(WatchRoom room, ReadGate gate, GroveConfig config) {
+        this.room = room;
+        this.gate = gate;
+        this.config = config;
+    }
+
+    WatchRoom room() {
+        return room;
+    }
+
+    List<WatchStream> all() {
+        return List.copyOf(open);
+    }
+
+    /** Begins a stream when it is its turn, or ends it with a refusal. */
+    void begin(WatchStream stream, OptionalLong fromZxid, Bill bill) {
+        Throttle throttle = room.throttle();
+        Reply.Refusal refusal = refusalOfStream(stream);
+        refusal = refusal == null ? throttle.refusalAtOnce(bill) : refusal;
+        if (refusal != null) {
+            stream.end(refusal);
+            return;
+        }
+        open.add(stream);
+        usage.add(stream.owner(), 1);
+        Ticket ticket = throttle.pass(bill, stream.owner(), false);
+        if (ticket == null) {
+            watch(stream, fromZxid, null);
+        } else {
+            ticket.then(late -> watch(stream, fromZxid, late));
+        }
+    }
+
+    private Reply.@Nullable Refusal refusalOfStream(WatchStream stream) {
+        int streamsMax = config.get(Settings.SESSIONS_MAX);
+        return usage.allowsNearlyAll(stream.owner(), 1, streamsMax - open.size())
+                ? null
+                : Reply.Refusal.overloaded(
+                        Overload.WATCH_STREAMS,
+                        "this member has " + open.size() + " of " + streamsMax
+                                + " watch streams (sessions.max), and keeps the last ones for clients that have few",
+                        RETRY_AFTER_MS);
+    }
+
+    private void watch(WatchStream stream, OptionalLong fromZxid, Reply.@Nullable Refusal late) {
+        Reply.Refusal refusal = late == null ? room.check(stream, stream.watch()) : late;
+        if (refusal != null) {
+            stream.end(refusal);
+            closed(stream);
+            return;
+        }
+        ReadOptions options = new ReadOptions(Consistency.STALE, fromZxid.orElse(0));
+        gate.pass(options, config.get(Settings.REQUEST_TIMEOUT), root -> stream.begin(root, fromZxid), stream::end);
+    }
+
+    void closed(WatchStream stream) {
+        if (open.remove(stream)) {
+            usage.add(stream.owner(), -1);
+        }
+    }
+}

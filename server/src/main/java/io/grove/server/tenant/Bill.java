@@ -1,0 +1,38 @@
+package io.grove.server.tenant;
+
+import io.grove.access.Tenant;
+import java.util.List;
+
+/**
+ * What one request costs the tenants.
+ *
+ * @param charges one for each tenant, in the order in which the request names them
+ * @param kind how the request is limited
+ */
+public record Bill(List<Charge> charges, Kind kind) {
+    /** The bill of a request that concerns no tenant. */
+    public static final Bill NONE = new Bill(List.of(), Kind.READ);
+
+    /** The cost for one tenant, in requests. */
+    public record Charge(Tenant tenant, double requests) {}
+
+    /** How a request is limited. */
+    public enum Kind {
+        /** It counts at this member. */
+        READ,
+        /** It counts at this member and in the ensemble. */
+        WRITE,
+        /** It counts as a write, but never waits and is never refused. */
+        DELETION
+    }
+
+    /** Copies the list. */
+    public Bill {
+        charges = List.copyOf(charges);
+    }
+
+    /** The name of the first tenant; empty if there is none. */
+    public String tenant() {
+        return charges.isEmpty() ? "" : charges.get(0).tenant().name();
+    }
+}

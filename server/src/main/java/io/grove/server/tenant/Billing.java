@@ -1,0 +1,174 @@
+package io.grove.server.tenant;
+
+import io.grove.access.Access;
+import io.grove.access.Tenant;
+import io.grove.command.Command;
+import io.grove.machine.GrantCheck;
+import io.grove.machine.MachineState;
+import io.grove.server.read.QueryCost;
+import io.grove.server.read.Viewer;
+import io.grove.server.request.Query;
+import io.grove.server.request.Request;
+import io.grove.server.watch.Watch;
+import io.grove.tree.Caller;
+import io.grove.tree.SessionId;
+import io.grove.tree.Znode;
+import io.grove.tree.ZnodePath;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Computes the bill of one request. Each of its parts is charged to the tenant whose subtree it touches with a grant.
+ * A part without a grant, and a request without a path, is charged to the tenant of the session, if there is one.
+ */
+public final class Billing {
+    /** This many bytes that are written or read count as one more request. */
+    private static final int BYTES_PER_REQUEST = 4 << 10;
+
+    /** The same for znodes that a read looks at, and for watches that are registered again. */
+    private static final int ZNODES_PER_REQUEST = 100;
+
+    /** About the most data that one page returns. */
+    private static final int PAGE_BYTES = 1 << 20;
+
+    private final MachineState state;
+    private final Caller caller;
+    private final @Nullable Tenant own;
+    private final Map<String, Bill.Charge> charges = new LinkedHashMap<>(2);
+    private @Nullable Access access;
+
+    private Billing(MachineState state, Caller caller, String ownTenant) {
+        this.state = state;
+        this.caller = caller;
+        this.own = ownTenant.isEmpty() ? null : state.access().tenants().get(ownTenant);
+    }
+
+    /**
+     * The bill of a request.
+     *
+     * @param ownTenant the tenant of the caller's session, empty if there is none
+     */
+    public static Bill of(MachineState state, Caller caller, String ownTenant, Request request) {
+        if (state.access().tenants().isEmpty()) {
+            return Bill.NONE;
+        }
+        Billing billing = new Billing(state, caller, ownTenant);
+        if (request instanceof Request.Write write) {
+            return billing.ofWrite(write.command());
+        }
+        if (request instanceof Request.Read read) {
+            billing.addQuery(read.query());
+        } else if (request instanceof Request.AddWatch add) {
+            billing.addWatch(add.watch(), 1);
+        } else if (request instanceof Request.RearmWatches rearm) {
+            rearm.watches().forEach(watch -> billing.addWatch(watch, 1.0 / ZNODES_PER_REQUEST));
+        } else if (request instanceof Request.Sync) {
+            billing.add(billing.own, 1);
+        }
+        return billing.bill(Bill.Kind.READ);
+    }
+
+    private Bill ofWrite(Command command) {
+        List<? extends Command> parts = command instanceof Command.Multi multi ? multi.operations() : List.of(command);
+        boolean deletes = false;
+        boolean doesMore = false;
+        for (Command part : parts) {
+            addWrite(part);
+            boolean isDeletion = part instanceof Command.Delete || part instanceof Command.DeleteTree;
+            deletes |= isDeletion;
+            doesMore |= !(isDeletion || part instanceof Command.Check || part instanceof Command.CheckNotExists);
+        }
+        if (parts.isEmpty()) {
+            add(own, 1);
+        }
+        return bill(deletes && !doesMore ? Bill.Kind.DELETION : Bill.Kind.WRITE);
+    }
+
+    private void addWrite(Command part) {
+        Tenant tenant = state.access().tenantAt(part.target());
+        if (tenant == null) {
+            add(part.target().isEmpty() ? own : null, 1);
+            return;
+        }
+        long bytes = part.encodedBytesMax();
+        if (GrantCheck.denial(access(), part) != null) {
+            add(own, requests(bytes, 0));
+            return;
+        }
+        Znode read = part instanceof Command.ReadData || part instanceof Command.ReadChildren
+                ? state.tree().find(((Command.OfPath) part).path())
+                : null;
+        bytes += read != null && part instanceof Command.ReadData ? read.dataLength() : 0;
+        add(
+                tenant,
+                requests(
+                        bytes,
+                        read != null && part instanceof Command.ReadChildren
+                                ? read.children().size()
+                                : 0));
+    }
+
+    private void addQuery(Query query) {
+        if (query instanceof Query.Batch batch) {
+            batch.queries().forEach(this::addQuery);
+            return;
+        }
+        Tenant tenant = query instanceof Query.OfPath one
+                ? state.access().tenantAt(one.path().value())
+                : null;
+        if (tenant == null) {
+            return;
+        }
+        ZnodePath path = ((Query.OfPath) query).path();
+        if (access().unprobed(path) != null) {
+            add(own, 1);
+            return;
+        }
+        long znodes = QueryCost.of(state, query, new Viewer(SessionId.NONE, caller));
+        add(tenant, requests(dataBytes(query, path, znodes), znodes));
+    }
+
+    /** An estimate of the data that a query returns if it looks at this number of znodes. */
+    private long dataBytes(Query query, ZnodePath path, long znodes) {
+        boolean isOfMany = (query instanceof Query.Scan scan && scan.withData())
+                || (query instanceof Query.ListChildren list && list.detail() == Query.Detail.DATA);
+        Znode znode = isOfMany || query instanceof Query.Get ? state.tree().find(path) : null;
+        if (znode == null) {
+            return 0;
+        }
+        return isOfMany
+                ? Math.min(PAGE_BYTES, znode.descendantBytes() / (1 + znode.descendants()) * znodes)
+                : znode.dataLength();
+    }
+
+    private void addWatch(Watch watch, double requests) {
+        Tenant tenant = state.access().tenantAt(watch.path().value());
+        if (tenant != null) {
+            add(watch.denial(access()) == null ? tenant : own, requests);
+        }
+    }
+
+    private static long requests(long bytes, long znodes) {
+        return 1 + bytes / BYTES_PER_REQUEST + znodes / ZNODES_PER_REQUEST;
+    }
+
+    private void add(@Nullable Tenant tenant, double requests) {
+        if (tenant != null) {
+            Bill.Charge before = charges.get(tenant.name());
+            charges.put(tenant.name(), new Bill.Charge(tenant, requests + (before == null ? 0 : before.requests())));
+        }
+    }
+
+    private Access access() {
+        Access known = access == null ? state.accessOf(caller) : access;
+        access = known;
+        return known;
+    }
+
+    private Bill bill(Bill.Kind kind) {
+        return charges.isEmpty() ? Bill.NONE : new Bill(new ArrayList<>(charges.values()), kind);
+    }
+}

@@ -1,0 +1,119 @@
+package io.grove.server.tenant;
+
+import io.grove.access.Tenant;
+import io.grove.command.Command;
+import io.grove.machine.MachineState;
+import io.grove.server.request.Overload;
+import io.grove.server.request.Reply;
+import io.grove.server.shares.Owner;
+import io.grove.server.state.LocalState;
+import io.grove.server.write.InternalSession;
+import io.grove.session.Session;
+import io.grove.tree.Caller;
+import io.grove.tree.SessionId;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives each session to the first tenant in whose subtree it makes a request with a grant. The sessions of
+ * administrators belong to no tenant, so that they can work in one that has all its sessions.
+ *
+ * <p>The request does not wait for the log. If two members fill the last place at the same time, the state machine
+ * refuses one of them, and that session's next request is refused. Thread-safe.
+ */
+public final class TenantSessions {
+    private static final long RETRY_AFTER_MS = 1_000;
+
+    /** A tenant may have no more than this many times the places that are free in the ensemble. */
+    private static final int TIMES_FREE_MAX = 4;
+
+    private final LocalState state;
+    private final InternalSession internal;
+    private final Throttle throttle;
+    private final int sessionsMax;
+
+    // Changed under the state lock.
+    private final Map<SessionId, String> joining = new ConcurrentHashMap<>();
+    private final Map<String, Integer> joiningCounts = new ConcurrentHashMap<>();
+
+    /** {@code sessionsMax} is the limit of the ensemble. */
+    public TenantSessions(LocalState state, InternalSession internal, Throttle throttle, int sessionsMax) {
+        this.state = state;
+        this.internal = internal;
+        this.throttle = throttle;
+        this.sessionsMax = sessionsMax;
+    }
+
+    /** The tenant that a session belongs to, or is joining; empty if there is none. */
+    public String tenantOf(SessionId id) {
+        if (state.current().access().tenants().isEmpty()) {
+            return "";
+        }
+        // In this order: the state has the tenant before the entry is removed.
+        String joined = joining.getOrDefault(id, "");
+        Session session = state.current().sessions().find(id);
+        return session == null || session.tenant().isEmpty() ? joined : session.tenant();
+    }
+
+    /** Gives a session to the first tenant of a bill, unless it has one; returns null, or the refusal. */
+    public Reply.@Nullable Refusal join(SessionId id, Caller caller, Bill bill) {
+        if (bill.charges().isEmpty()
+                || bill.kind() == Bill.Kind.DELETION
+                || !tenantOf(id).isEmpty()) {
+            return null;
+        }
+        MachineState current = state.current();
+        Tenant tenant = bill.charges().get(0).tenant();
+        if (current.accessOf(caller).isAdministrator(current.tree())) {
+            return null;
+        }
+        // Clients of ZooKeeper ask often while they wait, so a refusal needs no lock.
+        Reply.Refusal refusal = refusal(tenant);
+        return refusal != null ? refusal : state.computeLocked(() -> propose(id, caller, tenant));
+    }
+
+    private Reply.@Nullable Refusal refusal(Tenant tenant) {
+        MachineState current = state.current();
+        long used = (long) current.sessions().countOf(tenant.name()) + joiningCounts.getOrDefault(tenant.name(), 0);
+        long share =
+                TIMES_FREE_MAX * Math.max(1L, sessionsMax - current.sessions().clientCount());
+        long limit = tenant.limits().sessions();
+        if (limit > 0 && used >= limit) {
+            return Reply.Refusal.ofTenant(Overload.TENANT_SESSIONS, tenant.name(), limit, "sessions", RETRY_AFTER_MS);
+        }
+        return used < share
+                ? null
+                : Reply.Refusal.ofTenant(
+                        Overload.TENANT_SESSIONS,
+                        tenant.name(),
+                        share,
+                        "sessions, as its share of sessions.max",
+                        RETRY_AFTER_MS);
+    }
+
+    private Reply.@Nullable Refusal propose(SessionId id, Caller caller, Tenant tenant) {
+        if (!tenantOf(id).isEmpty()) {
+            return null;
+        }
+        Reply.Refusal refusal = refusal(tenant);
+        if (refusal != null) {
+            return refusal;
+        }
+        String name = tenant.name();
+        joining.put(id, name);
+        joiningCounts.merge(name, 1, Integer::sum);
+        throttle.countSession(tenant);
+        Runnable done = () -> {
+            joining.remove(id);
+            joiningCounts.computeIfPresent(name, (same, count) -> count == 1 ? null : count - 1);
+        };
+        internal.submit(new InternalSession.Write(
+                Owner.of(caller, Owner.ANY_CONNECTION).in(name),
+                Caller.ENSEMBLE,
+                new Command.JoinTenant(id, name),
+                applied -> done.run(),
+                done));
+        return null;
+    }
+}

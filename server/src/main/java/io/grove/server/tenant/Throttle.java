@@ -1,0 +1,271 @@
+package io.grove.server.tenant;
+
+import io.grove.access.AccessTable;
+import io.grove.access.Tenant;
+import io.grove.command.Command;
+import io.grove.machine.Applied;
+import io.grove.machine.MachineState;
+import io.grove.server.request.Overload;
+import io.grove.server.request.Reply;
+import io.grove.server.request.Request;
+import io.grove.server.shares.Owner;
+import io.grove.server.state.AppliedObserver;
+import io.grove.server.state.LocalState;
+import io.grove.server.time.Scheduler;
+import io.grove.server.time.Ticker;
+import io.grove.tree.SessionId;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the tenants within their limits on requests a second. A request beyond a limit waits for its turn. It has been
+ * admitted before, so the waiting requests are limited like all others. Guarded by the state lock, unless a method
+ * needs none.
+ */
+public final class Throttle implements AppliedObserver {
+    /** A request whose client understands a refusal gets one after this time. */
+    public static final long PATIENCE_MS = 3_000;
+
+    /** This number of streams that receive the events of a write count as one request. */
+    private static final double EVENTS_PER_REQUEST = 4;
+
+    /** Opening and closing a session, with its connection, counts as this number of requests. So does attaching. */
+    private static final int SESSION_REQUESTS = 10;
+
+    private final LocalState state;
+    private final Scheduler scheduler;
+    private final Ticker ticker;
+    private final Predicate<SessionId> isServedHere;
+
+    /** An account for each tenant that has been active here. */
+    private final Map<String, Account> accounts = new ConcurrentHashMap<>();
+
+    /** The waiting requests, with the accounts in whose queues they are. */
+    private final Map<Ticket, Account> waiting = new HashMap<>();
+
+    /** Those among them that are refused when they have waited too long, oldest first. */
+    private final Set<Ticket> impatient = new LinkedHashSet<>();
+
+    private final Set<Account> backlogged = new LinkedHashSet<>();
+    private boolean isStepDue;
+    private long policyVersion;
+
+    /** {@code isServedHere} tells whether this member accepts the writes of a session. */
+    public Throttle(LocalState state, Scheduler scheduler, Ticker ticker, Predicate<SessionId> isServedHere) {
+        this.state = state;
+        this.scheduler = scheduler;
+        this.ticker = ticker;
+        this.isServedHere = isServedHere;
+    }
+
+    /** Needs no lock: a caller with an older state gets an account that is right for the present one. */
+    private Account account(Tenant tenant) {
+        Account known = accounts.get(tenant.name());
+        return known != null ? known : state.computeLocked(() -> open(tenant));
+    }
+
+    private Account open(Tenant seen) {
+        Tenant tenant = state.current().access().tenants().get(seen.name());
+        return tenant == null
+                ? new Account(unlimited(seen), ticker)
+                : accounts.computeIfAbsent(tenant.name(), name -> new Account(tenant, ticker));
+    }
+
+    private static Tenant unlimited(Tenant removed) {
+        return new Tenant(removed.name(), removed.root(), Tenant.Limits.NONE, false);
+    }
+
+    /** Whether a request would pass without waiting. Needs no lock. */
+    public boolean isFree(Bill bill) {
+        for (Bill.Charge charge : bill.charges()) {
+            if (!account(charge.tenant()).isFree(bill.kind())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Counts a request that {@link #isFree} has let pass. Needs no lock. */
+    public void count(Bill bill) {
+        for (Bill.Charge charge : bill.charges()) {
+            account(charge.tenant()).take(bill.kind(), charge.requests());
+        }
+    }
+
+    /** Counts that a session has joined a tenant, or was attached again. */
+    public void countSession(Tenant tenant) {
+        account(tenant).takeAfterwards(SESSION_REQUESTS, 0);
+    }
+
+    /**
+     * The refusal of a request that should not wait; null if it would pass now. It is also null while other requests
+     * wait: they take every token, so that a refused client would never get one.
+     */
+    public Reply.@Nullable Refusal refusalAtOnce(Bill bill) {
+        for (Bill.Charge charge : bill.charges()) {
+            Account account = account(charge.tenant());
+            if (!account.isFree(bill.kind()) && !account.hasWaiting()) {
+                return refusal(account, account.waitMs(bill.kind()));
+            }
+        }
+        return null;
+    }
+
+    /**
+     * Counts a request and returns null if it passes now; otherwise it waits with the returned ticket.
+     *
+     * @param isPatient whether it waits for any time, and not only for {@link #PATIENCE_MS}
+     */
+    public @Nullable Ticket pass(Bill bill, Owner owner, boolean isPatient) {
+        if (bill.charges().isEmpty()) {
+            return null;
+        }
+        Ticket ticket = new Ticket(bill, owner, ticker.nanos());
+        if (advances(ticket)) {
+            return null;
+        }
+        if (!isPatient) {
+            impatient.add(ticket);
+        }
+        return ticket;
+    }
+
+    /** Pays charges until one has to wait; returns whether all are paid. */
+    private boolean advances(Ticket ticket) {
+        for (; !ticket.isPaid(); ticket.chargePaid()) {
+            Account account = account(ticket.charge().tenant());
+            if (!account.isFree(ticket.kind())) {
+                account.add(ticket);
+                waiting.put(ticket, account);
+                backlogged.add(account);
+                scheduleStep();
+                return false;
+            }
+            account.take(ticket.kind(), ticket.charge().requests());
+        }
+        return true;
+    }
+
+    /** Forgets a request whose client is gone. Harmless when its wait is over. */
+    public void withdraw(Ticket ticket) {
+        Account account = waiting.remove(ticket);
+        impatient.remove(ticket);
+        if (account != null) {
+            account.remove(ticket);
+        }
+    }
+
+    private void scheduleStep() {
+        if (!isStepDue) {
+            isStepDue = true;
+            scheduler.schedule(() -> state.locked(this::step), Account.STEP_MS);
+        }
+    }
+
+    private void step() {
+        isStepDue = false;
+        for (Account account : List.copyOf(backlogged)) {
+            for (Ticket ticket = account.next(); ticket != null; ticket = account.next()) {
+                waiting.remove(ticket);
+                ticket.chargePaid();
+                if (advances(ticket)) {
+                    impatient.remove(ticket);
+                    ticket.finish(null);
+                }
+            }
+        }
+        refuseLate();
+        backlogged.removeIf(account -> !account.hasWaiting());
+        if (!backlogged.isEmpty()) {
+            scheduleStep();
+        }
+    }
+
+    private void refuseLate() {
+        long lateNanos = ticker.nanos() - TimeUnit.MILLISECONDS.toNanos(PATIENCE_MS);
+        while (!impatient.isEmpty()) {
+            Ticket oldest = impatient.iterator().next();
+            if (oldest.sinceNanos() - lateNanos > 0) {
+                return;
+            }
+            Account account = Objects.requireNonNull(waiting.get(oldest));
+            withdraw(oldest);
+            oldest.finish(refusal(account, account.waitMs(oldest.kind())));
+        }
+    }
+
+    private static Reply.Refusal refusal(Account account, long retryAfterMs) {
+        Tenant tenant = account.tenant();
+        account.countRefusal();
+        return Reply.Refusal.ofTenant(
+                Overload.TENANT_REQUESTS,
+                tenant.name(),
+                tenant.limits().requestsPerSecond(),
+                "requests a second",
+                retryAfterMs);
+    }
+
+    /** Counts a change of the policy by an owner of a tenant; returns null, or the refusal. Needs no lock. */
+    public Reply.@Nullable Refusal refusalOfPolicyChange(Tenant tenant) {
+        long waitMs = account(tenant).takePolicyChange();
+        if (waitMs == 0) {
+            return null;
+        }
+        countRefusal(tenant);
+        return Reply.Refusal.ofTenant(
+                Overload.TENANT_REQUESTS, tenant.name(), 1, "change of its roles a second", waitMs);
+    }
+
+    /** Counts a refusal for another limit of a tenant. Needs no lock. */
+    public void countRefusal(Tenant tenant) {
+        account(tenant).countRefusal();
+    }
+
+    /** What a tenant that has this number of watches uses. Needs no lock. */
+    public TenantUse use(String tenant, long watches) {
+        Account account = accounts.get(tenant);
+        return account == null ? new TenantUse(watches, 0, 0, 0, 0) : account.use(watches);
+    }
+
+    @Override
+    public void applied(Applied applied) {
+        MachineState next = applied.next();
+        restored(next);
+        if (next.access().tenants().isEmpty()) {
+            return;
+        }
+        Tenant changed = state.lastReceivers() == 0
+                ? null
+                : next.access().tenantAt(applied.changes().get(0).path().value());
+        if (changed != null) {
+            account(changed).takeAfterwards(state.lastReceivers() / EVENTS_PER_REQUEST, 0);
+        }
+        Command command = applied.envelope().command();
+        if (command instanceof Command.OfClient
+                && !isServedHere.test(applied.envelope().sessionId())) {
+            Bill bill = Billing.of(next, applied.envelope().caller(), "", new Request.Write(command, null));
+            bill.charges().forEach(charge -> account(charge.tenant()).takeAfterwards(0, charge.requests()));
+        }
+    }
+
+    @Override
+    public void restored(MachineState current) {
+        AccessTable policy = current.access();
+        if (policy.version() != policyVersion) {
+            policyVersion = policy.version();
+            accounts.forEach((name, account) -> {
+                Tenant tenant = policy.tenants().get(name);
+                account.follow(tenant == null ? unlimited(account.tenant()) : tenant);
+            });
+            accounts.keySet().removeIf(name -> !policy.tenants().containsKey(name));
+        }
+    }
+}
