@@ -142,6 +142,29 @@ groups:
           description: "Clients get OVERLOADED, because the limit {{ $labels.limit }} is reached."
           runbook_url: docs/operate/runbook.md#groveoverloaded
 
+      - alert: GroveTenantNearLimit
+        expr: >-
+          max by (job, namespace, tenant, resource) (grove_tenant_use{resource!="requests"} / grove_tenant_limit) > 0.8
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The tenant {{ $labels.tenant }} of {{ $labels.job }} nears its limit on {{ $labels.resource }}"
+          description: "It uses {{ $value | humanizePercentage }} of the limit, and gets no more beyond it."
+          runbook_url: docs/operate/runbook.md#grovetenantnearlimit
+
+      - alert: GroveTenantThrottled
+        expr: >-
+          sum by (job, namespace, tenant)
+          (rate(grove_tenant_delayed_total[5m]) + rate(grove_tenant_refused_total[5m])) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The tenant {{ $labels.tenant }} of {{ $labels.job }} is throttled"
+          description: "Its requests wait or are refused, because it is at a limit on requests, sessions or watches."
+          runbook_url: docs/operate/runbook.md#grovetenantthrottled
+
       - alert: GroveSnapshotFails
         expr: increase(grove_raft_snapshots_failed_total[30m]) > 0
         labels:

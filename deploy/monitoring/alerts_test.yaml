@@ -515,3 +515,59 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 62m
         exp_samples: []
+  - name: "GroveTenantNearLimit fires"
+    interval: 1m
+    input_series:
+      - series: 'grove_tenant_use{job="grove", instance="m1", tenant="a", resource="bytes"}'
+        values: '81x20'
+      - series: 'grove_tenant_limit{job="grove", instance="m1", tenant="a", resource="bytes"}'
+        values: '100x20'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 11m
+        exp_samples:
+          - labels: '{alertname="GroveTenantNearLimit"}'
+            value: 1
+  # It has no limit on znodes, and may use all its requests.
+  - name: "GroveTenantNearLimit is silent"
+    interval: 1m
+    input_series:
+      - series: 'grove_tenant_use{job="grove", instance="m1", tenant="a", resource="bytes"}'
+        values: '79x20'
+      - series: 'grove_tenant_limit{job="grove", instance="m1", tenant="a", resource="bytes"}'
+        values: '100x20'
+      - series: 'grove_tenant_use{job="grove", instance="m1", tenant="a", resource="znodes"}'
+        values: '500x20'
+      - series: 'grove_tenant_use{job="grove", instance="m1", tenant="a", resource="requests"}'
+        values: '100x20'
+      - series: 'grove_tenant_limit{job="grove", instance="m1", tenant="a", resource="requests"}'
+        values: '100x20'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 11m
+        exp_samples: []
+  - name: "GroveTenantThrottled fires"
+    interval: 1m
+    input_series:
+      - series: 'grove_tenant_delayed_total{job="grove", instance="m1", tenant="a"}'
+        values: '0+5x20'
+      - series: 'grove_tenant_refused_total{job="grove", instance="m1", tenant="a"}'
+        values: '0x20'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 18m
+        exp_samples:
+          - labels: '{alertname="GroveTenantThrottled"}'
+            value: 1
+  # One burst of three minutes.
+  - name: "GroveTenantThrottled is silent"
+    interval: 1m
+    input_series:
+      - series: 'grove_tenant_delayed_total{job="grove", instance="m1", tenant="a"}'
+        values: '0+500x3 1500x20'
+      - series: 'grove_tenant_refused_total{job="grove", instance="m1", tenant="a"}'
+        values: '0+5x3 15x20'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 18m
+        exp_samples: []

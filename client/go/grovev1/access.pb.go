@@ -1576,6 +1576,216 @@ func (x *CheckAccessResponse) GetReason() string {
 	return ""
 }
 
+// Requests the tenants with their use.
+type ListTenantsRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// How to serve the read. `at_zxid` is not allowed.
+	Read          *ReadOptions `protobuf:"bytes,1,opt,name=read,proto3" json:"read,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListTenantsRequest) Reset() {
+	*x = ListTenantsRequest{}
+	mi := &file_grove_v1_access_proto_msgTypes[19]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListTenantsRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListTenantsRequest) ProtoMessage() {}
+
+func (x *ListTenantsRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_grove_v1_access_proto_msgTypes[19]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListTenantsRequest.ProtoReflect.Descriptor instead.
+func (*ListTenantsRequest) Descriptor() ([]byte, []int) {
+	return file_grove_v1_access_proto_rawDescGZIP(), []int{19}
+}
+
+func (x *ListTenantsRequest) GetRead() *ReadOptions {
+	if x != nil {
+		return x.Read
+	}
+	return nil
+}
+
+// The tenants with their use.
+type ListTenantsResponse struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Member, term and zxid of the answer. The use may be that of a later zxid.
+	Header *ResponseHeader `protobuf:"bytes,1,opt,name=header,proto3" json:"header,omitempty"`
+	// The tenants, by name.
+	Tenants       []*TenantUsage `protobuf:"bytes,2,rep,name=tenants,proto3" json:"tenants,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListTenantsResponse) Reset() {
+	*x = ListTenantsResponse{}
+	mi := &file_grove_v1_access_proto_msgTypes[20]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListTenantsResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListTenantsResponse) ProtoMessage() {}
+
+func (x *ListTenantsResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_grove_v1_access_proto_msgTypes[20]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListTenantsResponse.ProtoReflect.Descriptor instead.
+func (*ListTenantsResponse) Descriptor() ([]byte, []int) {
+	return file_grove_v1_access_proto_rawDescGZIP(), []int{20}
+}
+
+func (x *ListTenantsResponse) GetHeader() *ResponseHeader {
+	if x != nil {
+		return x.Header
+	}
+	return nil
+}
+
+func (x *ListTenantsResponse) GetTenants() []*TenantUsage {
+	if x != nil {
+		return x.Tenants
+	}
+	return nil
+}
+
+// A tenant with what counts towards its limits.
+type TenantUsage struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The tenant.
+	Tenant *Tenant `protobuf:"bytes,1,opt,name=tenant,proto3" json:"tenant,omitempty"`
+	// Bytes of the data, names and access control lists of its znodes.
+	Bytes int64 `protobuf:"varint,2,opt,name=bytes,proto3" json:"bytes,omitempty"`
+	// Its root and all descendants.
+	Znodes int64 `protobuf:"varint,3,opt,name=znodes,proto3" json:"znodes,omitempty"`
+	// Sessions of the ensemble that belong to it.
+	Sessions int64 `protobuf:"varint,4,opt,name=sessions,proto3" json:"sessions,omitempty"`
+	// Watches of its clients at the member that answers.
+	Watches int64 `protobuf:"varint,5,opt,name=watches,proto3" json:"watches,omitempty"`
+	// What has counted towards its limit on requests at that member, in the last whole second.
+	RequestsPerSecond int64 `protobuf:"varint,6,opt,name=requests_per_second,json=requestsPerSecond,proto3" json:"requests_per_second,omitempty"`
+	// Requests that had to wait for their turn at that member, since its start.
+	Delayed int64 `protobuf:"varint,7,opt,name=delayed,proto3" json:"delayed,omitempty"`
+	// Requests that this member has refused since its start, for the limits on requests, sessions and watches.
+	Refused       int64 `protobuf:"varint,8,opt,name=refused,proto3" json:"refused,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *TenantUsage) Reset() {
+	*x = TenantUsage{}
+	mi := &file_grove_v1_access_proto_msgTypes[21]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *TenantUsage) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*TenantUsage) ProtoMessage() {}
+
+func (x *TenantUsage) ProtoReflect() protoreflect.Message {
+	mi := &file_grove_v1_access_proto_msgTypes[21]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use TenantUsage.ProtoReflect.Descriptor instead.
+func (*TenantUsage) Descriptor() ([]byte, []int) {
+	return file_grove_v1_access_proto_rawDescGZIP(), []int{21}
+}
+
+func (x *TenantUsage) GetTenant() *Tenant {
+	if x != nil {
+		return x.Tenant
+	}
+	return nil
+}
+
+func (x *TenantUsage) GetBytes() int64 {
+	if x != nil {
+		return x.Bytes
+	}
+	return 0
+}
+
+func (x *TenantUsage) GetZnodes() int64 {
+	if x != nil {
+		return x.Znodes
+	}
+	return 0
+}
+
+func (x *TenantUsage) GetSessions() int64 {
+	if x != nil {
+		return x.Sessions
+	}
+	return 0
+}
+
+func (x *TenantUsage) GetWatches() int64 {
+	if x != nil {
+		return x.Watches
+	}
+	return 0
+}
+
+func (x *TenantUsage) GetRequestsPerSecond() int64 {
+	if x != nil {
+		return x.RequestsPerSecond
+	}
+	return 0
+}
+
+func (x *TenantUsage) GetDelayed() int64 {
+	if x != nil {
+		return x.Delayed
+	}
+	return 0
+}
+
+func (x *TenantUsage) GetRefused() int64 {
+	if x != nil {
+		return x.Refused
+	}
+	return 0
+}
+
 var File_grove_v1_access_proto protoreflect.FileDescriptor
 
 const file_grove_v1_access_proto_rawDesc = "" +
@@ -1682,7 +1892,21 @@ const file_grove_v1_access_proto_rawDesc = "" +
 	"\aallowed\x18\x02 \x01(\bH\x00R\aallowed\x88\x01\x01\x12\x16\n" +
 	"\x06reason\x18\x03 \x01(\tR\x06reasonB\n" +
 	"\n" +
-	"\b_allowed*u\n" +
+	"\b_allowed\"?\n" +
+	"\x12ListTenantsRequest\x12)\n" +
+	"\x04read\x18\x01 \x01(\v2\x15.grove.v1.ReadOptionsR\x04read\"x\n" +
+	"\x13ListTenantsResponse\x120\n" +
+	"\x06header\x18\x01 \x01(\v2\x18.grove.v1.ResponseHeaderR\x06header\x12/\n" +
+	"\atenants\x18\x02 \x03(\v2\x15.grove.v1.TenantUsageR\atenants\"\xff\x01\n" +
+	"\vTenantUsage\x12(\n" +
+	"\x06tenant\x18\x01 \x01(\v2\x10.grove.v1.TenantR\x06tenant\x12\x14\n" +
+	"\x05bytes\x18\x02 \x01(\x03R\x05bytes\x12\x16\n" +
+	"\x06znodes\x18\x03 \x01(\x03R\x06znodes\x12\x1a\n" +
+	"\bsessions\x18\x04 \x01(\x03R\bsessions\x12\x18\n" +
+	"\awatches\x18\x05 \x01(\x03R\awatches\x12.\n" +
+	"\x13requests_per_second\x18\x06 \x01(\x03R\x11requestsPerSecond\x12\x18\n" +
+	"\adelayed\x18\a \x01(\x03R\adelayed\x12\x18\n" +
+	"\arefused\x18\b \x01(\x03R\arefused*u\n" +
 	"\x04Duty\x12\x14\n" +
 	"\x10DUTY_UNSPECIFIED\x10\x00\x12\x10\n" +
 	"\fDUTY_OBSERVE\x10\x01\x12\x10\n" +
@@ -1694,11 +1918,12 @@ const file_grove_v1_access_proto_rawDesc = "" +
 	"\x15PATH_MODE_UNSPECIFIED\x10\x00\x12\x12\n" +
 	"\x0ePATH_MODE_OPEN\x10\x01\x12\x14\n" +
 	"\x10PATH_MODE_REPORT\x10\x02\x12\x14\n" +
-	"\x10PATH_MODE_CLOSED\x10\x032\xf0\x01\n" +
+	"\x10PATH_MODE_CLOSED\x10\x032\xbc\x02\n" +
 	"\rAccessService\x12D\n" +
 	"\tGetAccess\x12\x1a.grove.v1.GetAccessRequest\x1a\x1b.grove.v1.GetAccessResponse\x12M\n" +
 	"\fChangeAccess\x12\x1d.grove.v1.ChangeAccessRequest\x1a\x1e.grove.v1.ChangeAccessResponse\x12J\n" +
-	"\vCheckAccess\x12\x1c.grove.v1.CheckAccessRequest\x1a\x1d.grove.v1.CheckAccessResponseB \n" +
+	"\vCheckAccess\x12\x1c.grove.v1.CheckAccessRequest\x1a\x1d.grove.v1.CheckAccessResponse\x12J\n" +
+	"\vListTenants\x12\x1c.grove.v1.ListTenantsRequest\x1a\x1d.grove.v1.ListTenantsResponseB \n" +
 	"\x0fio.grove.api.v1B\vAccessProtoP\x01b\x06proto3"
 
 var (
@@ -1714,7 +1939,7 @@ func file_grove_v1_access_proto_rawDescGZIP() []byte {
 }
 
 var file_grove_v1_access_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
-var file_grove_v1_access_proto_msgTypes = make([]protoimpl.MessageInfo, 19)
+var file_grove_v1_access_proto_msgTypes = make([]protoimpl.MessageInfo, 22)
 var file_grove_v1_access_proto_goTypes = []any{
 	(Duty)(0),                    // 0: grove.v1.Duty
 	(PathMode)(0),                // 1: grove.v1.PathMode
@@ -1737,21 +1962,24 @@ var file_grove_v1_access_proto_goTypes = []any{
 	(*ChangeAccessResponse)(nil), // 18: grove.v1.ChangeAccessResponse
 	(*CheckAccessRequest)(nil),   // 19: grove.v1.CheckAccessRequest
 	(*CheckAccessResponse)(nil),  // 20: grove.v1.CheckAccessResponse
-	(*Identity)(nil),             // 21: grove.v1.Identity
-	(Permission)(0),              // 22: grove.v1.Permission
-	(*ReadOptions)(nil),          // 23: grove.v1.ReadOptions
-	(*ResponseHeader)(nil),       // 24: grove.v1.ResponseHeader
+	(*ListTenantsRequest)(nil),   // 21: grove.v1.ListTenantsRequest
+	(*ListTenantsResponse)(nil),  // 22: grove.v1.ListTenantsResponse
+	(*TenantUsage)(nil),          // 23: grove.v1.TenantUsage
+	(*Identity)(nil),             // 24: grove.v1.Identity
+	(Permission)(0),              // 25: grove.v1.Permission
+	(*ReadOptions)(nil),          // 26: grove.v1.ReadOptions
+	(*ResponseHeader)(nil),       // 27: grove.v1.ResponseHeader
 }
 var file_grove_v1_access_proto_depIdxs = []int32{
 	3,  // 0: grove.v1.User.secrets:type_name -> grove.v1.Secret
-	21, // 1: grove.v1.AccessRole.members:type_name -> grove.v1.Identity
+	24, // 1: grove.v1.AccessRole.members:type_name -> grove.v1.Identity
 	5,  // 2: grove.v1.AccessRole.grants:type_name -> grove.v1.Grant
 	0,  // 3: grove.v1.AccessRole.duties:type_name -> grove.v1.Duty
-	22, // 4: grove.v1.Grant.permissions:type_name -> grove.v1.Permission
+	25, // 4: grove.v1.Grant.permissions:type_name -> grove.v1.Permission
 	1,  // 5: grove.v1.ClosedPath.mode:type_name -> grove.v1.PathMode
 	8,  // 6: grove.v1.Tenant.limits:type_name -> grove.v1.TenantLimits
-	23, // 7: grove.v1.GetAccessRequest.read:type_name -> grove.v1.ReadOptions
-	24, // 8: grove.v1.GetAccessResponse.header:type_name -> grove.v1.ResponseHeader
+	26, // 7: grove.v1.GetAccessRequest.read:type_name -> grove.v1.ReadOptions
+	27, // 8: grove.v1.GetAccessResponse.header:type_name -> grove.v1.ResponseHeader
 	2,  // 9: grove.v1.GetAccessResponse.users:type_name -> grove.v1.User
 	4,  // 10: grove.v1.GetAccessResponse.roles:type_name -> grove.v1.AccessRole
 	6,  // 11: grove.v1.GetAccessResponse.closed_paths:type_name -> grove.v1.ClosedPath
@@ -1766,25 +1994,31 @@ var file_grove_v1_access_proto_depIdxs = []int32{
 	6,  // 20: grove.v1.AccessEdit.set_mode:type_name -> grove.v1.ClosedPath
 	7,  // 21: grove.v1.AccessEdit.set_tenant:type_name -> grove.v1.Tenant
 	5,  // 22: grove.v1.SetGrant.grant:type_name -> grove.v1.Grant
-	21, // 23: grove.v1.Binding.member:type_name -> grove.v1.Identity
+	24, // 23: grove.v1.Binding.member:type_name -> grove.v1.Identity
 	0,  // 24: grove.v1.SetDuties.duties:type_name -> grove.v1.Duty
-	24, // 25: grove.v1.ChangeAccessResponse.header:type_name -> grove.v1.ResponseHeader
-	22, // 26: grove.v1.CheckAccessRequest.permission:type_name -> grove.v1.Permission
+	27, // 25: grove.v1.ChangeAccessResponse.header:type_name -> grove.v1.ResponseHeader
+	25, // 26: grove.v1.CheckAccessRequest.permission:type_name -> grove.v1.Permission
 	0,  // 27: grove.v1.CheckAccessRequest.duty:type_name -> grove.v1.Duty
-	21, // 28: grove.v1.CheckAccessRequest.identities:type_name -> grove.v1.Identity
-	23, // 29: grove.v1.CheckAccessRequest.read:type_name -> grove.v1.ReadOptions
-	24, // 30: grove.v1.CheckAccessResponse.header:type_name -> grove.v1.ResponseHeader
-	9,  // 31: grove.v1.AccessService.GetAccess:input_type -> grove.v1.GetAccessRequest
-	11, // 32: grove.v1.AccessService.ChangeAccess:input_type -> grove.v1.ChangeAccessRequest
-	19, // 33: grove.v1.AccessService.CheckAccess:input_type -> grove.v1.CheckAccessRequest
-	10, // 34: grove.v1.AccessService.GetAccess:output_type -> grove.v1.GetAccessResponse
-	18, // 35: grove.v1.AccessService.ChangeAccess:output_type -> grove.v1.ChangeAccessResponse
-	20, // 36: grove.v1.AccessService.CheckAccess:output_type -> grove.v1.CheckAccessResponse
-	34, // [34:37] is the sub-list for method output_type
-	31, // [31:34] is the sub-list for method input_type
-	31, // [31:31] is the sub-list for extension type_name
-	31, // [31:31] is the sub-list for extension extendee
-	0,  // [0:31] is the sub-list for field type_name
+	24, // 28: grove.v1.CheckAccessRequest.identities:type_name -> grove.v1.Identity
+	26, // 29: grove.v1.CheckAccessRequest.read:type_name -> grove.v1.ReadOptions
+	27, // 30: grove.v1.CheckAccessResponse.header:type_name -> grove.v1.ResponseHeader
+	26, // 31: grove.v1.ListTenantsRequest.read:type_name -> grove.v1.ReadOptions
+	27, // 32: grove.v1.ListTenantsResponse.header:type_name -> grove.v1.ResponseHeader
+	23, // 33: grove.v1.ListTenantsResponse.tenants:type_name -> grove.v1.TenantUsage
+	7,  // 34: grove.v1.TenantUsage.tenant:type_name -> grove.v1.Tenant
+	9,  // 35: grove.v1.AccessService.GetAccess:input_type -> grove.v1.GetAccessRequest
+	11, // 36: grove.v1.AccessService.ChangeAccess:input_type -> grove.v1.ChangeAccessRequest
+	19, // 37: grove.v1.AccessService.CheckAccess:input_type -> grove.v1.CheckAccessRequest
+	21, // 38: grove.v1.AccessService.ListTenants:input_type -> grove.v1.ListTenantsRequest
+	10, // 39: grove.v1.AccessService.GetAccess:output_type -> grove.v1.GetAccessResponse
+	18, // 40: grove.v1.AccessService.ChangeAccess:output_type -> grove.v1.ChangeAccessResponse
+	20, // 41: grove.v1.AccessService.CheckAccess:output_type -> grove.v1.CheckAccessResponse
+	22, // 42: grove.v1.AccessService.ListTenants:output_type -> grove.v1.ListTenantsResponse
+	39, // [39:43] is the sub-list for method output_type
+	35, // [35:39] is the sub-list for method input_type
+	35, // [35:35] is the sub-list for extension type_name
+	35, // [35:35] is the sub-list for extension extendee
+	0,  // [0:35] is the sub-list for field type_name
 }
 
 func init() { file_grove_v1_access_proto_init() }
@@ -1820,7 +2054,7 @@ func file_grove_v1_access_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_grove_v1_access_proto_rawDesc), len(file_grove_v1_access_proto_rawDesc)),
 			NumEnums:      2,
-			NumMessages:   19,
+			NumMessages:   22,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

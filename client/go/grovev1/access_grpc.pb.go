@@ -23,6 +23,7 @@ const (
 	AccessService_GetAccess_FullMethodName    = "/grove.v1.AccessService/GetAccess"
 	AccessService_ChangeAccess_FullMethodName = "/grove.v1.AccessService/ChangeAccess"
 	AccessService_CheckAccess_FullMethodName  = "/grove.v1.AccessService/CheckAccess"
+	AccessService_ListTenants_FullMethodName  = "/grove.v1.AccessService/ListTenants"
 )
 
 // AccessServiceClient is the client API for AccessService service.
@@ -35,8 +36,8 @@ type AccessServiceClient interface {
 	// Returns the whole policy to a caller with the duty OBSERVE, and to an owner of tenants these tenants with their
 	// roles. Errors: NO_AUTH.
 	GetAccess(ctx context.Context, in *GetAccessRequest, opts ...grpc.CallOption) (*GetAccessResponse, error)
-	// Applies edits in their order, all or none. For administrators, and for the owners of a tenant if all edits are about
-	// its roles. Errors: NO_AUTH; UPGRADE_NOT_FINISHED; BAD_VERSION;
+	// Applies edits in their order, all or none. For administrators, and for the owners of a tenant if all edits are
+	// about its roles. Errors: NO_AUTH; UPGRADE_NOT_FINISHED; BAD_VERSION;
 	// NO_NODE and NODE_EXISTS for a user, secret, role, grant or binding that is missing or exists, with the index of the
 	// edit as `edit` in the metadata; TOO_LARGE; BAD_ARGUMENTS, also if the caller would no longer be an administrator,
 	// or if a path would be closed while everyone is one.
@@ -44,6 +45,8 @@ type AccessServiceClient interface {
 	// Says whether an operation would be allowed, and why. A question about other identities needs the duty OBSERVE.
 	// Errors: BAD_ARGUMENTS, NO_AUTH.
 	CheckAccess(ctx context.Context, in *CheckAccessRequest, opts ...grpc.CallOption) (*CheckAccessResponse, error)
+	// Returns tenants with their use: all to a caller with the duty OBSERVE, and its own to an owner. Errors: NO_AUTH.
+	ListTenants(ctx context.Context, in *ListTenantsRequest, opts ...grpc.CallOption) (*ListTenantsResponse, error)
 }
 
 type accessServiceClient struct {
@@ -84,6 +87,16 @@ func (c *accessServiceClient) CheckAccess(ctx context.Context, in *CheckAccessRe
 	return out, nil
 }
 
+func (c *accessServiceClient) ListTenants(ctx context.Context, in *ListTenantsRequest, opts ...grpc.CallOption) (*ListTenantsResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(ListTenantsResponse)
+	err := c.cc.Invoke(ctx, AccessService_ListTenants_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 // AccessServiceServer is the server API for AccessService service.
 // All implementations must embed UnimplementedAccessServiceServer
 // for forward compatibility.
@@ -94,8 +107,8 @@ type AccessServiceServer interface {
 	// Returns the whole policy to a caller with the duty OBSERVE, and to an owner of tenants these tenants with their
 	// roles. Errors: NO_AUTH.
 	GetAccess(context.Context, *GetAccessRequest) (*GetAccessResponse, error)
-	// Applies edits in their order, all or none. For administrators, and for the owners of a tenant if all edits are about
-	// its roles. Errors: NO_AUTH; UPGRADE_NOT_FINISHED; BAD_VERSION;
+	// Applies edits in their order, all or none. For administrators, and for the owners of a tenant if all edits are
+	// about its roles. Errors: NO_AUTH; UPGRADE_NOT_FINISHED; BAD_VERSION;
 	// NO_NODE and NODE_EXISTS for a user, secret, role, grant or binding that is missing or exists, with the index of the
 	// edit as `edit` in the metadata; TOO_LARGE; BAD_ARGUMENTS, also if the caller would no longer be an administrator,
 	// or if a path would be closed while everyone is one.
@@ -103,6 +116,8 @@ type AccessServiceServer interface {
 	// Says whether an operation would be allowed, and why. A question about other identities needs the duty OBSERVE.
 	// Errors: BAD_ARGUMENTS, NO_AUTH.
 	CheckAccess(context.Context, *CheckAccessRequest) (*CheckAccessResponse, error)
+	// Returns tenants with their use: all to a caller with the duty OBSERVE, and its own to an owner. Errors: NO_AUTH.
+	ListTenants(context.Context, *ListTenantsRequest) (*ListTenantsResponse, error)
 	mustEmbedUnimplementedAccessServiceServer()
 }
 
@@ -121,6 +136,9 @@ func (UnimplementedAccessServiceServer) ChangeAccess(context.Context, *ChangeAcc
 }
 func (UnimplementedAccessServiceServer) CheckAccess(context.Context, *CheckAccessRequest) (*CheckAccessResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method CheckAccess not implemented")
+}
+func (UnimplementedAccessServiceServer) ListTenants(context.Context, *ListTenantsRequest) (*ListTenantsResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method ListTenants not implemented")
 }
 func (UnimplementedAccessServiceServer) mustEmbedUnimplementedAccessServiceServer() {}
 func (UnimplementedAccessServiceServer) testEmbeddedByValue()                       {}
@@ -197,6 +215,24 @@ func _AccessService_CheckAccess_Handler(srv interface{}, ctx context.Context, de
 	return interceptor(ctx, in, info, handler)
 }
 
+func _AccessService_ListTenants_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(ListTenantsRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AccessServiceServer).ListTenants(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: AccessService_ListTenants_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AccessServiceServer).ListTenants(ctx, req.(*ListTenantsRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 // AccessService_ServiceDesc is the grpc.ServiceDesc for AccessService service.
 // It's only intended for direct use with grpc.RegisterService,
 // and not to be introspected or modified (even as a copy)
@@ -215,6 +251,10 @@ var AccessService_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "CheckAccess",
 			Handler:    _AccessService_CheckAccess_Handler,
+		},
+		{
+			MethodName: "ListTenants",
+			Handler:    _AccessService_ListTenants_Handler,
 		},
 	},
 	Streams:  []grpc.StreamDesc{},

@@ -62,6 +62,15 @@ public interface GroveAdmin extends AutoCloseable {
         throw new UnsupportedOperationException("policy");
     }
 
+    /**
+     * Returns tenants by name, with their use: all to a caller with {@link Duty#OBSERVE}, and its own to an owner. To
+     * ask a certain member, name only that in the configuration. Errors: NO_AUTH; UNIMPLEMENTED from members of earlier
+     * versions.
+     */
+    default CompletableFuture<List<TenantUsage>> tenants() {
+        throw new UnsupportedOperationException("tenants");
+    }
+
     /** Changes the policy, whatever its version is; see {@link #changePolicy(List, OptionalLong)}. */
     default CompletableFuture<Long> changePolicy(List<AccessEdit> edits) {
         return changePolicy(edits, OptionalLong.empty());

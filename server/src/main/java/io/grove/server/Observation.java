@@ -66,7 +66,8 @@ final class Observation implements AutoCloseable {
         return audit;
     }
 
-    @Nullable Spans spans() {
+    @Nullable
+    Spans spans() {
         return spans;
     }
 
@@ -91,7 +92,8 @@ final class Observation implements AutoCloseable {
             @Nullable UnaryOperator<String> commands,
             @Nullable EndpointTls tls)
             throws ServerStartException {
-        AdminPages pages = new AdminPages(registry::scrape, liveness, readiness, commands);
+        AdminPages pages = new AdminPages(
+                () -> registry.scrape() + TenantMetrics.scrape(services.core()), liveness, readiness, commands);
         AdminGuard guard = new AdminGuard(
                 config.get(Settings.ADMIN_TLS) ? tls : null,
                 PageGuard.of(config),

@@ -154,7 +154,7 @@ class MemberSurfaceTest {
         assertThat(response.statusCode()).isEqualTo(200);
         for (ServerMeter meter : ServerMeter.values()) {
             String suffix = meter.kind() == ServerMeter.Kind.TIMER ? "_count" : "";
-            assertThat(response.body()).containsPattern("(?m)^" + meter.prometheusName() + suffix + "[ {]");
+            assertThat(response.body()).containsPattern(lineOf(meter.prometheusName() + suffix));
         }
         assertThat(response.body())
                 .contains("jvm_memory_used_bytes", "process_cpu_usage", "grove_raft_log_fsync_seconds_count");
@@ -168,6 +168,11 @@ class MemberSurfaceTest {
             }
         }
         assertThat(undocumented).isEmpty();
+    }
+
+    /** The meters of tenants have a type, but no values without a tenant. */
+    private static Pattern lineOf(String metric) {
+        return Pattern.compile("(?m)^" + (metric.startsWith("grove_tenant_") ? "# TYPE " : "") + metric + "[ {]");
     }
 
     /** Those of followers need more members than one; the stage `monitoring` asks three. */
@@ -185,9 +190,7 @@ class MemberSurfaceTest {
         Matcher names = Pattern.compile("\\b(grove|jvm|process|system)_\\w+").matcher(asked);
         while (names.find()) {
             if (!later.matcher(names.group()).matches()
-                    && !Pattern.compile("(?m)^" + names.group() + "[ {]")
-                            .matcher(scrape)
-                            .find()) {
+                    && !lineOf(names.group()).matcher(scrape).find()) {
                 unknown.add(names.group());
             }
         }

@@ -89,7 +89,7 @@ final class AccessCommand {
             name = "show",
             mixinStandardHelpOptions = true,
             description = "Prints the policy. With --output yaml or json it prints a file for 'grove apply'."
-                    + " Needs the duty observe.")
+                    + " Needs the duty observe; an owner sees the part of its tenants.")
     static final class Show extends PolicyCommand {
 
         @Override
@@ -103,7 +103,8 @@ final class AccessCommand {
             output.table(new TextTable("version", String.valueOf(policy.version()))
                     .row(PolicyFile.CLOSED, cell(paths(policy, PathMode.CLOSED)))
                     .row(PolicyFile.REPORTED, cell(paths(policy, PathMode.REPORT)))
-                    .row(PolicyFile.USERS, cell(List.copyOf(policy.users().keySet()))));
+                    .row(PolicyFile.USERS, cell(List.copyOf(policy.users().keySet())))
+                    .row(PolicyFile.TENANTS, cell(List.copyOf(policy.tenants().keySet()))));
             output.line("");
             RoleCommand.list(policy, output);
             return 0;
@@ -112,16 +113,22 @@ final class AccessCommand {
         private static JsonLine file(AccessPolicy policy) {
             JsonLine roles = new JsonLine();
             policy.roles().forEach((name, role) -> roles.put(name, RoleCommand.describe(new JsonLine(), role)));
-            return new JsonLine()
-                    .put(
-                            PolicyFile.ACCESS,
-                            new JsonLine()
-                                    .texts(PolicyFile.CLOSED, paths(policy, PathMode.CLOSED))
-                                    .texts(PolicyFile.REPORTED, paths(policy, PathMode.REPORT))
-                                    .texts(
-                                            PolicyFile.USERS,
-                                            List.copyOf(policy.users().keySet()))
-                                    .put(PolicyFile.ROLES, roles));
+            JsonLine access = new JsonLine()
+                    .texts(PolicyFile.CLOSED, paths(policy, PathMode.CLOSED))
+                    .texts(PolicyFile.REPORTED, paths(policy, PathMode.REPORT))
+                    .texts(PolicyFile.USERS, List.copyOf(policy.users().keySet()))
+                    .put(PolicyFile.ROLES, roles);
+            // Without the section, this file never prunes a tenant that is added later.
+            if (!policy.tenants().isEmpty()) {
+                JsonLine tenants = new JsonLine();
+                policy.tenants().forEach((name, tenant) -> {
+                    JsonLine fields = new JsonLine();
+                    PolicyWords.fields(tenant).forEach(fields::put);
+                    tenants.put(name, fields);
+                });
+                access.put(PolicyFile.TENANTS, tenants);
+            }
+            return new JsonLine().put(PolicyFile.ACCESS, access);
         }
 
         private static List<String> paths(AccessPolicy policy, PathMode mode) {

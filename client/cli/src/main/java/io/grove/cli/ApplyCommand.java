@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
             "All changes take effect in one step. They are refused when another client changes the same znodes"
                     + " meanwhile. Access control lists that the file names may be set in steps of their own; all"
                     + " others stay as they are.",
-            "A file with the field 'access' describes the policy instead: users, roles and closed paths."
+            "A file with the field 'access' describes the policy instead: users, roles, closed paths and tenants."
                     + " 'grove access show --output yaml' prints such a file."
         })
 final class ApplyCommand extends ConnectedCommand {

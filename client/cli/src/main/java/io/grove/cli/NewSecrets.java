@@ -17,7 +17,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -35,6 +37,17 @@ abstract class NewSecrets extends PolicyCommand {
 
     /** Applies some edits, and gives each user a new secret in the same step. */
     final int addSecrets(GroveAdmin admin, List<? extends AccessEdit> first, List<String> users) {
+        addSecrets(admin, first, OptionalLong.empty(), users, version -> {});
+        return 0;
+    }
+
+    /** The same at a version of the policy; {@code done} gets the new version before the secrets are printed. */
+    final void addSecrets(
+            GroveAdmin admin,
+            List<? extends AccessEdit> first,
+            OptionalLong expectedVersion,
+            List<String> users,
+            LongConsumer done) {
         List<AccessEdit> edits = new ArrayList<>(first);
         Map<String, UserSecret> secrets = new LinkedHashMap<>();
         for (String user : users) {
@@ -44,11 +57,11 @@ abstract class NewSecrets extends PolicyCommand {
             }
             edits.add(new AccessEdit.AddSecret(user, secret));
         }
-        List<Path> files = folder == null ? List.of() : write(folder, secrets);
+        List<Path> files = folder == null || users.isEmpty() ? List.of() : write(folder, secrets);
         try {
-            await(admin.changePolicy(edits));
+            done.accept(await(admin.changePolicy(edits, expectedVersion)));
         } catch (GroveException e) {
-            if (UNKNOWN.contains(e.reason())) {
+            if (UNKNOWN.contains(e.reason()) && !users.isEmpty()) {
                 print(secrets);
                 output().incomplete("keep the secrets: they are valid if 'grove user list' shows their ids");
             } else {
@@ -56,11 +69,13 @@ abstract class NewSecrets extends PolicyCommand {
             }
             throw e;
         }
+        if (users.isEmpty()) {
+            return;
+        }
         print(secrets);
         if (folder == null) {
             output().remark("A secret is shown only once. Clients give it as a password: digest:NAME:SECRET");
         }
-        return 0;
     }
 
     /** The files are on disk before the ensemble has the secrets. */

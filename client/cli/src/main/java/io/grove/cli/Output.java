@@ -108,6 +108,15 @@ public record Output(PrintWriter out, PrintWriter err, OutputFormat format) {
         }
     }
 
+    /** Warns in every format. */
+    public void warning(String text) {
+        if (format.hasFields()) {
+            new Output(err, err, format).result(new JsonLine().put("warning", text), "", "");
+        } else {
+            say(err, "grove: warning: " + text);
+        }
+    }
+
     /** Prints one line on the standard error of a command, without the secrets of users that were typed by mistake. */
     public static void say(PrintWriter err, String line) {
         err.println(SafeText.line(TypedPasswords.withoutSecrets(line)));

@@ -4,6 +4,7 @@ import io.grove.cli.policy.PolicyFile;
 import io.grove.cli.policy.PolicyPlan;
 import io.grove.client.AccessEdit;
 import io.grove.client.AccessPolicy;
+import io.grove.client.Duty;
 import io.grove.client.GroveAdmin;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
@@ -23,7 +24,10 @@ final class PolicyChanges {
     /** Fails with BAD_VERSION if another client changes the policy meanwhile. */
     static void apply(GroveAdmin admin, PolicyFile wanted, boolean isPruning, boolean isDryRun, Output output) {
         AccessPolicy now = PolicyCommand.await(admin.policy());
-        List<PolicyPlan.Step> steps = PolicyPlan.steps(now, wanted, isPruning);
+        boolean isOwnerView = !now.tenants().isEmpty()
+                && !PolicyCommand.await(admin.checkDuty(Duty.OBSERVE, List.of()))
+                        .isAllowed();
+        List<PolicyPlan.Step> steps = PolicyPlan.steps(now, wanted, isPruning, isOwnerView);
         if (isDryRun) {
             steps = withoutHiddenHashes(steps, output);
         } else if (steps.stream().anyMatch(PolicyChanges::isOfHiddenHash)) {
@@ -43,7 +47,16 @@ final class PolicyChanges {
         if (steps.stream().anyMatch(step -> step.edit() instanceof AccessEdit.AddUser)) {
             output.remark("a new user has no secret until 'grove user rotate'");
         }
-        if (!isDryRun && !steps.isEmpty()) {
+        wanted.tenants().values().stream()
+                .filter(tenant -> !now.tenants().containsKey(tenant.name()))
+                .forEach(tenant -> TenantChange.warnOfAdoptedRoles(now, tenant, output));
+        if (isPruning
+                && !isOwnerView
+                && !now.tenants().isEmpty()
+                && !wanted.sections().contains(PolicyFile.TENANTS)) {
+            output.remark("the tenants stay, with their roots and owners: the file has no section 'tenants'");
+        }
+        if (!isDryRun && !steps.isEmpty() && !isOwnerView) {
             PolicyCommand.warnIfUnprotected(admin, output);
         }
     }

@@ -1,19 +1,37 @@
 package io.grove.cli;
 
 import io.grove.client.AccessEdit;
+import io.grove.client.AccessPolicy;
 import io.grove.client.GroveAdmin;
 import io.grove.client.GroveException;
 import io.grove.client.Identity;
 import io.grove.client.Permission;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** A command that reads or changes the policy. */
 abstract class PolicyCommand extends SessionsCommand.AdminCommand {
+    private static final int ATTEMPTS_MAX = 20;
+
     /** Applies edits, and prints the new version of the policy with these fields. */
     final int change(GroveAdmin admin, List<? extends AccessEdit> edits, JsonLine fields, String text) {
         long version = await(admin.changePolicy(List.copyOf(edits)));
         output().result(fields.put("version", version), version, text);
         return 0;
+    }
+
+    /** Runs a change that expects the version of the policy; again if another client has changed that meanwhile. */
+    static void withPolicy(GroveAdmin admin, Consumer<AccessPolicy> change) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                change.accept(await(admin.policy()));
+                return;
+            } catch (GroveException e) {
+                if (e.reason() != GroveException.Reason.BAD_VERSION || attempt == ATTEMPTS_MAX) {
+                    throw e;
+                }
+            }
+        }
     }
 
     /** Warns if anyone can change the policy, as after the end of the closing that protected {@code /zookeeper}. */

@@ -21,6 +21,7 @@ import picocli.CommandLine.Parameters;
         synopsisSubcommandLabel = "COMMAND",
         description = {
             "Gives roles their grants, duties and members. Changes need ADMIN on /zookeeper.",
+            "The owners of a tenant manage its roles: those named TENANT.* that give nothing outside of its root.",
             "Grants matter at and below the paths of 'grove access close'. They never override an access control list."
         },
         subcommands = {
@@ -212,7 +213,7 @@ final class RoleCommand {
             name = "list",
             aliases = "ls",
             mixinStandardHelpOptions = true,
-            description = "Prints the roles. Needs the duty observe.")
+            description = "Prints the roles. Needs the duty observe; an owner sees those of its tenants.")
     static final class Ls extends PolicyCommand {
 
         @Override

@@ -1,15 +1,18 @@
 package io.grove.cli;
 
+import io.grove.cli.policy.PolicyWords;
 import io.grove.client.AccessEdit;
 import io.grove.client.AccessPolicy;
 import io.grove.client.GroveAdmin;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
+import io.grove.client.Identity;
 import io.grove.client.PathMode;
 import io.grove.client.Tenant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -21,6 +24,10 @@ import picocli.CommandLine.Parameters;
         synopsisSubcommandLabel = "COMMAND",
         description = "Manages tenants: closed subtrees with owners and limits. Changes need ADMIN on /zookeeper.",
         subcommands = {
+            TenantChange.Add.class,
+            TenantChange.Change.class,
+            TenantView.Ls.class,
+            TenantView.Show.class,
             TenantCommand.Remove.class,
         })
 final class TenantCommand {
@@ -30,9 +37,19 @@ final class TenantCommand {
     static Tenant find(AccessPolicy policy, String name) {
         Tenant tenant = policy.tenants().get(name);
         if (tenant == null) {
-            throw new GroveException(Reason.NO_NODE, "there is no tenant " + name + ", or you may not see it");
+            throw missing(name);
         }
         return tenant;
+    }
+
+    static GroveException missing(String name) {
+        return new GroveException(Reason.NO_NODE, "there is no tenant " + name + ", or you may not see it");
+    }
+
+    /** The members of the role of its owners. */
+    static Set<Identity> owners(AccessPolicy policy, Tenant tenant) {
+        AccessPolicy.Role role = policy.roles().get(tenant.ownerRole());
+        return role == null ? Set.of() : role.members();
     }
 
     /** Removes a tenant and its roles. */
@@ -42,7 +59,7 @@ final class TenantCommand {
             mixinStandardHelpOptions = true,
             description = "Removes a tenant and its roles. Its znodes and users stay, and its root stays closed.")
     static final class Remove extends PolicyCommand {
-        @Parameters(index = "0", paramLabel = "NAME", description = "The tenant.", converter = Texts.Name.class)
+        @Parameters(index = "0", paramLabel = "NAME", description = "The tenant.", converter = Texts.TenantName.class)
         private String name = "";
 
         @Option(names = "--keep-roles", description = "Keeps its roles, so that its clients continue without limits.")
@@ -53,7 +70,11 @@ final class TenantCommand {
 
         @Override
         int run(GroveAdmin admin) {
-            AccessPolicy policy = await(admin.policy());
+            withPolicy(admin, policy -> remove(admin, policy));
+            return 0;
+        }
+
+        private void remove(GroveAdmin admin, AccessPolicy policy) {
             Tenant tenant = find(policy, name);
             List<String> roles = isKeepingRoles
                     ? List.of()
@@ -71,7 +92,11 @@ final class TenantCommand {
                                     .put("version", version),
                             version,
                             "removed the tenant " + name + (roles.isEmpty() ? "" : " and the roles " + cell(roles)));
-            return 0;
+            PathMode mode = isOpening ? PathMode.OPEN : policy.paths().getOrDefault(tenant.root(), PathMode.UNKNOWN);
+            output().remark("its znodes and users stay, and " + tenant.root() + " is " + PolicyWords.word(mode));
+            if (tenant.isFrozen()) {
+                output().warning("the tenant was frozen: " + tenant.root() + " accepts writes again");
+            }
         }
     }
 }

@@ -63,6 +63,14 @@ final class Texts {
         }
     }
 
+    /** The name of a tenant. */
+    static final class TenantName implements ITypeConverter<String> {
+        @Override
+        public String convert(String value) {
+            return parsed(value, PolicyWords::tenantName);
+        }
+    }
+
     /** An identity. */
     static final class IdentityText implements ITypeConverter<Identity> {
         @Override

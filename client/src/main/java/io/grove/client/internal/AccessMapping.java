@@ -7,6 +7,7 @@ import io.grove.api.v1.CheckAccessRequest;
 import io.grove.api.v1.ClosedPath;
 import io.grove.api.v1.GetAccessResponse;
 import io.grove.api.v1.Grant;
+import io.grove.api.v1.ListTenantsResponse;
 import io.grove.api.v1.TenantLimits;
 import io.grove.client.AccessEdit;
 import io.grove.client.AccessPolicy;
@@ -16,6 +17,7 @@ import io.grove.client.PathMode;
 import io.grove.client.Permission;
 import io.grove.client.ReadOptions;
 import io.grove.client.Tenant;
+import io.grove.client.TenantUsage;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -115,6 +117,22 @@ final class AccessMapping {
                 answer.getTenantsList().stream()
                         .map(AccessMapping::tenant)
                         .collect(Collectors.toMap(Tenant::name, tenant -> tenant)));
+    }
+
+    static List<TenantUsage> tenants(ListTenantsResponse answer) {
+        return answer.getTenantsList().stream()
+                .map(usage -> new TenantUsage(
+                        tenant(usage.getTenant()),
+                        usage.getBytes(),
+                        usage.getZnodes(),
+                        usage.getSessions(),
+                        new TenantUsage.AtMember(
+                                answer.getHeader().getMember(),
+                                usage.getWatches(),
+                                usage.getRequestsPerSecond(),
+                                usage.getDelayed(),
+                                usage.getRefused())))
+                .toList();
     }
 
     static Tenant tenant(io.grove.api.v1.Tenant tenant) {

@@ -22,6 +22,8 @@ import io.grove.api.v1.ListMembersRequest;
 import io.grove.api.v1.ListMembersResponse;
 import io.grove.api.v1.ListSessionsRequest;
 import io.grove.api.v1.ListSessionsResponse;
+import io.grove.api.v1.ListTenantsRequest;
+import io.grove.api.v1.ListTenantsResponse;
 import io.grove.api.v1.PromoteMemberRequest;
 import io.grove.api.v1.PromoteMemberResponse;
 import io.grove.api.v1.RemoveMemberRequest;
@@ -52,6 +54,7 @@ import io.grove.client.Permission;
 import io.grove.client.ReadOptions;
 import io.grove.client.SessionDescription;
 import io.grove.client.SessionsOptions;
+import io.grove.client.TenantUsage;
 import io.grove.client.UpgradeState;
 import io.grpc.stub.StreamObserver;
 import java.util.HashMap;
@@ -227,6 +230,18 @@ final class UnaryAdmin implements GroveAdmin {
                 0,
                 accessCall((stub, out) -> stub.getAccess(request, out)),
                 AccessMapping::policy);
+    }
+
+    @Override
+    public CompletableFuture<List<TenantUsage>> tenants() {
+        ListTenantsRequest request = ListTenantsRequest.newBuilder()
+                .setRead(ReadRequests.read(ReadOptions.linearizable()))
+                .build();
+        return caller.<ListTenantsResponse, List<TenantUsage>>ask(
+                CallTrace.begin(caller.tracing(), "list_tenants", null),
+                0,
+                accessCall((stub, out) -> stub.listTenants(request, out)),
+                AccessMapping::tenants);
     }
 
     @Override

@@ -150,6 +150,32 @@ public enum ServerMeter {
             "",
             "",
             "[Wrong passwords](../operate/security.md#wrong-passwords) at all ports."),
+    /** What tenants use. */
+    TENANT_USE(
+            "grove.tenant.use",
+            Kind.GAUGE,
+            "",
+            "`tenant`, `resource`",
+            "What a tenant uses: `bytes`, `znodes` and `sessions` of the ensemble; `watches`, and `requests` in the"
+                    + " last second, at this member."),
+    /** What they may use. */
+    TENANT_LIMIT("grove.tenant.limit", Kind.GAUGE, "", "`tenant`, `resource`", "Its limit on that, if it has one."),
+    /** Their requests. */
+    TENANT_REQUESTS(
+            "grove.tenant.requests",
+            Kind.COUNTER,
+            "",
+            "`tenant`",
+            "Its requests at this member; large ones count as several."),
+    /** Those that waited. */
+    TENANT_DELAYED("grove.tenant.delayed", Kind.COUNTER, "", "`tenant`", "Its requests that waited for their turn."),
+    /** Those that were refused. */
+    TENANT_REFUSED(
+            "grove.tenant.refused",
+            Kind.COUNTER,
+            "",
+            "`tenant`",
+            "Its requests that were refused for its limits on requests, sessions and watches."),
     /** Spans. */
     SPANS("grove.spans", Kind.COUNTER, "", "", "Spans of [traces](../operate/tracing.md) that have ended here."),
     /** Spans that were exported. */

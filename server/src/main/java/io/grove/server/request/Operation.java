@@ -97,6 +97,8 @@ public enum Operation {
     CHANGE_ACCESS(Kind.ADMIN_COMMAND, Command.ChangeAccess.class),
     /** Asks whether an operation would be allowed. */
     CHECK_ACCESS(Kind.INQUIRY),
+    /** Lists the tenants with their use. */
+    LIST_TENANTS(Kind.INQUIRY),
     /** Applies a step of a move from ZooKeeper. */
     MOVE(Kind.OTHER, Command.Move.class),
     /** A request without a known operation. */

@@ -96,7 +96,8 @@ record Question(String method, String json, Outcome outcome) {
                         "{'operations':[{'countDescendants':{'path':'/top'}}]}",
                         "{'operations':[{'listChildren':{'path':'/top','withData':true}}]}");
             case "ListEphemerals", "KillSession" -> List.of("{'sessionId':'SESSION'}");
-            case "GetAccess", "ListSessions", "ListAuditRecords", "GetLoad", "Backup", "FinishUpgrade" -> List.of("{}");
+            case "GetAccess", "ListTenants", "ListSessions", "ListAuditRecords", "GetLoad", "Backup", "FinishUpgrade" ->
+                List.of("{}");
             case "PromoteMember", "RemoveMember", "TransferLeadership" -> List.of("{'id':'m2'}");
             case "AddMember" -> List.of("{'member':" + member() + "}");
             case "ReplaceMember" -> List.of("{'id':'m1','member':" + member() + "}");

@@ -235,6 +235,7 @@ class UsersAndRolesTest {
                 List.of("OBSERVE", "ListEphemerals", session),
                 List.of("OBSERVE", "GetLoad", "{}"),
                 List.of("OBSERVE", "GetAccess", "{}"),
+                List.of("OBSERVE", "ListTenants", "{}"),
                 List.of("OBSERVE", "CheckAccess", "{'duty':'DUTY_BACKUP','identities':[{'scheme':'sasl','id':'x'}]}"),
                 List.of("MEMBERS", "FinishUpgrade", "{}"),
                 List.of("MEMBERS", "TransferLeadership", "{'id':'m9'}"),

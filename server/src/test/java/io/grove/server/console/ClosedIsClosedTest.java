@@ -233,6 +233,7 @@ class ClosedIsClosedTest {
                     "KillSession",
                     "GetStatus",
                     "GetLoad",
+                    "ListTenants",
                     "FinishUpgrade",
                     "ListMembers",
                     "AddMember",

@@ -32,6 +32,9 @@ class ServerMeterTest {
             meters.counter(ServerMeter.WRONG_PASSWORDS, () -> 42);
             meters.counter(ServerMeter.MISMATCHES, () -> 42);
             meters.counter(ServerMeter.SPANS, () -> 42);
+            meters.counter(ServerMeter.TENANT_REQUESTS, () -> 42);
+            meters.counter(ServerMeter.TENANT_DELAYED, () -> 42);
+            meters.counter(ServerMeter.TENANT_REFUSED, () -> 42);
             meters.counter(ServerMeter.SPANS_EXPORTED, () -> 42);
 
             String scrape = registry.scrape();

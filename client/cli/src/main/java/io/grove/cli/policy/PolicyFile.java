@@ -11,6 +11,8 @@ import io.grove.client.Duty;
 import io.grove.client.Identity;
 import io.grove.client.PathMode;
 import io.grove.client.Permission;
+import io.grove.client.Tenant;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,17 +23,26 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A policy as a file describes it: one document with the one field {@code access}. It never has secrets.
  *
- * @param sections which of {@link #USERS}, {@link #ROLES}, {@link #CLOSED} and {@link #REPORTED} the file has
+ * @param sections which of {@link #USERS}, {@link #ROLES}, {@link #CLOSED}, {@link #REPORTED} and {@link #TENANTS} the
+ *     file has
  * @param users the names of users
  * @param roles the roles, each complete
  * @param paths the closed and reported paths
+ * @param tenants the tenants, none of them frozen
+ * @param owners the owners of those tenants that name them
  */
 public record PolicyFile(
-        Set<String> sections, Set<String> users, Map<String, AccessPolicy.Role> roles, Map<String, PathMode> paths) {
+        Set<String> sections,
+        Set<String> users,
+        Map<String, AccessPolicy.Role> roles,
+        Map<String, PathMode> paths,
+        Map<String, Tenant> tenants,
+        Map<String, Set<Identity>> owners) {
     /** The field at the top. */
     public static final String ACCESS = "access";
 
@@ -46,6 +57,9 @@ public record PolicyFile(
 
     /** The section of paths in the report mode. */
     public static final String REPORTED = "reported";
+
+    /** The section of tenants. */
+    public static final String TENANTS = "tenants";
 
     /** Far more than an ensemble accepts. The aliases of a short file could otherwise fill any memory. */
     private static final int CHARS_MAX = 8 << 20;
@@ -76,6 +90,8 @@ public record PolicyFile(
         private final Set<String> users = new TreeSet<>();
         private final Map<String, AccessPolicy.Role> roles = new TreeMap<>();
         private final Map<String, PathMode> paths = new TreeMap<>();
+        private final Map<String, Tenant> tenants = new TreeMap<>();
+        private final Map<String, Set<Identity>> owners = new TreeMap<>();
         private long chars;
 
         PolicyFile file(Node access) {
@@ -86,17 +102,56 @@ public record PolicyFile(
                     case ROLES ->
                         fields(value)
                                 .forEach(role -> roles.put(read(role.key(), PolicyWords::name), role(role.value())));
+                    case TENANTS -> fields(value).forEach(this::addTenant);
                     case CLOSED -> addPaths(value, PathMode.CLOSED);
                     case REPORTED -> addPaths(value, PathMode.REPORT);
                     default ->
-                        throw field.key().wrong("'" + ACCESS + "' has the fields users, roles, closed and reported");
+                        throw field.key()
+                                .wrong("'" + ACCESS + "' has the fields users, roles, closed, reported and tenants");
                 }
                 sections.add(field.name());
             }
             if (sections.isEmpty()) {
                 throw access.wrong("'" + ACCESS + "' is empty");
             }
-            return new PolicyFile(sections, users, roles, paths);
+            for (Tenant tenant : tenants.values()) {
+                if (owners.containsKey(tenant.name()) && roles.containsKey(tenant.ownerRole())) {
+                    throw access.wrong("the owners of " + tenant.name()
+                            + " are named twice: by the tenant, and by the role " + tenant.ownerRole());
+                }
+            }
+            return new PolicyFile(sections, users, roles, paths, tenants, owners);
+        }
+
+        private void addTenant(Field tenant) {
+            String name = read(tenant.key(), PolicyWords::tenantName);
+            String root = "/" + name;
+            Map<TenantLimit, Long> limits = new EnumMap<>(TenantLimit.class);
+            for (Field field : fields(tenant.value())) {
+                switch (field.name()) {
+                    case "root" -> root = read(field.value(), Reader::path);
+                    case "owners" ->
+                        owners.put(
+                                name,
+                                new LinkedHashSet<>(items(field.value()).stream()
+                                        .map(item -> read(item, PolicyWords::identity))
+                                        .toList()));
+                    default -> {
+                        TenantLimit limit = Stream.of(TenantLimit.values())
+                                .filter(known -> known.word().equals(field.name()))
+                                .findFirst()
+                                .orElseThrow(() -> field.key()
+                                        .wrong("a tenant has the fields root, owners, bytes, znodes,"
+                                                + " sessions, watches, requests and burst"));
+                        limits.put(limit, read(field.value(), limit::read));
+                    }
+                }
+            }
+            try {
+                tenants.put(name, new Tenant(name, root, TenantLimit.changed(Tenant.Limits.NONE, limits), false));
+            } catch (IllegalArgumentException e) {
+                throw tenant.key().wrong(String.valueOf(e.getMessage()));
+            }
         }
 
         private void addPaths(Node list, PathMode mode) {

@@ -5,8 +5,11 @@ import io.grove.client.Duty;
 import io.grove.client.Identity;
 import io.grove.client.PathMode;
 import io.grove.client.Permission;
+import io.grove.client.Tenant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -29,6 +32,31 @@ public final class PolicyWords {
             throw new IllegalArgumentException("a name has 1 to 63 letters, digits, '.', '-' and '_'");
         }
         return text;
+    }
+
+    /** Checks the name of a tenant. */
+    public static String tenantName(String text) {
+        TypedPasswords.refuseSecret(text);
+        if (!text.matches("[A-Za-z0-9_-]{1,40}")) {
+            throw new IllegalArgumentException("the name of a tenant has 1 to 40 letters, digits, '-' and '_'");
+        }
+        return text;
+    }
+
+    /** The root and the limits of a tenant, as a file has them. */
+    public static Map<String, String> fields(Tenant tenant) {
+        Map<String, String> fields = new LinkedHashMap<>(Map.of("root", tenant.root()));
+        Stream.of(TenantLimit.values())
+                .filter(limit -> limit.in(tenant.limits()) > 0)
+                .forEach(limit -> fields.put(limit.word(), limit.text(limit.in(tenant.limits()))));
+        return fields;
+    }
+
+    /** The same in one line. */
+    public static String text(Tenant tenant) {
+        return fields(tenant).entrySet().stream()
+                .map(field -> field.getKey() + " " + field.getValue())
+                .collect(Collectors.joining(", "));
     }
 
     /** Reads {@code SCHEME:ID}. The ensemble checks the scheme and the form of the id. */

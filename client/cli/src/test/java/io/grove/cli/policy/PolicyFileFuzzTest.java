@@ -30,6 +30,7 @@ class PolicyFileFuzzTest {
         return Stream.concat(
                         REFUSED.keySet().stream().sorted(),
                         Stream.of(
+                                "access: {tenants: {t: {root: /t, owners: ['user:a'], bytes: 1.5GiB, requests: 5k/s}}}",
                                 "access: {users: [a], closed: /, roles: {r: {members: ['user:a'], grants: {/: r}}}}",
                                 "{\"access\": {\"reported\": [\"/a\"],"
                                         + " \"roles\": {\"r\": {\"duties\": [\"backup\"]}}}}"))
@@ -52,5 +53,11 @@ class PolicyFileFuzzTest {
             return;
         }
         assertThat(file.paths().keySet()).allMatch(Description::isPath);
+        file.tenants().values().forEach(tenant -> {
+            for (TenantLimit limit : TenantLimit.values()) {
+                long value = limit.in(tenant.limits());
+                assertThat(limit.read(limit.text(value))).isEqualTo(value);
+            }
+        });
     }
 }

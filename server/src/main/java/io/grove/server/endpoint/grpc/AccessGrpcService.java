@@ -8,10 +8,14 @@ import io.grove.api.v1.CheckAccessRequest;
 import io.grove.api.v1.CheckAccessResponse;
 import io.grove.api.v1.GetAccessRequest;
 import io.grove.api.v1.GetAccessResponse;
+import io.grove.api.v1.ListTenantsRequest;
+import io.grove.api.v1.ListTenantsResponse;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.grpc.mapping.AccessMapping;
 import io.grove.server.endpoint.grpc.mapping.Headers;
+import io.grove.server.endpoint.grpc.mapping.TenantMapping;
 import io.grove.server.pipeline.Credentials;
+import io.grove.server.pipeline.MemberCore;
 import io.grove.server.pipeline.RequestPipeline;
 import io.grove.server.request.Operation;
 import io.grove.server.request.Reply;
@@ -21,6 +25,7 @@ import io.grpc.stub.StreamObserver;
 
 /** The access policy. */
 final class AccessGrpcService extends AccessServiceGrpc.AccessServiceImplBase {
+    private final MemberCore core;
     private final RequestPipeline pipeline;
     private final Credentials credentials;
     private final Ticker ticker;
@@ -28,6 +33,7 @@ final class AccessGrpcService extends AccessServiceGrpc.AccessServiceImplBase {
     private final Headers headers;
 
     AccessGrpcService(EndpointServices services, UnaryAnswers calls, Headers headers) {
+        this.core = services.core();
         this.pipeline = services.core().pipeline();
         this.credentials = services.core().credentials();
         this.ticker = services.ticker();
@@ -66,6 +72,17 @@ final class AccessGrpcService extends AccessServiceGrpc.AccessServiceImplBase {
                 observer,
                 timeoutMs -> pipeline.submitUnary(AccessMapping.read(request), Callers.current(), timeoutMs),
                 answer -> AccessMapping.decision(decided(request, (Reply.Decided) answer.reply()))
+                        .setHeader(headers.ofRead(request.getRead(), answer))
+                        .build());
+    }
+
+    @Override
+    public void listTenants(ListTenantsRequest request, StreamObserver<ListTenantsResponse> observer) {
+        calls.run(
+                Operation.LIST_TENANTS,
+                observer,
+                timeoutMs -> pipeline.submitUnary(AccessMapping.read(request), Callers.current(), timeoutMs),
+                answer -> TenantMapping.usage(((Reply.Policy) answer.reply()).table(), core.state(), core::tenantUse)
                         .setHeader(headers.ofRead(request.getRead(), answer))
                         .build());
     }

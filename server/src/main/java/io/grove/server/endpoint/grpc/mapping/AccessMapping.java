@@ -14,6 +14,7 @@ import io.grove.api.v1.ClosedPath;
 import io.grove.api.v1.GetAccessRequest;
 import io.grove.api.v1.GetAccessResponse;
 import io.grove.api.v1.Grant;
+import io.grove.api.v1.ListTenantsRequest;
 import io.grove.api.v1.User;
 import io.grove.command.Command;
 import io.grove.server.request.Query;
@@ -40,6 +41,11 @@ public final class AccessMapping {
     private AccessMapping() {}
 
     public static Request.Read read(GetAccessRequest request) {
+        return new Request.Read(new Query.GetAccess(), options(request.getRead()));
+    }
+
+    /** A caller may list the tenants that it sees in the policy. */
+    public static Request.Read read(ListTenantsRequest request) {
         return new Request.Read(new Query.GetAccess(), options(request.getRead()));
     }
 

@@ -1,8 +1,13 @@
 package io.grove.server.endpoint.grpc.mapping;
 
+import io.grove.access.AccessTable;
 import io.grove.access.Tenant;
+import io.grove.api.v1.ListTenantsResponse;
 import io.grove.api.v1.TenantLimits;
+import io.grove.machine.MachineState;
+import io.grove.server.tenant.TenantUse;
 import io.grove.tree.ZnodePath;
+import java.util.function.Function;
 
 /** Converts tenants to messages and back. */
 public final class TenantMapping {
@@ -37,5 +42,24 @@ public final class TenantMapping {
                         .setWatches(limits.watches())
                         .setRequestsPerSecond(limits.requestsPerSecond())
                         .setBurst(limits.burst()));
+    }
+
+    /** The tenants of a part of the policy, with what they use of a state and of this member. */
+    public static ListTenantsResponse.Builder usage(
+            AccessTable visible, MachineState state, Function<String, TenantUse> uses) {
+        ListTenantsResponse.Builder message = ListTenantsResponse.newBuilder();
+        visible.tenants().forEach((name, tenant) -> {
+            TenantUse use = uses.apply(name);
+            message.addTenantsBuilder()
+                    .setTenant(toProto(tenant))
+                    .setBytes(tenant.bytesIn(state.tree()))
+                    .setZnodes(tenant.znodesIn(state.tree()))
+                    .setSessions(state.sessions().countOf(name))
+                    .setWatches(use.watches())
+                    .setRequestsPerSecond(use.requestsPerSecond())
+                    .setDelayed(use.delayed())
+                    .setRefused(use.refused());
+        });
+        return message;
     }
 }

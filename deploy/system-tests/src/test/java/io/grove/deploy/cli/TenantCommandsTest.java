@@ -1,0 +1,243 @@
+package io.grove.deploy.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grove.Grove;
+import io.grove.client.AccessEdit;
+import io.grove.client.ClientConfig;
+import io.grove.client.Credential;
+import io.grove.client.GroveAdmin;
+import io.grove.client.Tenant;
+import io.grove.deploy.cli.Commands.Outcome;
+import io.grove.server.testing.TestEnsemble;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands, files and meters of tenants, with one member. */
+@Timeout(300)
+class TenantCommandsTest {
+    @TempDir
+    static Path members;
+
+    private static TestEnsemble ensemble;
+    private static Commands stranger;
+    private static Commands root;
+    private static GroveAdmin admin;
+
+    @TempDir
+    private Path folder;
+
+    @BeforeAll
+    static void start() throws Exception {
+        ensemble = TestEnsemble.start(members, 1);
+        String address = ensemble.channel("m1").authority();
+        stranger = Commands.at(address);
+        String secret = stranger.ok("user", "add", "root", "-o", "value").strip();
+        root = stranger.with("--auth=digest:root:" + secret);
+        root.ok("acl", "set", "/zookeeper", "user:root:rwcda,world:anyone:r");
+        ClientConfig config = ClientConfig.of(address).withRequestTimeout(TestEnsemble.LONG);
+        admin = Grove.admin(config.withCredentials(List.of(Credential.digest("root", secret))));
+    }
+
+    @AfterEach
+    void removeTenants() {
+        admin.policy().join().tenants().keySet().forEach(name -> root.ok("tenant", "remove", name));
+    }
+
+    @AfterAll
+    static void stop() {
+        admin.close();
+        ensemble.close();
+    }
+
+    private static void refused(Outcome outcome, int exitCode, String message) {
+        assertThat(outcome.err()).contains(message);
+        assertThat(outcome.exitCode()).as("%s", outcome).isEqualTo(exitCode);
+        assertThat(outcome.out()).isEmpty();
+    }
+
+    private static String[] words(String line) {
+        return line.split(" ", -1);
+    }
+
+    /** Adds a tenant, and returns the commands of its owner. */
+    private static Commands add(String name, String limits) {
+        String secret = root.ok(words("tenant add " + name + " --owner user:" + name + " -o value " + limits));
+        return stranger.with("--auth=digest:" + name + ":" + secret.strip());
+    }
+
+    private static Tenant tenant(String name) {
+        return admin.policy().join().tenants().get(name);
+    }
+
+    private String file(String text) throws IOException {
+        return "--file=" + Files.writeString(folder.resolve("policy"), text);
+    }
+
+    private static String metrics() throws IOException {
+        URI uri = URI.create("http://127.0.0.1:" + ensemble.server("m1").adminPort() + "/metrics");
+        try (InputStream in = uri.toURL().openStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    @Test
+    void oneCommandMakesATenantWhoseOwnerSeesOnlyItsUse() throws IOException {
+        Commands billing = add("billing", "--bytes 200MiB --requests 5000/s");
+        root.ok("tenant", "add", "other");
+
+        billing.ok("create", "/billing/a", "x".repeat(2048));
+
+        refused(stranger.run("get", "/billing/a"), 1, "NO_AUTH");
+        refused(stranger.run("tenant", "list"), 1, "NO_AUTH");
+        refused(billing.run("tenant", "show", "other"), 1, "NO_NODE");
+        refused(billing.run(words("tenant set billing --bytes none")), 1, "NO_AUTH");
+        assertThat(root.ok("tenant", "list", "-o", "value").lines()).containsExactly("billing", "other");
+        assertThat(billing.ok("tenant", "list"))
+                .containsPattern("billing +2(\\.\\d)?KiB of 200MiB +2 .* of 5000 .* /billing")
+                .doesNotContain("other");
+        assertThat(billing.ok("tenant", "show", "billing")).contains("/billing (closed)", "user:billing", "m1");
+        assertThat(billing.ok("tenant", "show", "billing", "-o", "json"))
+                .contains("\"limits\":{\"bytes\":209715200,\"requests\":5000}", "\"znodes\":2");
+        assertThat(metrics())
+                .contains("grove_tenant_use{resource=\"znodes\",tenant=\"billing\"} 2\n")
+                .contains("grove_tenant_limit{resource=\"bytes\",tenant=\"billing\"} 209715200\n")
+                .containsPattern("grove_tenant_requests_total\\{tenant=\"billing\"} [1-9]")
+                .doesNotContain("grove_tenant_limit{resource=\"znodes\"");
+
+        assertThat(root.run("tenant", "remove", "billing").err()).contains("/billing is closed");
+        refused(billing.run("get", "/billing/a"), 1, "NO_AUTH");
+        assertThat(metrics()).doesNotContain("tenant=\"billing\"").contains("tenant=\"other\"");
+        root.ok("tenant", "remove", "other", "--open");
+        stranger.ok("stat", "/other");
+    }
+
+    @Test
+    void adoptingSaysWhatIsThere() {
+        root.ok("create", "/kafka");
+        root.ok("create", "/kafka/a");
+        root.ok(words("role grant mq.readers /kafka/a r"));
+        root.ok(words("role grant mq.wide /kafka2 r"));
+
+        Outcome added = root.run(words("tenant add mq --root /kafka/ --owner sasl:kafka --znodes 1 --report"));
+
+        assertThat(added.exitCode()).as("%s", added).isZero();
+        assertThat(added.err())
+                .contains("with znodes 2", "beyond its limit on znodes, with 2 of 1", "existing roles: mq.readers")
+                .doesNotContain("mq.wide");
+        stranger.ok("get", "/kafka/a");
+        root.ok("tenant", "remove", "mq");
+        assertThat(admin.policy().join().roles()).containsKey("mq.wide").doesNotContainKey("mq.readers");
+    }
+
+    @Test
+    void setChangesOnlyWhatIsNamed() {
+        Commands first = add("shop", "--bytes 1.5GB --watches 10k --requests 100 --burst 500");
+
+        root.ok(words("tenant set shop --sessions 7 --watches none"));
+        assertThat(tenant("shop").limits()).isEqualTo(new Tenant.Limits(1_500_000_000, 0, 7, 0, 100, 500));
+        first.ok("tenant", "list");
+        root.ok(words("tenant set shop --requests none --owner sasl:ann"));
+
+        assertThat(tenant("shop").limits()).isEqualTo(new Tenant.Limits(1_500_000_000, 0, 7, 0, 0, 0));
+        refused(first.run("tenant", "list"), 1, "NO_AUTH");
+    }
+
+    @Test
+    void aRefusedCommandChangesNothing() {
+        root.ok("tenant", "add", "outer");
+        root.ok(words("role duties ops.owner backup"));
+        long version = admin.policy().join().version();
+
+        refused(root.run(words("tenant add outer")), 1, "NODE_EXISTS");
+        refused(root.run(words("tenant add inner --root /outer/in --owner user:new")), 1, "within the tenant outer");
+        refused(root.run(words("tenant add ops --owner user:new")), 1, "gives rights outside");
+        refused(root.run(words("tenant add a.b")), 2, "1 to 40");
+        refused(root.run(words("tenant add a --bytes 0")), 2, "'none'");
+        refused(root.run(words("tenant add a --burst 5")), 2, "needs a limit on requests");
+        refused(root.run(words("tenant set outer")), 2, "neither");
+        refused(root.run(words("tenant set nobody --bytes 1k")), 1, "NO_NODE");
+        assertThat(admin.policy().join().version()).isEqualTo(version);
+    }
+
+    @Test
+    void commandsAtTheSameTimeAllSucceed() {
+        IntStream.range(0, 6).parallel().forEach(i -> root.ok("tenant", "add", "parallel" + i));
+
+        assertThat(admin.tenants().join()).hasSize(6);
+    }
+
+    @Test
+    void aFileDescribesTenantsAndTheExportChangesNothing() throws IOException {
+        String file =
+                file("access: {users: [web], tenants: {web: {owners: ['user:web'], bytes: 2MiB}, db: {root: /d/b}}}");
+
+        assertThat(root.ok("apply", file, "--dry-run")).contains("+ tenant web  root /web, bytes 2MiB");
+        assertThat(admin.tenants().join()).isEmpty();
+        root.ok("apply", file);
+
+        assertThat(root.ok("apply", file)).isEmpty();
+        assertThat(root.ok("can-i", "create", "/web/a", "--as", "user:web")).contains("web.owner");
+        refused(stranger.run("get", "/d/b"), 1, "NO_AUTH");
+        for (String format : List.of("yaml", "json")) {
+            String export = root.ok("access", "show", "-o", format);
+            assertThat(export).contains("2MiB");
+            assertThat(root.ok("apply", "--prune", file(export))).isEmpty();
+        }
+        refused(root.run("apply", file("access: {tenants: {db: }}")), 1, "never changes");
+        assertThat(root.ok("apply", "--prune", file("access: {tenants: {web: {znodes: 5}}}"))
+                        .lines())
+                .containsExactly(
+                        "- tenant db  root /d/b",
+                        "~ tenant web  root /web, bytes 2MiB -> root /web, znodes 5",
+                        "- role db.owner");
+    }
+
+    @Test
+    void noFileUnfreezesATenantOrPrunesItByOmission() throws IOException {
+        String older = root.ok("access", "show", "-o", "yaml");
+        Commands owner = add("cold", "--znodes 9");
+        owner.ok(words("role grant cold.readers /cold r"));
+        admin.changePolicy(List.of(new AccessEdit.SetTenant(tenant("cold").withFrozen(true))))
+                .join();
+
+        Outcome applied = root.run("apply", "--prune", file(older));
+        root.ok("apply", file("access: {tenants: {cold: {znodes: 10}}}"));
+        root.ok(words("tenant set cold --sessions 5"));
+
+        assertThat(applied).extracting(Outcome::exitCode, Outcome::out).containsExactly(0, "");
+        assertThat(applied.err()).contains("the tenants stay");
+        refused(root.run("apply", "--prune", file("access: {tenants: {}}")), 1, "frozen");
+        assertThat(owner.ok("tenant", "list")).contains("cold (frozen)");
+    }
+
+    @Test
+    void anOwnerAppliesTheRolesOfItsTenant() throws IOException {
+        Commands owner = add("team", "--znodes 9");
+        String roles = "access: {roles: {team.readers: {members: ['user:root'], grants: {/team/a: r}}}}";
+
+        assertThat(owner.run("apply", "--prune", file(roles)))
+                .extracting(Outcome::exitCode, Outcome::err)
+                .containsExactly(0, "");
+
+        assertThat(owner.ok("role", "list", "-o", "value").lines()).containsExactly("team.owner", "team.readers");
+        assertThat(owner.ok("apply", "--prune", file(owner.ok("access", "show", "-o", "yaml"))))
+                .isEmpty();
+        refused(owner.run("apply", file(roles.replace("/team/a", "/"))), 1, "NO_AUTH");
+        refused(owner.run("apply", file("access: {tenants: {team: }}")), 1, "NO_AUTH");
+        assertThat(owner.ok("apply", "--prune", file("access: {roles: {}}")).lines())
+                .containsExactly("- role team.readers");
+    }
+}
