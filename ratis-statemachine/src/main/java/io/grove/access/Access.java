@@ -146,7 +146,7 @@ public final class Access {
 
     /** Whether the policy allows a permission at a path: the path is open, or a role has a grant. */
     public boolean isGranted(Permission permission, ZnodePath path) {
-        return !isRevoked && closing(permission, path) == null;
+        return !isRevoked && closing(permission, path) == null && !isHidden(path);
     }
 
     /** Why the policy refuses a permission at a path; null if it does not. */
@@ -166,19 +166,24 @@ public final class Access {
 
     /** A frozen tenant refuses the writes of every caller: those of the superuser would be lost, too. */
     private @Nullable Denial frozen(Permission permission, ZnodePath path, boolean isWholeTree) {
-        for (Tenant tenant : permission == Permission.READ
-                ? List.<Tenant>of()
-                : table.index().frozen()) {
-            if (path.isWithin(tenant.root()) || (isWholeTree && tenant.root().isWithin(path))) {
-                return new Denial(
-                        "the tenant " + tenant.name()
-                                + " is frozen for its move to another ensemble, and takes no writes",
-                        permission,
-                        false,
-                        tenant.root());
+        for (Tenant tenant : table.index().frozen()) {
+            boolean isRefused = permission == Permission.READ
+                    ? hides(tenant, path)
+                    : path.isWithin(tenant.root())
+                            || (isWholeTree && tenant.root().isWithin(path));
+            if (isRefused) {
+                return new Denial(tenant.whyFrozen(), permission, false, tenant.root());
             }
         }
         return null;
+    }
+
+    private boolean isHidden(ZnodePath path) {
+        return !table.index().frozen().isEmpty() && frozen(Permission.READ, path, false) != null;
+    }
+
+    private boolean hides(Tenant tenant, ZnodePath path) {
+        return tenant.transit().isAway() && !isSuper && path.isWithin(tenant.root());
     }
 
     /**
@@ -192,7 +197,7 @@ public final class Access {
         Node node = find(path);
         boolean leadsToGrant = node != null
                 && (firstRole(node.grantsBelow(), 1) >= 0 || firstRole(node.grants(), Permission.ALL) >= 0);
-        return leadsToGrant ? null : ungranted(Permission.READ, path);
+        return leadsToGrant && !isHidden(path) ? null : ungranted(Permission.READ, path);
     }
 
     /** Why the policy refuses a permission at a path or somewhere below it; null if it does not. */

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -53,14 +54,33 @@ final class Editor {
                 throw new EditRefusedException(
                         Kind.EXISTS, index, "the tenant " + old.name() + " exists, with the root " + old.root());
             }
-            tenants = tenants.plus(tenant.name(), tenant);
+            tenants = tenants.plus(tenant.name(), old == null ? tenant : changed(old, tenant));
         } else if (edit instanceof AccessEdit.RemoveTenant remove) {
             require(tenants.containsKey(remove.tenant()), Kind.MISSING, "there is no tenant " + remove.tenant());
+            requireServed(Objects.requireNonNull(tenants.get(remove.tenant())));
             tenants = tenants.minus(remove.tenant());
         } else {
             return false;
         }
         return true;
+    }
+
+    /** An edit of a client knows nothing of a move. It must not open a copy that is outdated or incomplete. */
+    private Tenant changed(Tenant old, Tenant next) throws EditRefusedException {
+        if (!next.transit().equals(Transit.NONE)) {
+            return next;
+        }
+        if (!next.isFrozen()) {
+            requireServed(old);
+        }
+        return new Tenant(next.name(), next.root(), next.limits(), next.isFrozen(), old.transit());
+    }
+
+    private void requireServed(Tenant tenant) throws EditRefusedException {
+        require(
+                !tenant.transit().isAway(),
+                Kind.LIMIT,
+                tenant.whyFrozen() + ": see `grove tenant` with move, unfreeze and discard");
     }
 
     /** After all edits, each tenant has the role of its owners and a root of its own, which is not open. */

@@ -14,8 +14,9 @@ import java.util.Map;
  * @param root the top of its subtree
  * @param limits what it may use
  * @param isFrozen whether all writes to its subtree are refused, because it moves to another ensemble
+ * @param transit how far such a move is
  */
-public record Tenant(String name, ZnodePath root, Limits limits, boolean isFrozen) {
+public record Tenant(String name, ZnodePath root, Limits limits, boolean isFrozen, Transit transit) {
     private static final int NAME_CHARS_MAX = 40;
     private static final int ROOT_DEPTH_MAX = 16;
     private static final char ROLE_SEPARATOR = '.';
@@ -59,6 +60,26 @@ public record Tenant(String name, ZnodePath root, Limits limits, boolean isFroze
         if (root.depth() > ROOT_DEPTH_MAX) {
             throw new IllegalArgumentException("the root of a tenant may have at most " + ROOT_DEPTH_MAX + " levels");
         }
+    }
+
+    /** One that has never moved. */
+    public Tenant(String name, ZnodePath root, Limits limits, boolean isFrozen) {
+        this(name, root, limits, isFrozen, Transit.NONE);
+    }
+
+    /** This tenant in another phase of a move. It is frozen while it is away. */
+    public Tenant in(Transit next) {
+        return new Tenant(name, root, limits, next.isAway(), next);
+    }
+
+    /** Says why it refuses requests while it is frozen. */
+    public String whyFrozen() {
+        return "the tenant " + name
+                + switch (transit.phase()) {
+                    case LEFT -> " has left this ensemble, and is no longer served here";
+                    case ARRIVING -> " is incomplete here, because it is being restored or discarded";
+                    case NONE, SETTLED -> " is frozen for its move to another ensemble, and takes no writes";
+                };
     }
 
     /** Refuses a malformed name with {@link IllegalArgumentException}. */

@@ -61,6 +61,8 @@ final class CommandCodec {
             entry.setChangeAccess(PolicyCodec.encode(change));
         } else if (command instanceof Command.Move move) {
             entry.setMove(MoveCodec.encode(move));
+        } else if (command instanceof Command.MoveTenant move) {
+            entry.setMoveTenant(MoveCodec.encode(move));
         } else if (command instanceof Barrier) {
             entry.setBarrier(BarrierEntry.getDefaultInstance());
         } else {
@@ -86,6 +88,7 @@ final class CommandCodec {
             }
             case RAISE_FEATURE_LEVEL -> raise(entry.getRaiseFeatureLevel());
             case CHANGE_ACCESS -> PolicyCodec.decode(entry.getChangeAccess());
+            case MOVE_TENANT -> MoveCodec.decode(entry.getMoveTenant());
             case MOVE -> MoveCodec.decode(entry.getMove());
             case BARRIER -> {
                 Strict.refuseUnknownFields(entry.getBarrier());

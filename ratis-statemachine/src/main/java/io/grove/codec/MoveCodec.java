@@ -2,12 +2,15 @@ package io.grove.codec;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.grove.access.Tenant;
 import io.grove.command.Command;
 import io.grove.command.MoveEdit;
 import io.grove.command.MoveProgress;
+import io.grove.command.TenantStep;
 import io.grove.log.v1.MoveEditEntry;
 import io.grove.log.v1.MoveEntry;
 import io.grove.log.v1.MoveRecord;
+import io.grove.log.v1.MoveTenantEntry;
 import io.grove.log.v1.MovedSessionEntry;
 import io.grove.log.v1.MovedZnodeEntry;
 import io.grove.log.v1.SetQuotaEntry;
@@ -33,6 +36,53 @@ public final class MoveCodec {
             return decode(MoveEntry.parseFrom(bytes));
         } catch (InvalidProtocolBufferException e) {
             throw new FormatException("malformed step of " + bytes.size() + " bytes: " + e.getMessage(), e);
+        }
+    }
+
+    /** The bytes of a step of the move of a tenant. */
+    public static ByteString bytes(Command.MoveTenant move) {
+        return encode(move).toByteString();
+    }
+
+    /** Reads a step of the move of a tenant. Throws only {@link FormatException}, whatever the bytes are. */
+    public static Command.MoveTenant decodeOfTenant(ByteString bytes) throws FormatException {
+        try {
+            return decode(MoveTenantEntry.parseFrom(bytes));
+        } catch (InvalidProtocolBufferException e) {
+            throw new FormatException("malformed step of " + bytes.size() + " bytes: " + e.getMessage(), e);
+        }
+    }
+
+    static MoveTenantEntry encode(Command.MoveTenant move) {
+        MoveTenantEntry.Builder entry = MoveTenantEntry.newBuilder()
+                .setStep(move.step().name())
+                .setTenant(move.tenant())
+                .setMark(move.mark())
+                .setNumber(move.number())
+                .setDestination(move.destination());
+        move.policy().forEach(edit -> entry.addPolicy(PolicyCodec.encode(edit)));
+        move.edits().forEach(edit -> entry.addEdits(encode(edit)));
+        return entry.build();
+    }
+
+    static Command.MoveTenant decode(MoveTenantEntry entry) throws FormatException {
+        Strict.refuseUnknownFields(entry);
+        List<MoveEdit> edits = new ArrayList<>(entry.getEditsCount());
+        for (MoveEditEntry edit : entry.getEditsList()) {
+            edits.add(edit(edit));
+        }
+        try {
+            Tenant.checkName(entry.getTenant());
+            return new Command.MoveTenant(
+                    TenantStep.valueOf(entry.getStep()),
+                    entry.getTenant(),
+                    Strict.notNegative(entry, "mark", entry.getMark()),
+                    Strict.notNegative(entry, "number", entry.getNumber()),
+                    entry.getDestination(),
+                    PolicyCodec.edits(entry.getPolicyList()),
+                    edits);
+        } catch (IllegalArgumentException e) {
+            throw new FormatException("bad step of a move: " + e.getMessage(), e);
         }
     }
 

@@ -7,6 +7,7 @@ import io.grove.access.EditRefusedException;
 import io.grove.access.PathMode;
 import io.grove.access.Secret;
 import io.grove.access.Tenant;
+import io.grove.access.Transit;
 import io.grove.command.Command.ChangeAccess;
 import io.grove.log.v1.AccessEditEntry;
 import io.grove.log.v1.AccessRecord;
@@ -19,6 +20,7 @@ import io.grove.log.v1.SetDutiesEntry;
 import io.grove.log.v1.SetGrantEntry;
 import io.grove.log.v1.SetModeEntry;
 import io.grove.log.v1.TenantEntry;
+import io.grove.log.v1.TransitEntry;
 import io.grove.tree.Identity;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +65,7 @@ final class PolicyCodec {
         return table;
     }
 
-    private static AccessEditEntry.Builder encode(AccessEdit edit) {
+    static AccessEditEntry.Builder encode(AccessEdit edit) {
         AccessEditEntry.Builder entry = AccessEditEntry.newBuilder();
         if (edit instanceof AccessEdit.AddUser add) {
             return entry.setAddUser(add.user());
@@ -95,8 +97,16 @@ final class PolicyCodec {
 
     private static TenantEntry.Builder encode(Tenant tenant) {
         Tenant.Limits limits = tenant.limits();
-        return TenantEntry.newBuilder()
-                .setName(tenant.name())
+        Transit transit = tenant.transit();
+        TenantEntry.Builder entry = TenantEntry.newBuilder();
+        if (!transit.equals(Transit.NONE)) {
+            entry.setTransit(TransitEntry.newBuilder()
+                    .setPhase(transit.phase().name())
+                    .setMark(transit.mark())
+                    .setDestination(transit.destination())
+                    .setLeaseMs(transit.leaseMs()));
+        }
+        return entry.setName(tenant.name())
                 .setRoot(tenant.root().value())
                 .setFrozen(tenant.isFrozen())
                 .setBytesMax(limits.bytes())
@@ -115,7 +125,21 @@ final class PolicyCodec {
                 entry.getWatchesMax(),
                 entry.getRequestsPerSecond(),
                 entry.getBurst());
-        return new Tenant(entry.getName(), Strict.path(entry, entry.getRoot()), limits, entry.getFrozen());
+        return new Tenant(
+                entry.getName(),
+                Strict.path(entry, entry.getRoot()),
+                limits,
+                entry.getFrozen(),
+                entry.hasTransit() ? transit(entry.getTransit()) : Transit.NONE);
+    }
+
+    private static Transit transit(TransitEntry entry) throws FormatException {
+        Strict.refuseUnknownFields(entry);
+        if (entry.getPhase().equals(Transit.Phase.NONE.name())) {
+            throw Strict.missing(entry, "phase");
+        }
+        return new Transit(
+                Transit.Phase.valueOf(entry.getPhase()), entry.getMark(), entry.getDestination(), entry.getLeaseMs());
     }
 
     private static AccessEditEntry.Builder encodeOfRole(AccessEdit edit, AccessEditEntry.Builder entry) {
@@ -154,7 +178,7 @@ final class PolicyCodec {
         };
     }
 
-    private static List<AccessEdit> edits(List<AccessEditEntry> entries) throws FormatException {
+    static List<AccessEdit> edits(List<AccessEditEntry> entries) throws FormatException {
         List<AccessEdit> edits = new ArrayList<>(entries.size());
         try {
             for (AccessEditEntry entry : entries) {

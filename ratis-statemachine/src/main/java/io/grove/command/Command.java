@@ -384,6 +384,46 @@ public sealed interface Command {
         }
     }
 
+    /**
+     * One step of the move of a tenant between two ensembles, which serve their other clients meanwhile.
+     *
+     * @param step what it does
+     * @param tenant the name of the tenant
+     * @param mark names the move; a step for a tenant that is in another move is refused
+     * @param number for CHECK and BEGIN the last zxid of the source, for FINISH the number of the tenant's znodes
+     * @param destination for LEAVE the id of the other ensemble; empty if that is unknown
+     * @param policy for CHECK and BEGIN the edits that build the tenant's part of the policy
+     * @param edits for PUT the znodes, parents first, and the quotas
+     */
+    record MoveTenant(
+            TenantStep step,
+            String tenant,
+            long mark,
+            long number,
+            String destination,
+            List<AccessEdit> policy,
+            List<MoveEdit> edits)
+            implements Command {
+        /** Copies the lists. */
+        public MoveTenant {
+            policy = List.copyOf(policy);
+            edits = List.copyOf(edits);
+        }
+
+        /** A step that needs nothing else. */
+        public MoveTenant(TenantStep step, String tenant, long mark) {
+            this(step, tenant, mark, 0, "", List.of(), List.of());
+        }
+
+        @Override
+        public long encodedBytesMax() {
+            return EncodedBytes.ofText(tenant)
+                    + EncodedBytes.ofText(destination)
+                    + policy.stream().mapToLong(EncodedBytes::of).sum()
+                    + edits.stream().mapToLong(MoveEdit::encodedBytesMax).sum();
+        }
+    }
+
     /** Changes only the zxid. Linearizable reads wait until it is applied locally. */
     record Barrier() implements Command {}
 

@@ -51,6 +51,9 @@ final class Dispatch {
         if (command instanceof Command.ChangeAccess change) {
             return ChangeAccessHandler.apply(draft, change);
         }
+        if (command instanceof Command.MoveTenant move) {
+            return TenantMoveHandler.apply(draft, move);
+        }
         if (command instanceof Command.PublishConfig config) {
             return PublishConfigHandler.apply(draft, config);
         }

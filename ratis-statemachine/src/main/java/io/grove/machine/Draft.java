@@ -43,7 +43,7 @@ final class Draft {
     static final int LEVELS_OF_TREES_MAX = 1_000_000;
 
     private final MachineState before;
-    private final long zxid;
+    private long zxid;
     private final long timeMs;
     private final Access access;
     private ZnodeTree tree;
@@ -82,6 +82,11 @@ final class Draft {
     /** The zxid of the command. */
     long zxid() {
         return zxid;
+    }
+
+    /** Gives the command a zxid above this one, unless it has one. To be called before any change. */
+    void skipBeyond(long used) {
+        zxid = Math.max(zxid, used + 1);
     }
 
     /** The time of the command, milliseconds since 1970 by the log's clock. */
@@ -210,6 +215,26 @@ final class Draft {
         return znode;
     }
 
+    /** Adds a persistent or expiring znode with its numbers, or replaces one. Its parent exists and counts nothing. */
+    void place(ZnodePath path, Znode znode) {
+        Znode parent = existing(path.parent());
+        Znode old = parent.child(path.name());
+        tree = tree.place(path, znode);
+        contentDigest += StateDigest.metadata(path.parent(), existing(path.parent()))
+                - StateDigest.metadata(path.parent(), parent);
+        contentDigest += StateDigest.znode(path, existing(path));
+        footprint = footprint
+                .plus(znode.kind(), HeapBytes.ofZnode(path, znode))
+                .plusParents(parent.children().isEmpty() ? 1 : 0);
+        if (old == null) {
+            changes.add(new Change.NodeCreated(path, znode.acl(), parent.acl()));
+        } else {
+            contentDigest -= StateDigest.znode(path, old);
+            resize(old, HeapBytes.ofZnode(path, old), 0);
+            changes.add(new Change.DataChanged(path, znode.acl()));
+        }
+    }
+
     /** Deletes a znode that has no children. */
     void delete(ZnodePath path) {
         ZnodePath parent = path.parent();
@@ -320,6 +345,7 @@ final class Draft {
 
     /** Reverts everything: a refused command changes nothing. */
     void discard() {
+        zxid = before.zxid() + 1;
         tree = before.tree();
         sessions = before.sessions();
         quotas = before.quotas();

@@ -181,6 +181,9 @@ public final class HeapBytes {
         if (command instanceof Command.Move move) {
             return move.edits().stream().mapToLong(HeapBytes::editMax).sum();
         }
+        if (command instanceof Command.MoveTenant move) {
+            return move.edits().stream().mapToLong(HeapBytes::editMax).sum();
+        }
         return command instanceof Command.PublishConfig config ? ofData(config.data()) : 0;
     }
 

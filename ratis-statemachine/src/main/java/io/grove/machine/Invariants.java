@@ -3,6 +3,7 @@ package io.grove.machine;
 import static io.grove.machine.ContentCheck.require;
 
 import io.grove.command.Change;
+import io.grove.command.Command;
 import io.grove.command.Result;
 import io.grove.session.Session;
 import io.grove.tree.TreeWalk;
@@ -60,7 +61,8 @@ public final class Invariants {
     /** Checks one step, and the state after it. */
     public static void check(MachineState before, Applied applied) {
         MachineState next = applied.next();
-        boolean isMoved = !next.move().equals(before.move());
+        boolean isMoved =
+                !next.move().equals(before.move()) || applied.envelope().command() instanceof Command.MoveTenant;
         require(
                 next.zxid() == before.zxid() + 1 || (isMoved && next.zxid() > before.zxid()),
                 "ZXID_MONOTONIC",

@@ -1,5 +1,6 @@
 package io.grove.machine;
 
+import io.grove.access.Tenant;
 import io.grove.command.Command;
 import io.grove.command.ErrorCode;
 import io.grove.command.Result;
@@ -22,7 +23,11 @@ final class ReapHandler {
         if (!znode.children().isEmpty()) {
             return Result.Failure.of(ErrorCode.NOT_EMPTY, path);
         }
-        if (!isOver(draft, znode) || znode.pzxid() != reap.expectedPzxid()) {
+        // The znodes of a tenant that moves must stay as they are: the children of a container may be still to come.
+        Tenant tenant = draft.policy().tenantAt(path);
+        if ((tenant != null && tenant.transit().isAway())
+                || !isOver(draft, znode)
+                || znode.pzxid() != reap.expectedPzxid()) {
             return Result.Failure.of(ErrorCode.BAD_VERSION, path);
         }
         draft.delete(reap.path());

@@ -2,6 +2,7 @@ package io.grove.machine;
 
 import io.grove.access.AccessTable;
 import io.grove.access.Tenant;
+import io.grove.access.Transit;
 import io.grove.command.FeatureLevel;
 import io.grove.command.MoveEdit;
 import io.grove.command.MoveProgress;
@@ -236,6 +237,11 @@ public final class StateDigest {
                 .add(limits.sessions())
                 .add(limits.watches());
         fingerprint.add(limits.requestsPerSecond()).add(limits.burst());
+        Transit transit = tenant.transit();
+        if (!transit.equals(Transit.NONE)) {
+            fingerprint.add(transit.phase().name()).add(transit.mark());
+            fingerprint.add(transit.destination()).add(transit.leaseMs());
+        }
     }
 
     private static long data(Text path, byte @Nullable [] data) {

@@ -33,7 +33,13 @@ final class LogGoldenTest {
     }
 
     private static List<String> goldens() {
-        return List.of("log-v1", "log-v1-feature-level", "log-v1-access", "log-v1-move", "log-v1-first-numbers");
+        return List.of(
+                "log-v1",
+                "log-v1-feature-level",
+                "log-v1-access",
+                "log-v1-move",
+                "log-v1-move-tenant",
+                "log-v1-first-numbers");
     }
 
     @ParameterizedTest
@@ -42,6 +48,7 @@ final class LogGoldenTest {
         writeIfMissing("log-v1-feature-level", Command.RaiseFeatureLevel.class);
         writeIfMissing("log-v1-access", Command.ChangeAccess.class);
         writeIfMissing("log-v1-move", Command.Move.class);
+        writeIfMissing("log-v1-move-tenant", Command.MoveTenant.class);
         Batch first = new Batch(
                 1_750_000_000_123L,
                 Samples.envelopes().stream()

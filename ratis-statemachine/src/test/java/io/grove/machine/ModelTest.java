@@ -74,6 +74,7 @@ final class ModelTest {
         }
         // MoveTest and MirrorTest cover moves.
         reachable.remove(Command.Move.class.getSimpleName());
+        reachable.remove(Command.MoveTenant.class.getSimpleName());
         // The model has no policy; RandomPolicyTest has a model of its own.
         reachable.remove(Command.ChangeAccess.class.getSimpleName());
         // For endpoints, which answer each operation of a failed multi.

@@ -1,5 +1,6 @@
 package io.grove.testing;
 
+import io.grove.access.Transit;
 import io.grove.tree.FirstNumbers;
 import io.grove.tree.SessionId;
 import io.grove.tree.ZnodePath;
@@ -40,11 +41,12 @@ public final class Described {
         } else if (value instanceof Record part && !(value instanceof SessionId) && !(value instanceof ZnodePath)) {
             text.append(part.getClass().getSimpleName()).append('\n');
             for (RecordComponent component : part.getClass().getRecordComponents()) {
-                if (FirstNumbers.NONE.equals(component(part, component))) {
+                Object field = component(part, component);
+                if (FirstNumbers.NONE.equals(field) || Transit.NONE.equals(field)) {
                     continue; // Earlier goldens do not have this field.
                 }
                 text.append(indent).append(component.getName()).append(": ");
-                describe(component(part, component), indent + "  ", text);
+                describe(field, indent + "  ", text);
             }
         } else {
             text.append(value).append('\n');

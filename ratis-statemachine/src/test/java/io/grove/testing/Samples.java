@@ -4,6 +4,8 @@ import io.grove.access.AccessEdit;
 import io.grove.access.Duty;
 import io.grove.access.PathMode;
 import io.grove.access.Secret;
+import io.grove.access.Tenant;
+import io.grove.access.Transit;
 import io.grove.command.Batch;
 import io.grove.command.Command;
 import io.grove.command.Command.AttachSession;
@@ -37,6 +39,7 @@ import io.grove.command.Expected;
 import io.grove.command.MoveEdit;
 import io.grove.command.MoveProgress;
 import io.grove.command.Result;
+import io.grove.command.TenantStep;
 import io.grove.tree.Acl;
 import io.grove.tree.AclEntry;
 import io.grove.tree.Caller;
@@ -142,6 +145,19 @@ public final class Samples {
         commands.add(new ChangeAccess(edits(), OptionalLong.empty()));
         commands.add(new Command.Move(new MoveProgress(-1, 1, 0, false), List.of(), OptionalLong.empty()));
         commands.add(new Command.Move(new MoveProgress(7, 2, 1L << 32, true), moveEdits(), OptionalLong.of(-1)));
+        commands.add(new Command.MoveTenant(
+                TenantStep.PUT,
+                "billing",
+                7,
+                1L << 52,
+                "other",
+                List.of(new AccessEdit.SetTenant(new Tenant(
+                        "billing",
+                        new ZnodePath("/billing"),
+                        Tenant.Limits.NONE,
+                        true,
+                        new Transit(Transit.Phase.LEFT, 7, "other", 4_000)))),
+                moveEdits()));
         commands.add(new Barrier());
         return List.copyOf(commands);
     }

@@ -8,6 +8,7 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Recovers the data of a stopped member from its data folder. The client does not know the files of members: a program
@@ -24,6 +25,11 @@ public interface DataFolders {
      */
     default List<AuditRecord> auditRecords(Path folder, AuditOptions options, int limit) throws RefusedException {
         throw new UnsupportedOperationException("auditRecords");
+    }
+
+    /** Moves the tenant with this name, and reports each step before it begins. */
+    default TenantMoves tenantMoves(String tenant, Consumer<String> progress) {
+        throw new UnsupportedOperationException("tenantMoves");
     }
 
     /** Opens the past of ensembles. */

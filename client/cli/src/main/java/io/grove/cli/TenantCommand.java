@@ -29,6 +29,12 @@ import picocli.CommandLine.Parameters;
             TenantView.Ls.class,
             TenantView.Show.class,
             TenantCommand.Remove.class,
+            TenantMoveCommand.Move.class,
+            TenantMoveCommand.Freeze.class,
+            TenantMoveCommand.Unfreeze.class,
+            TenantMoveCommand.Backup.class,
+            TenantMoveCommand.Restore.class,
+            TenantMoveCommand.Discard.class,
         })
 final class TenantCommand {
     private TenantCommand() {}

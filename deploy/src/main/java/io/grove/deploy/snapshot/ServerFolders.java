@@ -1,9 +1,11 @@
 package io.grove.deploy.snapshot;
 
 import io.grove.cli.DataFolders;
+import io.grove.cli.TenantMoves;
 import io.grove.cli.past.Histories;
 import io.grove.client.AuditOptions;
 import io.grove.client.AuditRecord;
+import io.grove.deploy.migration.TenantMover;
 import io.grove.deploy.past.ReplayedHistories;
 import io.grove.ratis.StoppedMember;
 import io.grove.ratis.folder.FolderRefusedException;
@@ -14,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** The data folders of {@code grove server}. */
 public final class ServerFolders implements DataFolders {
@@ -41,6 +44,11 @@ public final class ServerFolders implements DataFolders {
                         found.state(),
                         found.ensemble().map(EnsembleId::value),
                         new BufferedOutputStream(out, BUFFER_BYTES)));
+    }
+
+    @Override
+    public TenantMoves tenantMoves(String tenant, Consumer<String> progress) {
+        return new TenantMover(tenant, progress);
     }
 
     @Override

@@ -19,6 +19,7 @@ import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -61,6 +62,12 @@ public record ChangeRecords(String member) {
                     + move.to().sourceZxid();
             boolean isNotable = !applied.next().move().equals(before.move())
                     && (move.to().isFinished() || move.to().step() == 1);
+            return isNotable ? List.of(record(applied, client, operation, List.of(), detail)) : List.of();
+        }
+        if (command instanceof Command.MoveTenant move) {
+            String detail = move.step().name().toLowerCase(Locale.ROOT) + " " + move.tenant();
+            boolean isNotable =
+                    applied.next().access().version() != before.access().version();
             return isNotable ? List.of(record(applied, client, operation, List.of(), detail)) : List.of();
         }
         if (command instanceof Command.RaiseFeatureLevel raise) {

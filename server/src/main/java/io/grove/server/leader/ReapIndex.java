@@ -38,7 +38,8 @@ final class ReapIndex {
 
     void applied(Applied applied) {
         MachineState state = applied.next();
-        boolean mayExpire = mayBeCandidate(applied.envelope().command());
+        Command command = applied.envelope().command();
+        boolean mayExpire = mayBeCandidate(command) || command instanceof Command.MoveTenant;
         for (Change change : applied.changes()) {
             // Setting the data only moves the end of its life away: it is seen when it is looked at.
             if (change instanceof Change.NodeDeleted) {

@@ -276,8 +276,8 @@ public final class RequestPipeline {
                 : CompletableFuture.completedFuture(Answer.at(state.current().zxid(), refusal));
     }
 
-    /** Applies a step of a move from ZooKeeper; answers {@link Reply.Written}. Completes as above. */
-    public CompletableFuture<Answer> move(Command.Move step, Caller caller, long timeoutMs) {
+    /** Applies a step of a move; answers {@link Reply.Written}. Completes as above. */
+    public CompletableFuture<Answer> move(Command step, Caller caller, long timeoutMs) {
         return unaryCalls.atSecondLevel(step, "a move", new UnaryCalls.Client(caller), timeoutMs);
     }
 

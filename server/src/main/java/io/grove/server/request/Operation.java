@@ -101,6 +101,8 @@ public enum Operation {
     LIST_TENANTS(Kind.INQUIRY),
     /** Applies a step of a move from ZooKeeper. */
     MOVE(Kind.OTHER, Command.Move.class),
+    /** Applies a step of the move of a tenant. */
+    MOVE_TENANT(Kind.OTHER, Command.MoveTenant.class),
     /** A request without a known operation. */
     UNKNOWN(Kind.OTHER);
 

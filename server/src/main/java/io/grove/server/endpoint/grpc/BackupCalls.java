@@ -1,10 +1,14 @@
 package io.grove.server.endpoint.grpc;
 
 import io.grove.access.Duty;
+import io.grove.access.Tenant;
 import io.grove.api.v1.BackupRequest;
 import io.grove.api.v1.BackupResponse;
 import io.grove.api.v1.BackupSummary;
 import io.grove.machine.MachineState;
+import io.grove.machine.TenantCopy;
+import io.grove.move.v1.BackupTenantRequest;
+import io.grove.move.v1.BackupTenantResponse;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.grpc.mapping.Headers;
 import io.grove.server.request.Operation;
@@ -40,6 +44,26 @@ final class BackupCalls {
 
     void run(BackupRequest request, StreamObserver<BackupResponse> observer) {
         calls.run(Operation.BACKUP, Duty.BACKUP, request.getStale(), observer, this::write);
+    }
+
+    void run(BackupTenantRequest request, StreamObserver<BackupTenantResponse> observer) {
+        calls.run(Operation.BACKUP, Duty.BACKUP, false, observer, (caller, answer) -> {
+            BackupTenantResponse.Builder first = BackupTenantResponse.newBuilder();
+            TenantCopy copy;
+            try {
+                Tenant.checkName(request.getTenant());
+                copy = TenantCopy.of(services.core().state(), request.getTenant(), first::addOmissions);
+            } catch (IllegalArgumentException e) {
+                answer.put(first.setRefusal(String.valueOf(e.getMessage())).build());
+                return;
+            }
+            services.audit().done(caller, SessionId.NONE, Operation.BACKUP);
+            answer.put(first.build());
+            SnapshotWriter.write(
+                    copy.state(),
+                    answer.bytes(data ->
+                            BackupTenantResponse.newBuilder().setData(data).build()));
+        });
     }
 
     private void write(Caller caller, PacedStream<BackupResponse> answer) throws IOException {

@@ -129,7 +129,7 @@ public final class GrpcEndpoint implements AutoCloseable {
         this.server = loops.serve(builder)
                 .addTransportFilter(limits)
                 .addService(LateParsing.of(health.getHealthService()))
-                .addService(LateParsing.of(new MoveGrpcService(services, calls)))
+                .addService(LateParsing.of(new MoveGrpcService(services, calls, backups)))
                 .addService(LateParsing.of(new HistoryGrpcService(services, executor, historyWriters)))
                 .build();
         reflection.describe(server);

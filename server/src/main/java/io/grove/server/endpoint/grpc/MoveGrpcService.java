@@ -1,12 +1,20 @@
 package io.grove.server.endpoint.grpc;
 
+import io.grove.access.Tenant;
+import io.grove.access.Transit;
 import io.grove.codec.FormatException;
 import io.grove.codec.MoveCodec;
 import io.grove.command.Command;
 import io.grove.command.MoveProgress;
+import io.grove.machine.MachineState;
+import io.grove.machine.TenantCopy;
+import io.grove.move.v1.BackupTenantRequest;
+import io.grove.move.v1.BackupTenantResponse;
 import io.grove.move.v1.MoveRequest;
 import io.grove.move.v1.MoveResponse;
 import io.grove.move.v1.MoveServiceGrpc;
+import io.grove.move.v1.MoveTenantRequest;
+import io.grove.move.v1.MoveTenantResponse;
 import io.grove.server.config.Settings;
 import io.grove.server.config.ZooKeeperSettings;
 import io.grove.server.endpoint.EndpointServices;
@@ -15,13 +23,18 @@ import io.grove.server.pipeline.RequestPipeline;
 import io.grove.server.request.Operation;
 import io.grove.server.request.Request;
 import io.grpc.stub.StreamObserver;
+import java.util.UUID;
 
-/** Takes the steps of {@code grove move}. */
+/** Takes the steps of {@code grove move}, and those of the move of a tenant. */
 final class MoveGrpcService extends MoveServiceGrpc.MoveServiceImplBase {
+    private static final int SESSIONS_MAX = 1_000;
+
     private final EndpointServices services;
+    private final BackupCalls backups;
     private final UnaryAnswers calls;
 
-    MoveGrpcService(EndpointServices services, UnaryAnswers calls) {
+    MoveGrpcService(EndpointServices services, UnaryAnswers calls, BackupCalls backups) {
+        this.backups = backups;
         this.services = services;
         this.calls = calls;
     }
@@ -36,6 +49,50 @@ final class MoveGrpcService extends MoveServiceGrpc.MoveServiceImplBase {
                         ? pipeline.move(step(request), Callers.current(), timeoutMs)
                         : pipeline.submitUnary(new Request.Sync(), Callers.current(), timeoutMs),
                 answer -> progress());
+    }
+
+    @Override
+    public void moveTenant(MoveTenantRequest request, StreamObserver<MoveTenantResponse> observer) {
+        RequestPipeline pipeline = services.core().pipeline();
+        calls.run(
+                Operation.MOVE_TENANT,
+                observer,
+                timeoutMs -> pipeline.move(step(request), Callers.current(), timeoutMs),
+                answer -> progress(step(request).tenant()));
+    }
+
+    @Override
+    public void backupTenant(BackupTenantRequest request, StreamObserver<BackupTenantResponse> observer) {
+        backups.run(request, observer);
+    }
+
+    private static Command.MoveTenant step(MoveTenantRequest request) {
+        try {
+            return MoveCodec.decodeOfTenant(request.getStep());
+        } catch (FormatException e) {
+            throw RefusedException.badArguments(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private MoveTenantResponse progress(String name) {
+        MachineState state = services.core().state();
+        MoveTenantResponse.Builder answer = MoveTenantResponse.newBuilder()
+                .setEnsemble(services.ensemble()
+                        .get()
+                        .map(UUID::toString)
+                        .orElseGet(() -> services.config().get(Settings.CLUSTER)))
+                .setStepBytesMax(services.config().get(Settings.REQUEST_BYTES_MAX));
+        Tenant tenant = state.access().tenants().get(name);
+        if (tenant != null) {
+            Transit transit = tenant.transit();
+            answer.setPhase(transit.phase().name()).setMark(transit.mark()).setDestination(transit.destination());
+            if (transit.phase() == Transit.Phase.LEFT) {
+                TenantCopy.sessionsOf(state, tenant).stream()
+                        .limit(SESSIONS_MAX)
+                        .forEach(id -> answer.addSessions(id.value()));
+            }
+        }
+        return answer.build();
     }
 
     private static Command.Move step(MoveRequest request) {

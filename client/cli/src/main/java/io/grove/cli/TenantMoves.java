@@ -1,0 +1,48 @@
+package io.grove.cli;
+
+import io.grove.client.ClientConfig;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Moves one tenant between ensembles. The client does not know the state machine: a program that contains the server
+ * implements this. Each method may be repeated after a failure, which is a {@link io.grove.client.GroveException}.
+ */
+public interface TenantMoves {
+    /** Stops serving the tenant, and ends its sessions; returns their number. */
+    int freeze(ClientConfig source);
+
+    /** Serves the tenant again. Unless it is forced, that is refused if a move has named a destination. */
+    void unfreeze(ClientConfig source, boolean isForced);
+
+    /** Reads the tenant alone. */
+    Backup backup(ClientConfig source);
+
+    /** Restores the tenant from a backup of itself or of its ensemble, and serves it. */
+    Arrival restore(Path file, ClientConfig destination) throws IOException, InterruptedException;
+
+    /** Checks the destination, freezes the tenant, copies it, and serves it there. */
+    Arrival move(ClientConfig source, ClientConfig destination) throws InterruptedException;
+
+    /** Deletes a tenant that has left, or an incomplete copy. Returns whether there was one. */
+    boolean discard(ClientConfig ensemble);
+
+    /**
+     * The backup of a tenant.
+     *
+     * @param zxid the zxid of its state
+     * @param znodes the number of its znodes
+     * @param omissions a sentence for each role that is left out
+     * @param content writes it
+     */
+    record Backup(long zxid, long znodes, List<String> omissions, DataFolders.Writer content) {}
+
+    /**
+     * A tenant that its destination serves.
+     *
+     * @param znodes the number of the copied znodes; 0 if an earlier command has finished the move
+     * @param omissions a sentence for each thing that the copy lacks, or may lack
+     */
+    record Arrival(long znodes, List<String> omissions) {}
+}

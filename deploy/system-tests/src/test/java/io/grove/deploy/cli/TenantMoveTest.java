@@ -1,0 +1,360 @@
+package io.grove.deploy.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.grove.Grove;
+import io.grove.cli.GroveCli;
+import io.grove.client.AccessEdit;
+import io.grove.client.Acl;
+import io.grove.client.AclOptions;
+import io.grove.client.BlockingGrove;
+import io.grove.client.ClientConfig;
+import io.grove.client.CreateOptions;
+import io.grove.client.Credential;
+import io.grove.client.GroveAdmin;
+import io.grove.client.GroveClient;
+import io.grove.client.Identity;
+import io.grove.client.PathMode;
+import io.grove.client.Permission;
+import io.grove.client.Quota;
+import io.grove.client.ReadOptions;
+import io.grove.client.Stat;
+import io.grove.client.Tenant;
+import io.grove.client.UserSecret;
+import io.grove.client.WatchEvent;
+import io.grove.client.WatchMode;
+import io.grove.client.recipe.DistributedLock;
+import io.grove.deploy.GroveMain;
+import io.grove.deploy.migration.TenantMover;
+import io.grove.deploy.snapshot.ServerFolders;
+import io.grove.deploy.snapshot.SnapshotCommand;
+import io.grove.machine.Invariants;
+import io.grove.machine.MachineState;
+import io.grove.server.testing.TestEnsemble;
+import io.grove.snapshot.SnapshotReader;
+import io.grove.tree.ZnodePath;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tenants move between two real ensembles. */
+@Tag("ensemble")
+@Timeout(180)
+class TenantMoveTest {
+    private static final String SUPERUSER = "--super.digest=super:xQJmxLMiHGwaqBvst5y6rkB6HQs=";
+    private static final String AUTH = "digest:super:admin";
+    private static final UserSecret SECRET = UserSecret.generate();
+    private static final Tenant.Limits LIMITS = new Tenant.Limits(1 << 24, 5_000, 20, 100, 0, 0);
+    private static final CreateOptions PLAIN = CreateOptions.persistent();
+
+    @TempDir
+    static Path folder;
+
+    private static Site source;
+    private static Site destination;
+
+    private record Site(TestEnsemble members, String servers, ClientConfig config, GroveClient root, GroveAdmin admin) {
+        static Site start(String name, int size) throws Exception {
+            TestEnsemble members = TestEnsemble.start(folder.resolve(name), size, SUPERUSER);
+            String servers = "127.0.0.1:" + members.clientPort("m1");
+            ClientConfig config = ClientConfig.of(servers).withCredentials(List.of(Credential.parse(AUTH)));
+            Site site = new Site(members, servers, config, Grove.connect(config), Grove.admin(config));
+            site.tree().setAcl("/zookeeper", Acl.readOnly(), AclOptions.any());
+            return site;
+        }
+
+        BlockingGrove tree() {
+            return root.blocking();
+        }
+
+        GroveClient connect(String user) {
+            return Grove.connect(ClientConfig.of(servers)
+                    .withSessionTimeout(Duration.ofSeconds(4))
+                    .withCredentials(List.of(SECRET.credential(user))));
+        }
+
+        void change(AccessEdit... edits) {
+            admin.changePolicy(List.of(edits)).join();
+        }
+
+        void add(String name) {
+            change(
+                    new AccessEdit.AddUser(name),
+                    new AccessEdit.AddSecret(name, SECRET),
+                    new AccessEdit.AddRole(name + ".owner"),
+                    new AccessEdit.SetGrant(
+                            name + ".owner",
+                            "/teams/" + name,
+                            Set.of(Permission.READ, Permission.WRITE, Permission.CREATE, Permission.DELETE)),
+                    new AccessEdit.Bind(name + ".owner", new Identity("user", name)),
+                    new AccessEdit.SetMode("/teams/" + name, PathMode.CLOSED),
+                    new AccessEdit.SetTenant(new Tenant(name, "/teams/" + name, LIMITS, false)));
+        }
+
+        /** Runs a command, and returns all that it prints. */
+        String grove(int exitCode, String... arguments) {
+            StringWriter text = new StringWriter();
+            List<String> all = new ArrayList<>(List.of(arguments));
+            all.addAll(List.of("--servers=" + servers, "--auth=" + AUTH));
+            int actual = GroveCli.fullCommandLine(new ServerFolders(), new SnapshotCommand())
+                    .setOut(new PrintWriter(text, true))
+                    .setErr(new PrintWriter(text, true))
+                    .execute(all.toArray(String[]::new));
+            assertThat(actual).as(text.toString()).isEqualTo(exitCode);
+            return text.toString();
+        }
+
+        void stop() {
+            admin.close();
+            root.close();
+            members.close();
+        }
+    }
+
+    @BeforeAll
+    static void start() throws Exception {
+        source = Site.start("source", 1);
+        destination = Site.start("destination", 3);
+    }
+
+    @AfterAll
+    static void stop() {
+        source.stop();
+        destination.stop();
+    }
+
+    private static void move(String name, String interruptedAt) throws InterruptedException {
+        new TenantMover(name, step -> {
+                    if (step.startsWith(interruptedAt)) {
+                        throw new CancellationException();
+                    }
+                })
+                .move(source.config(), destination.config());
+    }
+
+    private static void fill(String path, int children) throws InterruptedException {
+        source.tree().create(path, null, CreateOptions.container());
+        IntStream.range(0, children)
+                .mapToObj(i -> source.root().create(path + "/n-", new byte[200], CreateOptions.persistentSequential()))
+                .toList()
+                .forEach(created -> created.join());
+    }
+
+    private static MachineState read(Path file) throws Exception {
+        try (InputStream in = Files.newInputStream(file)) {
+            return SnapshotReader.read(in);
+        }
+    }
+
+    /** Contexts depend on the environment, so this is a process. */
+    private static String program(String... arguments) throws Exception {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                GroveMain.class.getName()));
+        command.addAll(List.of(arguments));
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().put("XDG_CONFIG_HOME", folder.resolve("config").toString());
+        Process process = builder.start();
+        String text = new String(process.getInputStream().readAllBytes(), UTF_8);
+        assertThat(process.waitFor()).as(text).isZero();
+        return text;
+    }
+
+    @Test
+    void aTenantMovesWithItsNumbersAndCredentialsWhileAnotherIsServed() throws Exception {
+        source.add("billing");
+        destination.add("quiet");
+        fill("/teams/billing/queue", 700);
+        source.tree().delete("/teams/billing/queue/n-0000000699");
+        source.tree()
+                .create(
+                        "/teams/billing/key",
+                        null,
+                        CreateOptions.withTtl(Duration.ofHours(1)).withAcl(Acl.parse("user:billing:rw")));
+        source.tree().set("/teams/billing/key", new byte[1 << 20]);
+        source.tree().setQuota("/teams/billing/queue", Quota.ofCount(701));
+        Stat key = source.tree().get("/teams/billing/key").stat();
+        Path credential = Files.writeString(folder.resolve("credential"), AUTH);
+        program("context", "add", "b", "--servers=" + destination.servers(), "--auth-file=" + credential);
+        try (GroveClient old = source.connect("billing");
+                GroveClient next = destination.connect("quiet")) {
+            DistributedLock.Held held = new DistributedLock(old, "/teams/billing/lock").acquire(TestEnsemble.LONG);
+            List<WatchEvent.Type> events = new CopyOnWriteArrayList<>();
+            next.blocking().addWatch("/teams/quiet", WatchMode.PERSISTENT, event -> events.add(event.type()));
+            long before =
+                    next.blocking().set("/teams/quiet", new byte[1]).stat().mzxid();
+
+            assertThat(program(
+                            "tenant", "move", "billing", "--to=b", "--servers=" + source.servers(), "--auth=" + AUTH))
+                    .contains("billing is served by b");
+
+            assertThat(held.lost()).isDone();
+            next.blocking().set("/teams/quiet", new byte[2]);
+            await().until(() -> events.size() >= 2);
+            assertThat(events).hasSize(2).doesNotContain(WatchEvent.Type.RESYNC);
+            assertThat(next.blocking()
+                            .get("/teams/quiet", ReadOptions.session().at(before))
+                            .data())
+                    .hasSize(1);
+            try (GroveClient moved = destination.connect("billing")) {
+                assertThat(new DistributedLock(moved, "/teams/billing/lock")
+                                .acquire(TestEnsemble.LONG)
+                                .fencingToken())
+                        .isGreaterThan(held.fencingToken());
+                assertThat(moved.blocking().get("/teams/billing/key").stat()).isEqualTo(key);
+                CreateOptions numbered = CreateOptions.persistentSequential();
+                assertThat(moved.blocking()
+                                .create("/teams/billing/queue/n-", null, numbered)
+                                .path())
+                        .endsWith("n-0000000700");
+                assertThatThrownBy(() -> moved.blocking().create("/teams/billing/queue/n-", null, numbered))
+                        .hasMessageContaining("quota");
+            }
+        }
+        assertThat(destination.admin().policy().join().tenants().get("billing"))
+                .isEqualTo(new Tenant("billing", "/teams/billing", LIMITS, false));
+        assertTheDestinationIsSound();
+    }
+
+    private static void assertTheDestinationIsSound() throws Exception {
+        assertThat(destination.grove(0, "history", "list", "/teams/billing/key"))
+                .contains("+ /teams/billing/key");
+        destination.grove(0, "backup", folder.resolve("whole").toString());
+        Invariants.check(read(folder.resolve("whole")));
+        await().atMost(TestEnsemble.LONG)
+                .until(() -> destination.members().running().stream()
+                                .map(id -> destination.members().status(id).getDigest())
+                                .distinct()
+                                .count()
+                        == 1);
+    }
+
+    @Test
+    void aMoveIsRepeatedAfterAnInterruptionAtEachStep() throws Exception {
+        source.add("often");
+        fill("/teams/often/box", 600);
+        try (GroveClient here = source.connect("often")) {
+            assertThatThrownBy(() -> move("often", "Freezing")).isInstanceOf(CancellationException.class);
+            here.blocking().create("/teams/often/last", null, PLAIN);
+            assertThat(destination.admin().policy().join().users()).doesNotContainKey("often");
+        }
+        // This session belongs to no tenant.
+        GroveClient stranger = Grove.connect(source.config().withSessionTimeout(Duration.ofSeconds(4)));
+        try (stranger) {
+            DistributedLock.Held held = new DistributedLock(stranger, "/teams/often/lock").acquire(TestEnsemble.LONG);
+            for (String step : List.of("Ending", "Copying", "Discarding", "Verifying", "Serving")) {
+                assertThatThrownBy(() -> move("often", step)).as(step).isInstanceOf(CancellationException.class);
+                assertThatThrownBy(() -> source.tree().set("/teams/often", null))
+                        .hasMessageContaining("has left");
+            }
+            assertThat(held.isCertain()).isFalse();
+        }
+        try (GroveClient there = destination.connect("often");
+                GroveClient here = source.connect("often")) {
+            assertThatThrownBy(() -> there.blocking().set("/teams/often", null)).hasMessageContaining("incomplete");
+            assertThatThrownBy(() -> there.blocking().get("/teams/often")).hasMessageContaining("incomplete");
+            assertThatThrownBy(() -> here.blocking().exists("/teams/often/last"))
+                    .hasMessageContaining("has left");
+            assertThat(destination.grove(1, "tenant", "unfreeze", "often")).contains("incomplete");
+            assertThat(destination.grove(1, "tenant", "remove", "often")).contains("incomplete");
+            assertThat(source.grove(1, "tenant", "unfreeze", "often")).contains("--force");
+            assertThatThrownBy(() ->
+                            source.change(new AccessEdit.SetTenant(new Tenant("often", "/teams/often", LIMITS, false))))
+                    .hasMessageContaining("has left");
+
+            long beganNanos = System.nanoTime();
+            move("often", "never");
+            assertThat(Duration.ofNanos(System.nanoTime() - beganNanos))
+                    .as("the lease")
+                    .isGreaterThan(Duration.ofSeconds(4));
+            there.blocking().set("/teams/often/last", new byte[3]);
+            move("often", "Freezing");
+
+            assertThat(there.blocking().get("/teams/often/last").data()).hasSize(3);
+            assertThat(there.blocking().children("/teams/often/box")).hasSize(600);
+            await().atMost(TestEnsemble.LONG).until(() -> !there.blocking().exists("/teams/often/lock"));
+        }
+        assertThat(destination.grove(1, "tenant", "discard", "often")).contains("is served here");
+        source.grove(0, "tenant", "discard", "often");
+        new TenantMover("often", step -> {}).move(destination.config(), source.config());
+        assertThat(source.tree().get("/teams/often/last").data()).hasSize(3);
+    }
+
+    @Test
+    void conflictsAreRefusedBeforeAnythingChanges() throws Exception {
+        source.add("twin");
+        destination.change(new AccessEdit.AddUser("twin"), new AccessEdit.AddRole("twin.other"));
+        long version = destination.admin().policy().join().version();
+
+        assertThatThrownBy(() -> move("twin", "never"))
+                .hasMessageContainingAll("the role twin.other", "the user twin with other secrets");
+        assertThatThrownBy(() -> move("missing", "never")).hasMessageContaining("there is no tenant missing");
+        TenantMover mover = new TenantMover("twin", step -> {});
+        assertThatThrownBy(() -> mover.move(source.config(), source.config())).hasMessageContaining("same ensemble");
+        ClientConfig owner = source.config().withCredentials(List.of(SECRET.credential("twin")));
+        assertThatThrownBy(() -> mover.freeze(owner)).hasMessageContaining("needs ADMIN");
+        assertThatThrownBy(() -> mover.backup(owner)).hasMessageContaining("duty");
+
+        source.tree().set("/teams/twin", null);
+        assertThat(destination.admin().policy().join().version()).isEqualTo(version);
+    }
+
+    @Test
+    void theBackupOfATenantHasNothingOfOthersAndIsRestored() throws Exception {
+        source.add("filed");
+        source.add("neighbour");
+        source.tree().set("/teams", new byte[9]);
+        source.change(
+                new AccessEdit.AddRole("all"),
+                new AccessEdit.SetGrant("all", "/teams/filed/a", Set.of(Permission.READ)),
+                new AccessEdit.SetGrant("all", "/x", Set.of(Permission.READ)));
+        long last = source.tree().create("/teams/filed/a", null, PLAIN).stat().czxid();
+        Path file = folder.resolve("filed");
+
+        source.grove(0, "tenant", "freeze", "filed");
+        assertThat(source.grove(0, "tenant", "backup", "filed", file.toString()))
+                .contains("The role all gives");
+
+        MachineState copy = read(file);
+        assertThat(copy.access().users().size() + copy.access().roles().size()).isEqualTo(2);
+        assertThat(copy.tree().find(new ZnodePath("/teams")).data()).isNull();
+        assertThat(copy.tree().find(new ZnodePath("/teams/neighbour"))).isNull();
+        assertThat(destination.grove(1, "tenant", "restore", "other", file.toString()))
+                .contains("no tenant other");
+        Path cut = Files.write(folder.resolve("cut"), new byte[20]);
+        assertThat(destination.grove(1, "tenant", "restore", "filed", cut.toString()))
+                .contains("can't be read");
+        // Not into the other ensemble, whose zxids the other tests need to be low.
+        source.grove(0, "tenant", "discard", "filed");
+        assertThat(source.tree().exists("/teams/filed")).isFalse();
+        assertThat(source.grove(0, "tenant", "restore", "filed", file.toString()))
+                .contains("with 2 znodes");
+        assertThat(source.grove(0, "tenant", "restore", "filed", file.toString()))
+                .contains("already");
+        assertThat(source.tree().set("/teams/filed/a", null).stat().mzxid()).isBetween(last << 20, 1L << 52);
+        source.grove(0, "tenant", "freeze", "filed");
+        source.grove(0, "tenant", "unfreeze", "filed");
+        source.tree().set("/teams/filed/a", null);
+    }
+}

@@ -1,0 +1,43 @@
+package io.grove.access;
+
+/**
+ * How far the move of a tenant between two ensembles is. Only the steps of a move change it.
+ *
+ * @param phase its phase at this ensemble
+ * @param mark names the move: the zxid at which the tenant has left its source, or that of its backup
+ * @param destination the id of the ensemble for which it has left; empty if that is unknown
+ * @param leaseMs how long after the end of its session a client may believe that it holds a lock of the tenant
+ */
+public record Transit(Phase phase, long mark, String destination, long leaseMs) {
+    /** Of a tenant that has never moved. */
+    public static final Transit NONE = new Transit(Phase.NONE, 0, "", 0);
+
+    /** The phases. The digest depends on their names. */
+    public enum Phase {
+        /** No move was begun. */
+        NONE,
+        /** It has left this ensemble, where its znodes no longer change. */
+        LEFT,
+        /** It is being restored here. */
+        ARRIVING,
+        /** It is served here after a move, or after one that was given up. */
+        SETTLED
+    }
+
+    /** Refuses negative numbers with {@link IllegalArgumentException}. */
+    public Transit {
+        if (mark < 0 || leaseMs < 0) {
+            throw new IllegalArgumentException("a number of the move of a tenant is negative");
+        }
+    }
+
+    /** Of a tenant that is served. */
+    public static Transit settled(long mark) {
+        return new Transit(Phase.SETTLED, mark, "", 0);
+    }
+
+    /** Whether the subtree is outdated or incomplete, so that only the superuser may read it. */
+    public boolean isAway() {
+        return phase == Phase.LEFT || phase == Phase.ARRIVING;
+    }
+}

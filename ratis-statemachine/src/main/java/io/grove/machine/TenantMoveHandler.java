@@ -1,0 +1,241 @@
+package io.grove.machine;
+
+import io.grove.access.AccessEdit;
+import io.grove.access.AccessTable;
+import io.grove.access.EditRefusedException;
+import io.grove.access.Tenant;
+import io.grove.access.TenantPolicy;
+import io.grove.access.Transit;
+import io.grove.access.Transit.Phase;
+import io.grove.command.Command;
+import io.grove.command.ErrorCode;
+import io.grove.command.FeatureLevel;
+import io.grove.command.MoveEdit;
+import io.grove.command.Result;
+import io.grove.command.TenantStep;
+import io.grove.session.Session;
+import io.grove.tree.Acl;
+import io.grove.tree.FirstNumbers;
+import io.grove.tree.NodeKind;
+import io.grove.tree.Quota;
+import io.grove.tree.Stat;
+import io.grove.tree.SystemPaths;
+import io.grove.tree.Znode;
+import io.grove.tree.ZnodePath;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies the steps of the move of a tenant. Unlike those of {@link MoveHandler}, they are ordinary commands with
+ * events, so other clients notice nothing but a gap in the zxids.
+ */
+final class TenantMoveHandler {
+    /** Leaves as many zxids again below 2^53, up to which they are exact as floating-point numbers. */
+    private static final long SOURCE_ZXID_MAX = 1L << 52;
+
+    private static final Transit INCOMPLETE = new Transit(Phase.ARRIVING, 0, "", 0);
+    private static final int DISCARDED_MAX = 500;
+    private static final int NAMED_CONFLICTS_MAX = 10;
+
+    private TenantMoveHandler() {}
+
+    static Result apply(Draft draft, Command.MoveTenant move) {
+        if (!draft.hasAccessLevel()) {
+            return refused(draft, ErrorCode.BAD_ARGUMENTS, FeatureLevel.notReached("a move", FeatureLevel.ACCESS));
+        }
+        if (!draft.access().isAdministrator(draft.tree())) {
+            return refused(draft, ErrorCode.NO_AUTH, "the move of a tenant needs ADMIN on " + SystemPaths.ZOOKEEPER);
+        }
+        Tenant tenant = draft.policy().tenants().get(move.tenant());
+        if (move.step() == TenantStep.CHECK || move.step() == TenantStep.BEGIN) {
+            return begin(draft, move, tenant);
+        }
+        if (move.step() == TenantStep.ASK || (tenant == null && move.step() == TenantStep.DISCARD)) {
+            return new Result.Accepted();
+        }
+        if (tenant == null) {
+            return refused(draft, ErrorCode.NO_NODE, "there is no tenant " + move.tenant());
+        }
+        Transit transit = tenant.transit();
+        boolean isOfMove = transit.mark() == move.mark();
+        if (move.step() == TenantStep.DISCARD && transit.isAway() && (isOfMove || transit.equals(INCOMPLETE))) {
+            return discard(draft, tenant);
+        }
+        if (transit.phase() == Phase.ARRIVING) {
+            return isOfMove ? arrive(draft, tenant, move) : unfit(draft, tenant);
+        }
+        return switch (move.step()) {
+            case LEAVE -> leave(draft, tenant, move.destination());
+            case STAY -> stay(draft, tenant);
+            case FINISH -> transit.equals(Transit.settled(move.mark())) ? new Result.Accepted() : unfit(draft, tenant);
+            default -> unfit(draft, tenant);
+        };
+    }
+
+    private static Result stay(Draft draft, Tenant tenant) {
+        Transit transit = tenant.transit();
+        return set(draft, tenant.in(transit.isAway() ? Transit.settled(0) : transit));
+    }
+
+    private static Result leave(Draft draft, Tenant tenant, String destination) {
+        Transit transit = tenant.transit();
+        if (transit.phase() != Phase.LEFT) {
+            long leaseMs = 0;
+            for (Session session : draft.sessions()) {
+                if (TenantCopy.hasEphemeralIn(draft.sessions(), session, tenant)) {
+                    leaseMs = Math.max(leaseMs, session.terms().timeoutMs());
+                }
+            }
+            return set(draft, tenant.in(new Transit(Phase.LEFT, draft.zxid(), destination, leaseMs)));
+        }
+        if (transit.destination().isEmpty()) {
+            return set(draft, tenant.in(new Transit(Phase.LEFT, transit.mark(), destination, transit.leaseMs())));
+        }
+        return destination.isEmpty() || destination.equals(transit.destination())
+                ? new Result.Accepted()
+                : refused(
+                        draft,
+                        ErrorCode.BAD_VERSION,
+                        "the tenant " + tenant.name() + " has left for another ensemble: " + transit.destination());
+    }
+
+    private static Result begin(Draft draft, Command.MoveTenant move, @Nullable Tenant present) {
+        Transit arriving = new Transit(Phase.ARRIVING, move.mark(), "", 0);
+        if (present != null) {
+            return present.transit().equals(arriving)
+                    ? new Result.Accepted()
+                    : refused(
+                            draft,
+                            ErrorCode.NODE_EXISTS,
+                            "the destination has a tenant " + present.name()
+                                    + (present.transit().isAway() ? ", which `grove tenant discard` removes" : ""));
+        }
+        AccessTable part;
+        try {
+            part = AccessTable.EMPTY.with(move.policy(), 1);
+        } catch (EditRefusedException e) {
+            return refused(draft, ErrorCode.BAD_ARGUMENTS, String.valueOf(e.getMessage()));
+        }
+        Tenant tenant = part.tenants().get(move.tenant());
+        if (tenant == null || part.tenants().size() > 1) {
+            return refused(draft, ErrorCode.BAD_ARGUMENTS, "the policy is not that of the tenant " + move.tenant());
+        }
+        if (move.number() > Math.max(SOURCE_ZXID_MAX, draft.zxid() - 1)) {
+            return refused(draft, ErrorCode.BAD_ARGUMENTS, "the zxid of the source is above " + SOURCE_ZXID_MAX);
+        }
+        TenantPolicy policy = new TenantPolicy(draft.policy(), tenant);
+        List<String> conflicts = new ArrayList<>(policy.conflicts(part));
+        TenantCopy.quotasIn(draft.quotas(), tenant).forEach(path -> conflicts.add("a quota at " + path));
+        if (draft.find(tenant.root()) != null) {
+            conflicts.add(0, "the znode " + tenant.root());
+        }
+        if (!conflicts.isEmpty()) {
+            int named = Math.min(conflicts.size(), NAMED_CONFLICTS_MAX);
+            return refused(
+                    draft,
+                    ErrorCode.NODE_EXISTS,
+                    "the destination has " + String.join(", ", conflicts.subList(0, named))
+                            + (named < conflicts.size() ? ", and more" : ""));
+        }
+        draft.skipBeyond(move.number());
+        List<AccessEdit> edits = new ArrayList<>(policy.arrival(part));
+        edits.add(new AccessEdit.SetTenant(tenant.in(arriving)));
+        Result result = change(draft, edits);
+        if (move.step() == TenantStep.CHECK) {
+            draft.discard();
+        }
+        return result;
+    }
+
+    private static Result arrive(Draft draft, Tenant tenant, Command.MoveTenant move) {
+        if (move.step() == TenantStep.FINISH) {
+            return tenant.znodesIn(draft.tree()) == move.number()
+                    ? set(draft, tenant.in(Transit.settled(move.mark())))
+                    : refused(draft, ErrorCode.BAD_VERSION, "the copy of " + tenant.name() + " is incomplete");
+        }
+        if (move.step() != TenantStep.PUT) {
+            return unfit(draft, tenant);
+        }
+        try {
+            for (MoveEdit edit : move.edits()) {
+                if (edit instanceof MoveEdit.PutZnode put && put.path().isWithin(tenant.root())) {
+                    put(draft, tenant, put);
+                } else if (edit instanceof MoveEdit.PutQuota put && put.path().isWithin(tenant.root())) {
+                    draft.setQuota(put.path(), put.quota());
+                } else {
+                    throw new IllegalArgumentException("an edit is no znode or quota within " + tenant.root());
+                }
+            }
+            return new Result.Accepted();
+        } catch (IllegalArgumentException | IllegalStateException unfit) {
+            return refused(draft, ErrorCode.BAD_ARGUMENTS, String.valueOf(unfit.getMessage()));
+        }
+    }
+
+    /** The znode comes from outside the ensemble, so all that could break an invariant is checked. */
+    private static void put(Draft draft, Tenant tenant, MoveEdit.PutZnode put) {
+        ZnodePath path = put.path();
+        Stat stat = put.stat();
+        boolean isRoot = path.equals(tenant.root());
+        if (isRoot != (draft.find(path) != null)) {
+            // A repetition. Only the root exists from the beginning, and is replaced.
+            draft.existing(path);
+            return;
+        }
+        long counter = Math.max(put.createCount(), Math.max(stat.version(), stat.aversion()));
+        if (stat.kind() == NodeKind.EPHEMERAL
+                || counter > 2 * FirstNumbers.MAX
+                || stat.czxid() < 0
+                || stat.ctimeMs() < 0) {
+            throw new IllegalArgumentException(path + " is an ephemeral, or has impossible numbers");
+        }
+        if (stat.mtimeMs() > draft.timeMs()) {
+            // The time of the log must not follow it: the znodes of other clients would expire early.
+            throw new IllegalArgumentException(path + " was written " + (stat.mtimeMs() - draft.timeMs())
+                    + " ms after the present time of the destination: correct the clocks, or repeat the command then");
+        }
+        Acl above = draft.existing(path.parent()).acl();
+        draft.place(
+                path, Znode.restored(stat, put.createCount(), put.acl().equals(above) ? above : put.acl(), put.data()));
+        ContentCheck.check(path, draft.existing(path), draft.zxid(), draft.timeMs());
+        ContentCheck.check(path.parent(), draft.existing(path.parent()), draft.zxid(), draft.timeMs());
+    }
+
+    private static Result discard(Draft draft, Tenant tenant) {
+        ZnodePath path = tenant.root();
+        for (int deleted = 0; draft.find(tenant.root()) != null; deleted++) {
+            if (deleted == DISCARDED_MAX) {
+                // From now on it is as incomplete as one that arrives, and no step can serve it again.
+                return tenant.transit().equals(INCOMPLETE) ? new Result.Accepted() : set(draft, tenant.in(INCOMPLETE));
+            }
+            for (Znode znode = draft.existing(path); !znode.children().isEmpty(); ) {
+                var first = znode.children().iterator().next();
+                path = path.child(first.getKey());
+                znode = first.getValue();
+            }
+            draft.delete(path);
+            path = path.parent();
+        }
+        TenantCopy.quotasIn(draft.quotas(), tenant).forEach(limited -> draft.setQuota(limited, Quota.NONE));
+        return change(draft, new TenantPolicy(draft.policy(), tenant).removal());
+    }
+
+    private static Result set(Draft draft, Tenant tenant) {
+        return change(draft, List.of(new AccessEdit.SetTenant(tenant)));
+    }
+
+    private static Result change(Draft draft, List<AccessEdit> edits) {
+        return ChangeAccessHandler.apply(draft, new Command.ChangeAccess(edits, OptionalLong.empty()));
+    }
+
+    private static Result unfit(Draft draft, Tenant tenant) {
+        String why = tenant.transit().isAway() ? tenant.whyFrozen() : "the tenant " + tenant.name() + " is served here";
+        return refused(draft, ErrorCode.BAD_VERSION, why);
+    }
+
+    private static Result refused(Draft draft, ErrorCode code, String why) {
+        return Refusal.of(code, why).at(draft, "");
+    }
+}
