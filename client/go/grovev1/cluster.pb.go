@@ -1455,7 +1455,9 @@ func (x *Health) GetBackupInterval() *durationpb.Duration {
 
 // Requests the causes of load.
 type GetLoadRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Only the load of this tenant; empty for all that the caller may see.
+	Tenant        string `protobuf:"bytes,1,opt,name=tenant,proto3" json:"tenant,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1488,6 +1490,13 @@ func (x *GetLoadRequest) ProtoReflect() protoreflect.Message {
 // Deprecated: Use GetLoadRequest.ProtoReflect.Descriptor instead.
 func (*GetLoadRequest) Descriptor() ([]byte, []int) {
 	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{18}
+}
+
+func (x *GetLoadRequest) GetTenant() string {
+	if x != nil {
+		return x.Tenant
+	}
+	return ""
 }
 
 // The causes of load at one member, each list with the largest number of requests first.
@@ -1684,7 +1693,11 @@ type ListAuditRecordsRequest struct {
 	// `next_page_token` of the previous page; empty for the first page.
 	PageToken string `protobuf:"bytes,8,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
 	// `newest_token` of an earlier answer: only what was recorded after that answer. Empty for everything.
-	AfterToken    string `protobuf:"bytes,9,opt,name=after_token,json=afterToken,proto3" json:"after_token,omitempty"`
+	AfterToken string `protobuf:"bytes,9,opt,name=after_token,json=afterToken,proto3" json:"after_token,omitempty"`
+	// Only records of these tenants; empty for all that the caller may see.
+	Tenants []string `protobuf:"bytes,10,rep,name=tenants,proto3" json:"tenants,omitempty"`
+	// Whether to answer only what the owners of `tenants` see. A caller without the duty OBSERVE never gets more.
+	AsOwner       bool `protobuf:"varint,11,opt,name=as_owner,json=asOwner,proto3" json:"as_owner,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1780,6 +1793,20 @@ func (x *ListAuditRecordsRequest) GetAfterToken() string {
 		return x.AfterToken
 	}
 	return ""
+}
+
+func (x *ListAuditRecordsRequest) GetTenants() []string {
+	if x != nil {
+		return x.Tenants
+	}
+	return nil
+}
+
+func (x *ListAuditRecordsRequest) GetAsOwner() bool {
+	if x != nil {
+		return x.AsOwner
+	}
+	return false
 }
 
 // Records of one member.
@@ -1897,7 +1924,9 @@ type AuditRecord struct {
 	ByService bool `protobuf:"varint,11,opt,name=by_service,json=byService,proto3" json:"by_service,omitempty"`
 	// What administration was about, such as the id of a member or of a session; why something was refused; or how many
 	// records were lost. A sentence or a word for people.
-	Detail        string `protobuf:"bytes,12,opt,name=detail,proto3" json:"detail,omitempty"`
+	Detail string `protobuf:"bytes,12,opt,name=detail,proto3" json:"detail,omitempty"`
+	// The tenants whose subtrees, sessions or roles it is about.
+	Tenants       []string `protobuf:"bytes,13,rep,name=tenants,proto3" json:"tenants,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2014,6 +2043,13 @@ func (x *AuditRecord) GetDetail() string {
 		return x.Detail
 	}
 	return ""
+}
+
+func (x *AuditRecord) GetTenants() []string {
+	if x != nil {
+		return x.Tenants
+	}
+	return nil
 }
 
 // Requests that were refused because of one limit.
@@ -2633,8 +2669,9 @@ const file_grove_v1_cluster_proto_rawDesc = "" +
 	"\n" +
 	"backup_age\x18\v \x01(\v2\x19.google.protobuf.DurationR\tbackupAge\x12B\n" +
 	"\x0fbackup_interval\x18\f \x01(\v2\x19.google.protobuf.DurationR\x0ebackupIntervalB\x12\n" +
-	"\x10_disk_free_bytes\"\x10\n" +
-	"\x0eGetLoadRequest\"\xac\x02\n" +
+	"\x10_disk_free_bytes\"(\n" +
+	"\x0eGetLoadRequest\x12\x16\n" +
+	"\x06tenant\x18\x01 \x01(\tR\x06tenant\"\xac\x02\n" +
 	"\x0fGetLoadResponse\x120\n" +
 	"\x06header\x18\x01 \x01(\v2\x18.grove.v1.ResponseHeaderR\x06header\x121\n" +
 	"\x06period\x18\x02 \x01(\v2\x19.google.protobuf.DurationR\x06period\x12%\n" +
@@ -2650,7 +2687,7 @@ const file_grove_v1_cluster_proto_rawDesc = "" +
 	"\x05bytes\x18\x03 \x01(\x03R\x05bytes\x12\x16\n" +
 	"\x06excess\x18\x04 \x01(\x03R\x06excess\x12\x1f\n" +
 	"\vclient_name\x18\x05 \x01(\tR\n" +
-	"clientName\"\x97\x02\n" +
+	"clientName\"\xcc\x02\n" +
 	"\x17ListAuditRecordsRequest\x12\x12\n" +
 	"\x04path\x18\x01 \x01(\tR\x04path\x12\x19\n" +
 	"\bsince_ms\x18\x02 \x01(\x03R\asinceMs\x12\x19\n" +
@@ -2664,13 +2701,16 @@ const file_grove_v1_cluster_proto_rawDesc = "" +
 	"\n" +
 	"page_token\x18\b \x01(\tR\tpageToken\x12\x1f\n" +
 	"\vafter_token\x18\t \x01(\tR\n" +
-	"afterToken\"\xe2\x01\n" +
+	"afterToken\x12\x18\n" +
+	"\atenants\x18\n" +
+	" \x03(\tR\atenants\x12\x19\n" +
+	"\bas_owner\x18\v \x01(\bR\aasOwner\"\xe2\x01\n" +
 	"\x18ListAuditRecordsResponse\x120\n" +
 	"\x06header\x18\x01 \x01(\v2\x18.grove.v1.ResponseHeaderR\x06header\x12/\n" +
 	"\arecords\x18\x02 \x03(\v2\x15.grove.v1.AuditRecordR\arecords\x12&\n" +
 	"\x0fnext_page_token\x18\x03 \x01(\tR\rnextPageToken\x12!\n" +
 	"\fnewest_token\x18\x04 \x01(\tR\vnewestToken\x12\x18\n" +
-	"\aenabled\x18\x05 \x01(\bR\aenabled\"\xe5\x02\n" +
+	"\aenabled\x18\x05 \x01(\bR\aenabled\"\xff\x02\n" +
 	"\vAuditRecord\x12\x17\n" +
 	"\atime_ms\x18\x01 \x01(\x03R\x06timeMs\x12\x12\n" +
 	"\x04zxid\x18\x02 \x01(\x03R\x04zxid\x12\x16\n" +
@@ -2689,7 +2729,8 @@ const file_grove_v1_cluster_proto_rawDesc = "" +
 	"clientName\x12\x1d\n" +
 	"\n" +
 	"by_service\x18\v \x01(\bR\tbyService\x12\x16\n" +
-	"\x06detail\x18\f \x01(\tR\x06detail\">\n" +
+	"\x06detail\x18\f \x01(\tR\x06detail\x12\x18\n" +
+	"\atenants\x18\r \x03(\tR\atenants\">\n" +
 	"\fLimitReached\x12\x14\n" +
 	"\x05limit\x18\x01 \x01(\tR\x05limit\x12\x18\n" +
 	"\arefused\x18\x02 \x01(\x03R\arefused\"R\n" +

@@ -55,12 +55,13 @@ type ClusterServiceClient interface {
 	// OUTCOME_UNKNOWN.
 	FinishUpgrade(ctx context.Context, in *FinishUpgradeRequest, opts ...grpc.CallOption) (*FinishUpgradeResponse, error)
 	// Names the clients, paths and operations that cause most load at the responding member, by estimates from a bounded
-	// memory. Needs the duty OBSERVE. Errors: NO_AUTH.
+	// memory. Needs the duty OBSERVE; owners of tenants get the load of these. Errors: NO_AUTH, and NO_NODE for an
+	// unknown tenant.
 	GetLoad(ctx context.Context, in *GetLoadRequest, opts ...grpc.CallOption) (*GetLoadResponse, error)
 	// Lists what the responding member has recorded: changes, refusals, logins and administration, the newest first. Each
 	// member records the requests that it received, and what the ensemble did by itself; ask all members for everything.
-	// Works without a leader. Needs the duty OBSERVE. Errors: NO_AUTH, BAD_ARGUMENTS, and OVERLOADED when too many
-	// others search at this member.
+	// Works without a leader. Needs the duty OBSERVE; owners of tenants get the records of these. Errors: NO_AUTH,
+	// BAD_ARGUMENTS, and OVERLOADED when too many others search at this member.
 	ListAuditRecords(ctx context.Context, in *ListAuditRecordsRequest, opts ...grpc.CallOption) (*ListAuditRecordsResponse, error)
 	// Lists the members and how far they have followed the leader. Without a leader, the responding member answers from
 	// its own knowledge.
@@ -232,12 +233,13 @@ type ClusterServiceServer interface {
 	// OUTCOME_UNKNOWN.
 	FinishUpgrade(context.Context, *FinishUpgradeRequest) (*FinishUpgradeResponse, error)
 	// Names the clients, paths and operations that cause most load at the responding member, by estimates from a bounded
-	// memory. Needs the duty OBSERVE. Errors: NO_AUTH.
+	// memory. Needs the duty OBSERVE; owners of tenants get the load of these. Errors: NO_AUTH, and NO_NODE for an
+	// unknown tenant.
 	GetLoad(context.Context, *GetLoadRequest) (*GetLoadResponse, error)
 	// Lists what the responding member has recorded: changes, refusals, logins and administration, the newest first. Each
 	// member records the requests that it received, and what the ensemble did by itself; ask all members for everything.
-	// Works without a leader. Needs the duty OBSERVE. Errors: NO_AUTH, BAD_ARGUMENTS, and OVERLOADED when too many
-	// others search at this member.
+	// Works without a leader. Needs the duty OBSERVE; owners of tenants get the records of these. Errors: NO_AUTH,
+	// BAD_ARGUMENTS, and OVERLOADED when too many others search at this member.
 	ListAuditRecords(context.Context, *ListAuditRecordsRequest) (*ListAuditRecordsResponse, error)
 	// Lists the members and how far they have followed the leader. Without a leader, the responding member answers from
 	// its own knowledge.

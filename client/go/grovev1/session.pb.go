@@ -2462,7 +2462,9 @@ type ListSessionsRequest struct {
 	// `next_page_token` of the previous page; empty for the first page.
 	PageToken string `protobuf:"bytes,2,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
 	// How to serve the read.
-	Read          *ReadOptions `protobuf:"bytes,3,opt,name=read,proto3" json:"read,omitempty"`
+	Read *ReadOptions `protobuf:"bytes,3,opt,name=read,proto3" json:"read,omitempty"`
+	// Only the sessions of this tenant; empty for all that the caller may see.
+	Tenant        string `protobuf:"bytes,4,opt,name=tenant,proto3" json:"tenant,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2518,7 +2520,14 @@ func (x *ListSessionsRequest) GetRead() *ReadOptions {
 	return nil
 }
 
-// One session, for administrators.
+func (x *ListSessionsRequest) GetTenant() string {
+	if x != nil {
+		return x.Tenant
+	}
+	return ""
+}
+
+// One session, for administrators and for the owners of its tenant.
 type SessionDescription struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Its id.
@@ -2535,6 +2544,8 @@ type SessionDescription struct {
 	AttachEpoch int64 `protobuf:"varint,6,opt,name=attach_epoch,json=attachEpoch,proto3" json:"attach_epoch,omitempty"`
 	// Whether its stream is at the responding member.
 	ConnectedHere bool `protobuf:"varint,7,opt,name=connected_here,json=connectedHere,proto3" json:"connected_here,omitempty"`
+	// The tenant that it belongs to; empty if there is none.
+	Tenant        string `protobuf:"bytes,8,opt,name=tenant,proto3" json:"tenant,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2616,6 +2627,13 @@ func (x *SessionDescription) GetConnectedHere() bool {
 		return x.ConnectedHere
 	}
 	return false
+}
+
+func (x *SessionDescription) GetTenant() string {
+	if x != nil {
+		return x.Tenant
+	}
+	return ""
 }
 
 // A page of sessions.
@@ -2943,12 +2961,13 @@ const file_grove_v1_session_proto_rawDesc = "" +
 	"\x13CloseSessionRequest\x125\n" +
 	"\asession\x18\x01 \x01(\v2\x1b.grove.v1.SessionCredentialR\asession\"H\n" +
 	"\x14CloseSessionResponse\x120\n" +
-	"\x06header\x18\x01 \x01(\v2\x18.grove.v1.ResponseHeaderR\x06header\"|\n" +
+	"\x06header\x18\x01 \x01(\v2\x18.grove.v1.ResponseHeaderR\x06header\"\x94\x01\n" +
 	"\x13ListSessionsRequest\x12\x1b\n" +
 	"\tpage_size\x18\x01 \x01(\x05R\bpageSize\x12\x1d\n" +
 	"\n" +
 	"page_token\x18\x02 \x01(\tR\tpageToken\x12)\n" +
-	"\x04read\x18\x03 \x01(\v2\x15.grove.v1.ReadOptionsR\x04read\"\xf0\x02\n" +
+	"\x04read\x18\x03 \x01(\v2\x15.grove.v1.ReadOptionsR\x04read\x12\x16\n" +
+	"\x06tenant\x18\x04 \x01(\tR\x06tenant\"\x88\x03\n" +
 	"\x12SessionDescription\x12\x1d\n" +
 	"\n" +
 	"session_id\x18\x01 \x01(\x03R\tsessionId\x12\x1f\n" +
@@ -2960,7 +2979,8 @@ const file_grove_v1_session_proto_rawDesc = "" +
 	"ephemerals\x18\x05 \x01(\x03R\n" +
 	"ephemerals\x12!\n" +
 	"\fattach_epoch\x18\x06 \x01(\x03R\vattachEpoch\x12%\n" +
-	"\x0econnected_here\x18\a \x01(\bR\rconnectedHere\x1a9\n" +
+	"\x0econnected_here\x18\a \x01(\bR\rconnectedHere\x12\x16\n" +
+	"\x06tenant\x18\b \x01(\tR\x06tenant\x1a9\n" +
 	"\vLabelsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xaa\x01\n" +

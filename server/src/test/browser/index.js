@@ -5,6 +5,7 @@ import "./pages.test.js";
 import "./editing.test.js";
 import "./users.test.js";
 import "./access.test.js";
+import "./tenants.test.js";
 import "./truth.test.js";
 import "./undelete.test.js";
 import "./deleting.test.js";

@@ -19,6 +19,7 @@ import java.util.Set;
  * @param pageToken {@link AuditPage#nextPageToken()} of the page before; empty for the first one
  * @param afterToken {@link AuditPage#newestToken()} of an earlier answer of the same member: only what was recorded
  *     after that; empty for all
+ * @param tenant only the records of this tenant; empty for all that the caller may see
  */
 public record AuditOptions(
         String path,
@@ -29,10 +30,30 @@ public record AuditOptions(
         boolean isRefused,
         int pageSize,
         String pageToken,
-        String afterToken) {
+        String afterToken,
+        String tenant) {
     /** Copies the set. */
     public AuditOptions {
         operations = Set.copyOf(operations);
+    }
+
+    /** Selects records of any tenant or none. */
+    public AuditOptions(
+            String path,
+            Optional<Instant> since,
+            Optional<Instant> until,
+            String user,
+            Set<String> operations,
+            boolean isRefused,
+            int pageSize,
+            String pageToken,
+            String afterToken) {
+        this(path, since, until, user, operations, isRefused, pageSize, pageToken, afterToken, "");
+    }
+
+    /** The same for one tenant. */
+    public AuditOptions ofTenant(String name) {
+        return new AuditOptions(path, since, until, user, operations, isRefused, pageSize, pageToken, afterToken, name);
     }
 
     /** All records, from the newest on. */
@@ -42,17 +63,17 @@ public record AuditOptions(
 
     /** The page after the one with this token. */
     public AuditOptions next(String token) {
-        return new AuditOptions(path, since, until, user, operations, isRefused, pageSize, token, afterToken);
+        return new AuditOptions(path, since, until, user, operations, isRefused, pageSize, token, afterToken, tenant);
     }
 
     /** The same from this time on. */
     public AuditOptions since(Instant time) {
         return new AuditOptions(
-                path, Optional.of(time), until, user, operations, isRefused, pageSize, pageToken, afterToken);
+                path, Optional.of(time), until, user, operations, isRefused, pageSize, pageToken, afterToken, tenant);
     }
 
     /** What was recorded after the answer with this token. */
     public AuditOptions after(String token) {
-        return new AuditOptions(path, since, until, user, operations, isRefused, pageSize, "", token);
+        return new AuditOptions(path, since, until, user, operations, isRefused, pageSize, "", token, tenant);
     }
 }

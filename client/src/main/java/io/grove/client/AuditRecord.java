@@ -15,6 +15,7 @@ import java.util.List;
  * @param paths the znodes that were changed or, for a refusal, requested
  * @param outcome {@code OK}, or the reason why it was refused
  * @param detail what else people want to know; may be empty
+ * @param tenants the tenants whose subtrees, sessions or roles it is about
  */
 public record AuditRecord(
         Instant time,
@@ -24,10 +25,25 @@ public record AuditRecord(
         String operation,
         List<String> paths,
         String outcome,
-        String detail) {
-    /** Copies the list. */
+        String detail,
+        List<String> tenants) {
+    /** Copies the lists. */
     public AuditRecord {
         paths = List.copyOf(paths);
+        tenants = List.copyOf(tenants);
+    }
+
+    /** A record of no tenant. */
+    public AuditRecord(
+            Instant time,
+            long zxid,
+            String member,
+            Client client,
+            String operation,
+            List<String> paths,
+            String outcome,
+            String detail) {
+        this(time, zxid, member, client, operation, paths, outcome, detail, List.of());
     }
 
     /**

@@ -46,6 +46,14 @@ public interface GroveAdmin extends AutoCloseable {
     }
 
     /**
+     * The same for one tenant; with an empty name, for all that the caller may see. Its owners may call it, too.
+     * Errors: NO_AUTH, and NO_NODE for an unknown tenant.
+     */
+    default CompletableFuture<MemberLoad> load(String tenant) {
+        throw new UnsupportedOperationException("load");
+    }
+
+    /**
      * Returns who changed what, was refused, logged in or administered, as far as the member that answers has received
      * it; to ask a certain one, name only that in the configuration. Needs ADMIN on {@code /zookeeper}. Errors:
      * NO_AUTH, BAD_ARGUMENTS, OVERLOADED; UNIMPLEMENTED from members of earlier versions.

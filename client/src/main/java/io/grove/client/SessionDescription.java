@@ -13,6 +13,7 @@ import java.util.Map;
  * @param ephemerals number of its ephemerals
  * @param attachEpoch how often a client attached to it, the opening included
  * @param isConnectedHere whether its stream is at the member that answered
+ * @param tenant the tenant that it belongs to; empty if there is none
  */
 public record SessionDescription(
         long id,
@@ -21,7 +22,20 @@ public record SessionDescription(
         Duration timeout,
         long ephemerals,
         long attachEpoch,
-        boolean isConnectedHere) {
+        boolean isConnectedHere,
+        String tenant) {
+    /** A session of no tenant. */
+    public SessionDescription(
+            long id,
+            String clientName,
+            Map<String, String> labels,
+            Duration timeout,
+            long ephemerals,
+            long attachEpoch,
+            boolean isConnectedHere) {
+        this(id, clientName, labels, timeout, ephemerals, attachEpoch, isConnectedHere, "");
+    }
+
     /** Copies the map. */
     public SessionDescription {
         labels = Map.copyOf(labels);

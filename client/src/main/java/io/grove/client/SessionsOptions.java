@@ -6,8 +6,19 @@ package io.grove.client;
  * @param pageSize largest number of sessions in the page; 0 means as many as the ensemble allows, which is 1,000
  * @param pageToken {@link Page#nextPageToken()} of the previous page; empty for the first page
  * @param read how to serve the read
+ * @param tenant only the sessions of this tenant; empty for all that the caller may see
  */
-public record SessionsOptions(int pageSize, String pageToken, ReadOptions read) {
+public record SessionsOptions(int pageSize, String pageToken, ReadOptions read, String tenant) {
+    /** Selects all sessions that the caller may see. */
+    public SessionsOptions(int pageSize, String pageToken, ReadOptions read) {
+        this(pageSize, pageToken, read, "");
+    }
+
+    /** The same for one tenant. */
+    public SessionsOptions ofTenant(String name) {
+        return new SessionsOptions(pageSize, pageToken, read, name);
+    }
+
     /** The first page, with LINEARIZABLE consistency. */
     public static SessionsOptions first() {
         return new SessionsOptions(0, "", ReadOptions.linearizable());
@@ -15,6 +26,6 @@ public record SessionsOptions(int pageSize, String pageToken, ReadOptions read) 
 
     /** The page after the one with this token. */
     public SessionsOptions after(String token) {
-        return new SessionsOptions(pageSize, token, read);
+        return new SessionsOptions(pageSize, token, read, tenant);
     }
 }

@@ -36,7 +36,7 @@ final class Editor {
     AccessTable apply(List<AccessEdit> edits, long version) throws EditRefusedException {
         for (index = 0; index < edits.size(); index++) {
             AccessEdit edit = edits.get(index);
-            if (!applyToUsers(edit) && !applyToRoles(edit) && !applyToTenants(edit)) {
+            if (!applyToUsers(edit) && !applyToRoles(edit) && !applyToTenants(edit, version)) {
                 setMode((AccessEdit.SetMode) edit);
             }
         }
@@ -46,7 +46,7 @@ final class Editor {
         return new AccessTable(version, users, roles, paths, tenants);
     }
 
-    private boolean applyToTenants(AccessEdit edit) throws EditRefusedException {
+    private boolean applyToTenants(AccessEdit edit, long version) throws EditRefusedException {
         if (edit instanceof AccessEdit.SetTenant set) {
             Tenant tenant = set.tenant();
             Tenant old = tenants.get(tenant.name());
@@ -54,7 +54,9 @@ final class Editor {
                 throw new EditRefusedException(
                         Kind.EXISTS, index, "the tenant " + old.name() + " exists, with the root " + old.root());
             }
-            tenants = tenants.plus(tenant.name(), old == null ? tenant : changed(old, tenant));
+            // The edits of a snapshot bring the beginning with them.
+            long since = old != null ? old.sinceZxid() : tenant.sinceZxid() != 0 ? tenant.sinceZxid() : version;
+            tenants = tenants.plus(tenant.name(), (old == null ? tenant : changed(old, tenant)).since(since));
         } else if (edit instanceof AccessEdit.RemoveTenant remove) {
             require(tenants.containsKey(remove.tenant()), Kind.MISSING, "there is no tenant " + remove.tenant());
             requireServed(Objects.requireNonNull(tenants.get(remove.tenant())));

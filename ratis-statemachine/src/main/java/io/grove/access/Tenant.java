@@ -15,8 +15,9 @@ import java.util.Map;
  * @param limits what it may use
  * @param isFrozen whether all writes to its subtree are refused, because it moves to another ensemble
  * @param transit how far such a move is
+ * @param sinceZxid zxid of the change that added it, before which its owners see nothing; 0 until it is in a policy
  */
-public record Tenant(String name, ZnodePath root, Limits limits, boolean isFrozen, Transit transit) {
+public record Tenant(String name, ZnodePath root, Limits limits, boolean isFrozen, Transit transit, long sinceZxid) {
     private static final int NAME_CHARS_MAX = 40;
     private static final int ROOT_DEPTH_MAX = 16;
     private static final char ROLE_SEPARATOR = '.';
@@ -67,9 +68,19 @@ public record Tenant(String name, ZnodePath root, Limits limits, boolean isFroze
         this(name, root, limits, isFrozen, Transit.NONE);
     }
 
+    /** One for an edit. */
+    public Tenant(String name, ZnodePath root, Limits limits, boolean isFrozen, Transit transit) {
+        this(name, root, limits, isFrozen, transit, 0);
+    }
+
+    /** This tenant with another beginning. */
+    public Tenant since(long zxid) {
+        return new Tenant(name, root, limits, isFrozen, transit, zxid);
+    }
+
     /** This tenant in another phase of a move. It is frozen while it is away. */
     public Tenant in(Transit next) {
-        return new Tenant(name, root, limits, next.isAway(), next);
+        return new Tenant(name, root, limits, next.isAway(), next, sinceZxid);
     }
 
     /** Says why it refuses requests while it is frozen. */

@@ -109,6 +109,7 @@ final class PolicyCodec {
         return entry.setName(tenant.name())
                 .setRoot(tenant.root().value())
                 .setFrozen(tenant.isFrozen())
+                .setSinceZxid(tenant.sinceZxid())
                 .setBytesMax(limits.bytes())
                 .setZnodesMax(limits.znodes())
                 .setSessionsMax(limits.sessions())
@@ -130,7 +131,8 @@ final class PolicyCodec {
                 Strict.path(entry, entry.getRoot()),
                 limits,
                 entry.getFrozen(),
-                entry.hasTransit() ? transit(entry.getTransit()) : Transit.NONE);
+                entry.hasTransit() ? transit(entry.getTransit()) : Transit.NONE,
+                entry.getSinceZxid());
     }
 
     private static Transit transit(TransitEntry entry) throws FormatException {

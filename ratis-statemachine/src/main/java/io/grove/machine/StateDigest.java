@@ -236,7 +236,7 @@ public final class StateDigest {
                 .add(limits.znodes())
                 .add(limits.sessions())
                 .add(limits.watches());
-        fingerprint.add(limits.requestsPerSecond()).add(limits.burst());
+        fingerprint.add(limits.requestsPerSecond()).add(limits.burst()).add(tenant.sinceZxid());
         Transit transit = tenant.transit();
         if (!transit.equals(Transit.NONE)) {
             fingerprint.add(transit.phase().name()).add(transit.mark());

@@ -141,7 +141,8 @@ final class TenantMoveHandler {
         }
         draft.skipBeyond(move.number());
         List<AccessEdit> edits = new ArrayList<>(policy.arrival(part));
-        edits.add(new AccessEdit.SetTenant(tenant.in(arriving)));
+        // Its owners must not see what happened here before.
+        edits.add(new AccessEdit.SetTenant(tenant.in(arriving).since(0)));
         Result result = change(draft, edits);
         if (move.step() == TenantStep.CHECK) {
             draft.discard();

@@ -1,6 +1,8 @@
 package io.grove.replay;
 
+import io.grove.tree.ZnodePath;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -13,6 +15,11 @@ public interface History {
      * @throws HistoryException if a part is missing
      */
     void read(Moment from, Replay replay) throws IOException;
+
+    /** The same history for a reader that needs only these subtrees, and perhaps only their state at one moment. */
+    default History about(List<ZnodePath> tops, boolean isOnlyState) {
+        return this;
+    }
 
     /** The id of the ensemble, if the history names one; known after a read. */
     Optional<UUID> ensemble();

@@ -9,7 +9,10 @@ import io.grove.command.FeatureLevel;
 import io.grove.machine.Applied;
 import io.grove.machine.CoordinationMachine;
 import io.grove.machine.MachineState;
+import io.grove.snapshot.HeapTooSmallException;
 import io.grove.snapshot.SnapshotReader;
+import io.grove.tree.Caller;
+import io.grove.tree.SessionId;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -23,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class Replay implements HistorySink {
     private final Listener listener;
     private final Progress progress;
+    private final long bytesMax;
     private MachineState state = MachineState.EMPTY;
     private MachineState provenState = MachineState.EMPTY;
     private @Nullable Mark proven;
@@ -37,6 +41,12 @@ public final class Replay implements HistorySink {
 
         /** A command was applied. */
         default void applied(MachineState before, Applied applied) {}
+
+        /** Who sent the next command, in a history of subtrees: that has neither commands nor sessions. */
+        default void sentBy(Caller caller, SessionId session, String clientName, boolean isService) {}
+
+        /** In a history of subtrees, writes without events have changed them, up to this zxid. */
+        default void moved(long zxid) {}
 
         /** All so far is right. Returns whether the replay continues. */
         boolean proven(Mark mark, MachineState state) throws IOException;
@@ -56,6 +66,12 @@ public final class Replay implements HistorySink {
 
     /** A replay that waits for a snapshot. */
     public Replay(Listener listener, Progress progress) {
+        this(listener, progress, Long.MAX_VALUE);
+    }
+
+    /** The same, which fails with {@link HeapTooSmallException} for a state of a larger footprint. */
+    public Replay(Listener listener, Progress progress, long bytesMax) {
+        this.bytesMax = bytesMax;
         this.listener = listener;
         this.progress = progress;
     }
@@ -79,7 +95,7 @@ public final class Replay implements HistorySink {
         proven = null;
         listener.begun(state);
         progress.reached(base.zxid(), base.timeMs());
-        state = SnapshotReader.read(snapshot);
+        state = SnapshotReader.read(snapshot, FeatureLevel.KNOWN, bytesMax);
         require(base);
         listener.begun(state);
     }
@@ -104,6 +120,11 @@ public final class Replay implements HistorySink {
             listener.applied(state, applied);
             state = applied.next();
         }
+        if (state.footprint().bytes() > bytesMax) {
+            throw new HeapTooSmallException(
+                    "the state has more than " + bytesMax + " bytes",
+                    state.footprint().bytes());
+        }
         progress.reached(state.zxid(), state.timeMs());
     }
 
@@ -123,6 +144,18 @@ public final class Replay implements HistorySink {
         proven = mark;
         provenState = state;
         return isWanted;
+    }
+
+    /** The listener, for a history of subtrees, which a member has replayed. */
+    public Listener listener() {
+        return listener;
+    }
+
+    /** Takes a state of such a history, which the member has proven. Returns whether the listener wants more. */
+    public boolean accept(long index, MachineState subtrees) throws IOException {
+        state = subtrees;
+        progress.reached(state.zxid(), state.timeMs());
+        return mark(Mark.of(index, state));
     }
 
     /** Takes the entries up to this index without a proof: those at the end of a stopped member's own log. */

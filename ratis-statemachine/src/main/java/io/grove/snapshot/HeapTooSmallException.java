@@ -8,7 +8,8 @@ public final class HeapTooSmallException extends IOException {
 
     private final long stateBytes;
 
-    HeapTooSmallException(String message, long stateBytes) {
+    /** With a line for people, and the footprint of the state. */
+    public HeapTooSmallException(String message, long stateBytes) {
         super(message);
         this.stateBytes = stateBytes;
     }

@@ -39,13 +39,15 @@ public final class SnapshotReader {
     private QuotaTable quotas = QuotaTable.EMPTY;
     private final HeapRoom room = new HeapRoom();
     private Footprint footprint = Footprint.NONE;
+    private final long bytesMax;
     private long writeCount;
     private long znodeCount;
 
     /** The next item, not yet processed. */
     private SnapshotItem item;
 
-    private SnapshotReader(ItemReader items) throws IOException {
+    private SnapshotReader(ItemReader items, long bytesMax) throws IOException {
+        this.bytesMax = bytesMax;
         this.items = items;
         this.item = next();
     }
@@ -67,10 +69,15 @@ public final class SnapshotReader {
      * @throws NewerVersionException if the snapshot is of a higher level
      */
     public static MachineState read(InputStream in, int knownFeatureLevel) throws IOException {
+        return read(in, knownFeatureLevel, Long.MAX_VALUE);
+    }
+
+    /** The same for a state whose znodes may take its footprint up to this number of bytes. */
+    public static MachineState read(InputStream in, int knownFeatureLevel, long bytesMax) throws IOException {
         SnapshotFormat.readPreamble(in);
         try (ChunkInputStream chunks = new ChunkInputStream(in);
                 ItemReader items = new ItemReader(chunks)) {
-            return new SnapshotReader(items).state(knownFeatureLevel);
+            return new SnapshotReader(items, bytesMax).state(knownFeatureLevel);
         } catch (IllegalArgumentException e) {
             // The constructors of the core throw this when the parts do not fit together.
             throw new FormatException("the parts of the snapshot contradict each other: " + e.getMessage(), e);
@@ -215,7 +222,7 @@ public final class SnapshotReader {
                     .plus(stat.kind(), HeapBytes.ofZnode(path, stat.kind(), znode.acl(), znode.data()))
                     .plusParents(stat.numChildren() > 0 ? 1 : 0);
             // Once the heap is full, the remaining znodes are only measured.
-            fits = fits && room.fits(footprint.bytes());
+            fits = fits && footprint.bytes() <= bytesMax && room.fits(footprint.bytes());
             if (fits) {
                 add(loader, path, znode);
             }

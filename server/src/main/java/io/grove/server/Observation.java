@@ -104,6 +104,7 @@ final class Observation implements AutoCloseable {
         Port.ADMIN.bind(config, () -> admin = AdminHttp.start(Port.ADMIN.address(config), pages, guard));
         services.scheduler().repeat(() -> watchOver(readiness), config.get(Settings.TICK));
         meters.load().start(ticker.nanos());
+        meters.load().follow(services.core()::state);
         meters.recent().sample(ticker.nanos());
         services.scheduler().repeat(() -> meters.recent().sample(ticker.nanos()), RecentEvents.PERIOD_MS);
     }

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Prints who changed, deleted, was refused, logged in or administered, from the records of all members.",
             "The newest record comes last. Exit code 5: records of a member are missing, because it does not answer.",
-            "Needs ADMIN on /zookeeper, or the duty observe."
+            "Needs ADMIN on /zookeeper, or the duty observe. Owners of tenants get the records of these."
         })
 final class AuditCommand extends ConnectedCommand {
     private static final long PAUSE_MS = 1_000;
@@ -65,6 +65,9 @@ final class AuditCommand extends ConnectedCommand {
             description = "Only these operations, such as delete,delete_tree.")
     private Set<String> operations = Set.of();
 
+    @Option(names = "--tenant", paramLabel = "NAME", description = "Only the records of this tenant.")
+    private String tenant = "";
+
     @Option(names = "--refused", description = "Only what was refused, or would be.")
     private boolean isRefused;
 
@@ -101,7 +104,8 @@ final class AuditCommand extends ConnectedCommand {
                 isRefused || (!outcomes.isEmpty() && !lowerCase(outcomes).contains("ok")),
                 outcomes.isEmpty() ? Math.min(limit, 1_000) : 1_000,
                 "",
-                "");
+                "",
+                tenant);
         return data == null ? ofEnsemble(wanted) : ofFolder(wanted, data);
     }
 
@@ -173,8 +177,13 @@ final class AuditCommand extends ConnectedCommand {
 
     private void print(List<AuditRecord> records) {
         AuditText text = new AuditText(path);
-        Listing listing = output().listing("TIME", "ZXID", "WHO", "OPERATION", "ABOUT", "OUTCOME");
-        records.forEach(record -> listing.add(AuditText.fields(record), AuditText.value(record), text.cells(record)));
+        boolean hasTenants =
+                records.stream().anyMatch(record -> !record.tenants().isEmpty());
+        Listing listing = hasTenants
+                ? output().listing("TIME", "ZXID", "WHO", "OPERATION", "ABOUT", "OUTCOME", "TENANT")
+                : output().listing("TIME", "ZXID", "WHO", "OPERATION", "ABOUT", "OUTCOME");
+        records.forEach(record ->
+                listing.add(AuditText.fields(record), AuditText.value(record), text.cells(record, hasTenants)));
         listing.end();
         if (records.isEmpty()) {
             output().remark("There are no such records.");

@@ -22,9 +22,19 @@ record AuditText(String path) {
         };
     }
 
+    /** The same with the tenants, if the table has a column for them. */
+    Object[] cells(AuditRecord record, boolean hasColumn) {
+        String tenants = record.tenants().isEmpty() ? "-" : String.join(",", record.tenants());
+        return hasColumn
+                ? Stream.concat(Stream.of(cells(record)), Stream.of(tenants)).toArray()
+                : cells(record);
+    }
+
     /** A line for people. */
     String line(AuditRecord record) {
-        return Stream.of(cells(record)).map(String::valueOf).collect(Collectors.joining("  "));
+        return Stream.of(cells(record, !record.tenants().isEmpty()))
+                .map(String::valueOf)
+                .collect(Collectors.joining("  "));
     }
 
     /** The bare value. A script counts one record for each line, so the value is escaped also in a pipe. */
@@ -79,7 +89,7 @@ record AuditText(String path) {
                 .put("operation", record.operation())
                 .put("outcome", record.outcome())
                 .texts("paths", record.paths());
-        return fields(fields, record.client()).put("detail", record.detail());
+        return fields(fields, record.client()).put("detail", record.detail()).texts("tenants", record.tenants());
     }
 
     /** Adds the fields that say who it was. */

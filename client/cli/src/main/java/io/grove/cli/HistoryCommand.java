@@ -24,7 +24,8 @@ import picocli.CommandLine.Option;
         synopsisSubcommandLabel = "COMMAND",
         description = {
             "Shows the past of znodes, and brings it back. Members keep it for a day by default.",
-            "Needs ADMIN on /zookeeper, or the duty backup, and as much memory as a member."
+            "Needs ADMIN on /zookeeper, or the duty backup, and as much memory as a member.",
+            "The owner of a tenant needs neither for its subtree."
         },
         subcommands = {
             HistoryCommand.Ls.class,

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code grove sessions}: lists and closes the sessions of clients, for administrators. */
@@ -21,7 +22,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         description = "Lists and kills the sessions of clients. Needs ADMIN on /zookeeper, or the duty"
-                + " observe to list and the duty sessions to kill.",
+                + " observe to list and the duty sessions to kill. Owners of tenants list the sessions of these.",
         subcommands = {SessionsCommand.Ls.class, SessionsCommand.Ephemerals.class, SessionsCommand.Kill.class})
 final class SessionsCommand {
     private SessionsCommand() {}
@@ -56,14 +57,21 @@ final class SessionsCommand {
             mixinStandardHelpOptions = true,
             description = "Prints all sessions; EPOCH is how often a client attached to it, the opening included.")
     static final class Ls extends AdminCommand {
+        @Option(names = "--tenant", paramLabel = "NAME", description = "Only the sessions of this tenant.")
+        private String tenant = "";
+
         @Override
         int run(GroveAdmin admin) {
-            Listing listing = output().listing("SESSION", "TIMEOUT", "EPHEMERALS", "EPOCH", "CLIENT", "LABELS");
-            SessionsOptions options = SessionsOptions.first();
+            Listing listing =
+                    output().listing("SESSION", "TIMEOUT", "EPHEMERALS", "EPOCH", "TENANT", "CLIENT", "LABELS");
+            SessionsOptions options = SessionsOptions.first().ofTenant(tenant);
             Page<SessionDescription> page;
             do {
                 page = await(admin.sessions(options));
-                page.items().forEach(session -> add(listing, session));
+                // Members of earlier versions ignore the tenant.
+                page.items().stream()
+                        .filter(session -> tenant.isEmpty() || tenant.equals(session.tenant()))
+                        .forEach(session -> add(listing, session));
                 options = options.after(page.nextPageToken());
             } while (page.hasNextPage());
             listing.end();
@@ -81,12 +89,14 @@ final class SessionsCommand {
                             .put("timeout_ms", session.timeout().toMillis())
                             .put("ephemerals", session.ephemerals())
                             .put("attach_epoch", session.attachEpoch())
-                            .put("connected_here", session.isConnectedHere()),
+                            .put("connected_here", session.isConnectedHere())
+                            .put("tenant", session.tenant()),
                     session.id(),
                     session.id(),
                     session.timeout().toMillis() + "ms",
                     session.ephemerals(),
                     session.attachEpoch(),
+                    session.tenant().isEmpty() ? "-" : session.tenant(),
                     session.clientName(),
                     session.labels().isEmpty() ? "-" : new TreeMap<>(session.labels()));
         }

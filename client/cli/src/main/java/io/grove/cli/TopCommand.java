@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
             "Prints the clients, paths and operations with most requests, over the last one or two minutes at all",
             "members. In a terminal it prints them again every two seconds, until Ctrl-C.",
             "Exit code 5: the requests of a member are missing, because it does not answer.",
-            "Needs ADMIN on /zookeeper, or the duty observe."
+            "Needs ADMIN on /zookeeper, or the duty observe. Owners of tenants get the load of these."
         })
 final class TopCommand extends ConnectedCommand {
     private static final long PAUSE_MS = 2_000;
@@ -44,6 +44,9 @@ final class TopCommand extends ConnectedCommand {
 
     @Option(names = "--limit", paramLabel = "N", description = "How many of each. Default: ${DEFAULT-VALUE}")
     private int limit = 10;
+
+    @Option(names = "--tenant", paramLabel = "NAME", description = "Only the load of this tenant.")
+    private String tenant = "";
 
     /** The members that did not answer the last question. */
     private final List<MemberAddress> silent = new ArrayList<>();
@@ -85,7 +88,7 @@ final class TopCommand extends ConnectedCommand {
     /** The loads of the members that answer; fails when none does, or when the caller may not see them. */
     private LoadSummary ask(Map<MemberAddress, GroveAdmin> members) {
         Map<MemberAddress, CompletableFuture<MemberLoad>> asked = new LinkedHashMap<>();
-        members.forEach((address, admin) -> asked.put(address, admin.load()));
+        members.forEach((address, admin) -> asked.put(address, admin.load(tenant)));
         List<MemberLoad> loads = new ArrayList<>();
         List<GroveException> failures = new ArrayList<>();
         silent.clear();

@@ -6,6 +6,7 @@ import io.grove.client.AuditOptions;
 import io.grove.client.AuditPage;
 import io.grove.client.AuditRecord;
 import java.time.Instant;
+import java.util.List;
 
 /** Converts records of who did what between the protocol and the library. */
 final class AuditMapping {
@@ -17,6 +18,7 @@ final class AuditMapping {
                 .setSinceMs(options.since().map(Instant::toEpochMilli).orElse(0L))
                 .setUntilMs(options.until().map(Instant::toEpochMilli).orElse(0L))
                 .setUser(options.user())
+                .addAllTenants(options.tenant().isEmpty() ? List.of() : List.of(options.tenant()))
                 .addAllOperations(options.operations())
                 .setOnlyRefused(options.isRefused())
                 .setPageSize(options.pageSize())
@@ -48,6 +50,7 @@ final class AuditMapping {
                 record.getOperation(),
                 record.getPathsList(),
                 record.getOutcome(),
-                record.getDetail());
+                record.getDetail(),
+                record.getTenantsList());
     }
 }

@@ -138,7 +138,8 @@ final class ResponseMapping {
                 duration(session.getTimeout()),
                 session.getEphemerals(),
                 session.getAttachEpoch(),
-                session.getConnectedHere());
+                session.getConnectedHere(),
+                session.getTenant());
     }
 
     static MemberStatus status(GetStatusResponse status) {

@@ -79,6 +79,7 @@ final class UnaryAdmin implements GroveAdmin {
     @Override
     public CompletableFuture<Page<SessionDescription>> sessions(SessionsOptions options) {
         ListSessionsRequest request = ListSessionsRequest.newBuilder()
+                .setTenant(options.tenant())
                 .setPageSize(options.pageSize())
                 .setPageToken(options.pageToken())
                 .setRead(ReadRequests.read(options.read()))
@@ -125,9 +126,15 @@ final class UnaryAdmin implements GroveAdmin {
 
     @Override
     public CompletableFuture<MemberLoad> load() {
+        return load("");
+    }
+
+    @Override
+    public CompletableFuture<MemberLoad> load(String tenant) {
         return this.<GetLoadResponse, MemberLoad>askCluster(
                 "get_load",
-                (stub, out) -> stub.getLoad(GetLoadRequest.getDefaultInstance(), out),
+                (stub, out) -> stub.getLoad(
+                        GetLoadRequest.newBuilder().setTenant(tenant).build(), out),
                 MemberRequests::load);
     }
 

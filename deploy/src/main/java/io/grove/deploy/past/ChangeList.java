@@ -12,6 +12,8 @@ import io.grove.replay.Mark;
 import io.grove.replay.Moment;
 import io.grove.replay.Replay;
 import io.grove.server.audit.ChangeRecords;
+import io.grove.tree.Caller;
+import io.grove.tree.SessionId;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
 import java.time.Instant;
@@ -46,6 +48,9 @@ final class ChangeList implements Replay.Listener {
     /** Names the gap before the unproven commands. It waits for a proof, because another gap may follow at once. */
     private Runnable gap = () -> {};
 
+    /** Who sent the next command, if the history says so. */
+    private io.grove.server.audit.AuditRecord.@Nullable Client sender;
+
     /** With remarks, the list begins wherever the history does, and says where that is. */
     ChangeList(
             ZnodePath top,
@@ -78,7 +83,7 @@ final class ChangeList implements Replay.Listener {
         }
         for (ZnodePath path : paths) {
             if (path.isWithin(top) && path.depth() - top.depth() <= depth) {
-                var who = ChangeRecords.client(before, applied);
+                var who = sender != null ? sender : ChangeRecords.client(before, applied);
                 AuditRecord.Client client = who == null ? ENSEMBLE : ClientValues.client(who);
                 for (Change change : changes(
                         path.value(), before.tree().find(path), next.tree().find(path))) {
@@ -86,6 +91,16 @@ final class ChangeList implements Replay.Listener {
                 }
             }
         }
+    }
+
+    @Override
+    public void sentBy(Caller caller, SessionId session, String clientName, boolean isService) {
+        sender = new io.grove.server.audit.AuditRecord.Client(caller, session, clientName, isService);
+    }
+
+    @Override
+    public void moved(long zxid) {
+        movedAt = zxid;
     }
 
     /** What one command has made of a znode. A commit may write it several times, but no state shows that. */
@@ -156,6 +171,7 @@ final class ChangeList implements Replay.Listener {
     @Override
     public void rewound() {
         unproven.clear();
+        sender = null;
         movedAt = 0;
     }
 }

@@ -13,6 +13,8 @@ import io.grove.replay.HistoryReader;
 import io.grove.replay.Mark;
 import io.grove.replay.Moment;
 import io.grove.replay.Replay;
+import io.grove.server.backup.SubtreeReader;
+import io.grove.tree.ZnodePath;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -49,6 +51,7 @@ public final class MemberHistory implements History, AutoCloseable {
 
     private Optional<UUID> ensemble = Optional.empty();
     private boolean isExpected;
+    private HistoryCalls.Interest interest = new HistoryCalls.Interest(List.of(), false);
 
     /** Which member may answer. */
     public enum Freshness {
@@ -75,6 +78,13 @@ public final class MemberHistory implements History, AutoCloseable {
     @Override
     public boolean reachesThePresent() {
         return freshness == Freshness.LINEARIZABLE;
+    }
+
+    /** Applies to the reads from now on. */
+    @Override
+    public History about(List<ZnodePath> tops, boolean isOnlyState) {
+        interest = new HistoryCalls.Interest(tops, isOnlyState);
+        return this;
     }
 
     /** Refuses members of other ensembles from now on, also for a snapshot. */
@@ -123,7 +133,8 @@ public final class MemberHistory implements History, AutoCloseable {
 
     private void readAt(MemberAddress member, Moment from, Replay replay) throws IOException {
         HistoryCalls call = calls.computeIfAbsent(member, address -> new HistoryCalls(config, address));
-        try (HistoryCalls.Answer answer = call.read(from, replay.proven(), freshness != Freshness.LINEARIZABLE)) {
+        try (HistoryCalls.Answer answer =
+                call.read(from, replay.proven(), freshness != Freshness.LINEARIZABLE, interest)) {
             if (freshness == Freshness.IN_CONTACT && !answer.isInContact()) {
                 throw new GroveException(Reason.NO_LEADER, member + " has no contact with a leader");
             }
@@ -133,7 +144,11 @@ public final class MemberHistory implements History, AutoCloseable {
                 throw new HistoryException("the member belongs to another ensemble than " + ensemble.get(), null);
             }
             ensemble = answer.ensemble();
-            HistoryReader.read(answer, replay);
+            if (answer.hasOnlySubtrees()) {
+                SubtreeReader.read(answer, replay);
+            } else {
+                HistoryReader.read(answer, replay);
+            }
         }
     }
 

@@ -50,7 +50,12 @@ public record ReplayedPast(History history, Runnable closer, Consumer<String> re
     @Override
     public Then subtree(String path, int depth, PastPoint at) {
         try (ReplayProgress progress = new ReplayProgress(remarks)) {
-            return then(history.stateAt(moment(at), progress).state(), new ZnodePath(path), depth);
+            return then(
+                    history.about(List.of(new ZnodePath(path)), true)
+                            .stateAt(moment(at), progress)
+                            .state(),
+                    new ZnodePath(path),
+                    depth);
         } catch (IOException e) {
             throw failure(e);
         }
@@ -84,7 +89,8 @@ public record ReplayedPast(History history, Runnable closer, Consumer<String> re
     @Override
     public Recovery recovery(String path, String to, PastPoint at) {
         try (ReplayProgress progress = new ReplayProgress(remarks)) {
-            return new RecoverySearch(new ZnodePath(path), new ZnodePath(to), moment(at)).in(history, progress);
+            return new RecoverySearch(new ZnodePath(path), new ZnodePath(to), moment(at))
+                    .in(history.about(List.of(new ZnodePath(path), new ZnodePath(to)), false), progress);
         } catch (IOException e) {
             throw failure(e);
         }
@@ -98,7 +104,7 @@ public record ReplayedPast(History history, Runnable closer, Consumer<String> re
         try (ReplayProgress progress = new ReplayProgress(remarks)) {
             while (true) {
                 try {
-                    history.read(from, new Replay(list, progress));
+                    history.about(List.of(new ZnodePath(path)), false).read(from, new Replay(list, progress));
                     list.requireZxids();
                     return;
                 } catch (HistoryException gap) {

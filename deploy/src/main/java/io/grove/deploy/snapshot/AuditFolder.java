@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** The records of who did what in the folder of a member. */
 final class AuditFolder {
@@ -28,7 +29,8 @@ final class AuditFolder {
                 options.until().map(Instant::toEpochMilli).orElse(Long.MAX_VALUE),
                 options.user(),
                 options.operations(),
-                options.isRefused());
+                options.isRefused(),
+                options.tenant().isEmpty() ? Set.of() : Set.of(options.tenant()));
         List<AuditRecord> records = new ArrayList<>();
         String token = "";
         do {
@@ -53,6 +55,7 @@ final class AuditFolder {
                 record.operation(),
                 record.paths(),
                 record.outcome(),
-                record.detail());
+                record.detail(),
+                record.tenants());
     }
 }

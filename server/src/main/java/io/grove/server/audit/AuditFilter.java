@@ -17,9 +17,16 @@ import java.util.stream.Stream;
  * @param user only records of this user, identity, address, client, session, or of the {@link #SERVICE}; empty for all
  * @param operations only these operations; empty for all
  * @param isRefused whether to select only what was refused
+ * @param tenants only records of these tenants; empty for all
  */
 public record AuditFilter(
-        String path, long sinceMs, long untilMs, String user, Set<String> operations, boolean isRefused) {
+        String path,
+        long sinceMs,
+        long untilMs,
+        String user,
+        Set<String> operations,
+        boolean isRefused,
+        Set<String> tenants) {
     /** Everything. */
     public static final AuditFilter ALL = new AuditFilter("", 0, Long.MAX_VALUE, "", Set.of(), false);
 
@@ -31,9 +38,16 @@ public record AuditFilter(
     /** Paths that are the same text in a line. */
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9/_.-]+");
 
-    /** Copies the set. */
+    /** Copies the sets. */
     public AuditFilter {
         operations = Set.copyOf(operations);
+        tenants = Set.copyOf(tenants);
+    }
+
+    /** Selects records of any tenant or none. */
+    public AuditFilter(
+            String path, long sinceMs, long untilMs, String user, Set<String> operations, boolean isRefused) {
+        this(path, sinceMs, untilMs, user, operations, isRefused, Set.of());
     }
 
     /**
@@ -60,6 +74,9 @@ public record AuditFilter(
                 && (path.isEmpty()
                         || (wantsLost() && record.operation().equals(AuditRecord.RECORDS_LOST))
                         || record.paths().stream().anyMatch(about -> isAbout(record, about)))
+                && (tenants.isEmpty()
+                        || record.operation().equals(AuditRecord.RECORDS_LOST)
+                        || record.tenants().stream().anyMatch(tenants::contains))
                 && (user.isEmpty() || isBy(record.client()));
     }
 

@@ -55,6 +55,7 @@ final class AuditJson {
             }
             text(json, "client", client.name());
             text(json, "detail", record.detail());
+            list(json, "tenants", record.tenants());
             json.endObject();
         } catch (IOException e) {
             throw new UncheckedIOException("a text can always be written to", e);
@@ -112,8 +113,10 @@ final class AuditJson {
         private SessionId session = SessionId.NONE;
         private String name = "";
         private String detail = "";
+        private List<String> tenants = List.of();
 
-        @Nullable AuditRecord read(JsonReader json) throws IOException {
+        @Nullable
+        AuditRecord read(JsonReader json) throws IOException {
             json.beginObject();
             while (json.hasNext()) {
                 field(json.nextName(), json);
@@ -129,7 +132,8 @@ final class AuditJson {
                             operation,
                             paths,
                             outcome,
-                            detail);
+                            detail,
+                            tenants);
         }
 
         private void field(String field, JsonReader json) throws IOException {
@@ -146,6 +150,7 @@ final class AuditJson {
                 case "session" -> session = new SessionId(json.nextLong());
                 case "client" -> name = json.nextString();
                 case "detail" -> detail = json.nextString();
+                case "tenants" -> tenants = texts(json);
                 default -> json.skipValue();
             }
         }

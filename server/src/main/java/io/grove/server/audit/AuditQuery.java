@@ -1,5 +1,7 @@
 package io.grove.server.audit;
 
+import io.grove.server.read.Sight;
+
 /**
  * Requests a page of records.
  *
@@ -7,8 +9,19 @@ package io.grove.server.audit;
  * @param count largest number of records
  * @param pageToken {@link AuditPage#nextPageToken} of the page before; empty for the first one
  * @param afterToken {@link AuditPage#newestToken} of an earlier answer: only what was recorded after it; empty for all
+ * @param sight what the reader may see; the filter applies to that alone
  */
-public record AuditQuery(AuditFilter filter, int count, String pageToken, String afterToken) {
+public record AuditQuery(AuditFilter filter, int count, String pageToken, String afterToken, Sight sight) {
+    /** For a reader who may see everything. */
+    public AuditQuery(AuditFilter filter, int count, String pageToken, String afterToken) {
+        this(filter, count, pageToken, afterToken, Sight.WHOLE);
+    }
+
+    /** The same for another reader. */
+    public AuditQuery in(Sight other) {
+        return new AuditQuery(filter, count, pageToken, afterToken, other);
+    }
+
     /** Whether both tokens are such as a member gives. */
     public boolean hasGoodTokens() {
         return isGood(pageToken) && isGood(afterToken);

@@ -43,7 +43,10 @@ final class AuditQueue {
     }
 
     private static Owner owner(AuditRecord record) {
-        return Owner.of(record.client().caller(), Owner.ANY_CONNECTION);
+        // Refused strangers do not use the room of a tenant.
+        boolean isOfTenant = !record.tenants().isEmpty() && record.outcome().equals(AuditRecord.OK);
+        return Owner.of(record.client().caller(), Owner.ANY_CONNECTION)
+                .in(isOfTenant ? record.tenants().get(0) : "");
     }
 
     /** Counts a record that is not even added. */

@@ -16,6 +16,7 @@ import java.util.List;
  * @param paths the znodes that were changed or, for a refusal, named
  * @param outcome {@link #OK}, or the name of the reason for the refusal
  * @param detail what else people want to know; may be empty
+ * @param tenants the tenants whose subtrees, sessions or roles it is about
  */
 public record AuditRecord(
         long timeMs,
@@ -25,7 +26,8 @@ public record AuditRecord(
         String operation,
         List<String> paths,
         String outcome,
-        String detail) {
+        String detail,
+        List<String> tenants) {
     /** The outcome of what was not refused. */
     public static final String OK = "OK";
 
@@ -44,9 +46,28 @@ public record AuditRecord(
     /** Records that could not be written. */
     public static final String RECORDS_LOST = "records_lost";
 
-    /** Copies the list. */
+    /** Copies the lists. */
     public AuditRecord {
         paths = List.copyOf(paths);
+        tenants = List.copyOf(tenants);
+    }
+
+    /** A record of no tenant. */
+    public AuditRecord(
+            long timeMs,
+            long zxid,
+            String member,
+            Client client,
+            String operation,
+            List<String> paths,
+            String outcome,
+            String detail) {
+        this(timeMs, zxid, member, client, operation, paths, outcome, detail, List.of());
+    }
+
+    /** The same of these tenants. */
+    AuditRecord of(List<String> names) {
+        return new AuditRecord(timeMs, zxid, member, client, operation, paths, outcome, detail, names);
     }
 
     /**

@@ -109,7 +109,8 @@ public final class AuditSearch {
                     return;
                 }
                 bytes += end - lines.offset();
-                AuditRecord record = query.filter().mayMatch(line) ? AuditJson.record(line) : null;
+                AuditRecord whole = query.filter().mayMatch(line) ? AuditJson.record(line) : null;
+                AuditRecord record = whole == null ? null : TenantRecords.seen(whole, query.sight());
                 if (record != null && query.filter().matches(record)) {
                     found.add(record);
                 }

@@ -37,6 +37,23 @@ public record ChangeRecords(String member) {
 
     /** The records; none if the command has changed nothing that users know of. */
     List<AuditRecord> of(MachineState before, Applied applied) {
+        List<AuditRecord> records = unmarked(before, applied);
+        Command command = applied.envelope().command();
+        boolean isDone = !(applied.result() instanceof Result.Failure);
+        if (before.access().tenants().isEmpty() || (isDone && command instanceof Command.ChangeAccess)) {
+            return records;
+        }
+        return records.stream()
+                .map(record -> TenantRecords.marked(
+                        record,
+                        before,
+                        command instanceof Command.CloseSession close && isDone
+                                ? close.sessionId()
+                                : record.client().session()))
+                .toList();
+    }
+
+    private List<AuditRecord> unmarked(MachineState before, Applied applied) {
         Command command = applied.envelope().command();
         Client client = client(before, applied);
         if (client == null) {
@@ -55,7 +72,7 @@ public record ChangeRecords(String member) {
             return List.of(record(applied, client, operation, List.of(command.target()), ""));
         }
         if (command instanceof Command.ChangeAccess change) {
-            return ofEdits(applied, client, change.edits());
+            return ofAccess(before, applied, client, change.edits());
         }
         if (command instanceof Command.Move move) {
             String detail = (move.to().isFinished() ? "finished" : "begun") + " at ZooKeeper's zxid "
@@ -83,6 +100,22 @@ public record ChangeRecords(String member) {
             return records(applied, client, operation, paths, detail(before, command));
         }
         return ofChanges(applied, client);
+    }
+
+    /** The edits of each tenant get records of their own, which its owners may read completely. */
+    private List<AuditRecord> ofAccess(MachineState before, Applied applied, Client client, List<AccessEdit> edits) {
+        Map<List<String>, List<AccessEdit>> byTenant = new LinkedHashMap<>();
+        for (AccessEdit edit : edits) {
+            byTenant.computeIfAbsent(
+                            TenantRecords.of(
+                                    edit, before.access(), applied.next().access()),
+                            first -> new ArrayList<>())
+                    .add(edit);
+        }
+        List<AuditRecord> records = new ArrayList<>();
+        byTenant.forEach(
+                (tenant, own) -> ofEdits(applied, client, own).forEach(record -> records.add(record.of(tenant))));
+        return records;
     }
 
     private List<AuditRecord> ofEdits(Applied applied, Client client, List<AccessEdit> edits) {

@@ -3,7 +3,6 @@ package io.grove.server.console;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.grove.access.Duty;
 import io.grove.api.v1.AuditRecord;
 import io.grove.api.v1.ListAuditRecordsRequest;
 import io.grove.replication.Member;
@@ -14,6 +13,7 @@ import io.grove.server.members.Description;
 import io.grove.server.members.MemberAdministration;
 import io.grove.server.peer.PeerCalls;
 import io.grove.server.pipeline.MemberCore;
+import io.grove.server.read.Sight;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -55,11 +55,13 @@ final class AuditPage implements Page {
         String since = visit.parameter("since_ms", "0");
         String until = visit.parameter("until_ms", "0");
         String limit = visit.parameter("limit", "100");
+        String tenant = visit.parameter("tenant", "");
+        Sight sight = Sight.of(core.state(), calls.viewer(visit).caller());
         if (!since.matches("[0-9]{1,18}") || !until.matches("[0-9]{1,18}")) {
             receiver.accept(refusals.badArguments(visit.question(), "since_ms and until_ms are times in milliseconds"));
         } else if (!limit.matches("[1-9][0-9]{0,3}") || Integer.parseInt(limit) > LIMIT_MAX) {
             receiver.accept(refusals.badArguments(visit.question(), "limit is 1 to " + LIMIT_MAX));
-        } else if (calls.viewer(visit).has(Duty.OBSERVE, core.state())) {
+        } else if (!sight.isEmpty() && (tenant.isEmpty() || sight.seesTenant(tenant))) {
             ListAuditRecordsRequest request = ListAuditRecordsRequest.newBuilder()
                     .setPath(visit.parameter("path", ""))
                     .setUser(visit.parameter("user", ""))
@@ -67,12 +69,17 @@ final class AuditPage implements Page {
                     .setSinceMs(Long.parseLong(since))
                     .setUntilMs(Long.parseLong(until))
                     .setPageSize(Integer.parseInt(limit))
+                    .addAllTenants(tenant.isEmpty() ? sight.names() : List.of(tenant))
+                    .setAsOwner(!sight.isWhole())
                     .build();
             refusals.deliver(ask(request), visit, receiver);
         } else {
             // The refusal of a client, which is recorded, too.
-            refusals.deliver(
-                    calls.call(visit, "grove.v1.ClusterService/ListAuditRecords", new JsonObject()), visit, receiver);
+            JsonArray tenants = new JsonArray();
+            tenants.add(tenant);
+            JsonObject request = new JsonObject();
+            request.add("tenants", tenants);
+            refusals.deliver(calls.call(visit, "grove.v1.ClusterService/ListAuditRecords", request), visit, receiver);
         }
     }
 

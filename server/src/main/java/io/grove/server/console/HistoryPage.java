@@ -39,7 +39,7 @@ final class HistoryPage implements Page {
         }
         refusals.deliver(
                 workers.submit(
-                        visit.owner(),
+                        members.owner(visit),
                         () -> Answers.json(json(PastValues.of(core.recentStates(), path, members.viewer(visit))))),
                 visit,
                 receiver);

@@ -53,7 +53,7 @@ final class LiveCall implements MemberStream.Receiver, LivePlaces.Holder {
     void begin(MemberCalls members, String method, Message request) {
         Login login = visit.login();
         hasLapsed = () -> login != null && members.hasLapsed(login);
-        if (places.take(visit.owner(), this)) {
+        if (places.take(members.owner(visit), this)) {
             stream = members.stream(visit, method, request, this);
         }
     }

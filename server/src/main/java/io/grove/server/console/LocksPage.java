@@ -4,17 +4,16 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.protobuf.ByteString;
-import io.grove.access.Duty;
 import io.grove.api.v1.ScannedNode;
 import io.grove.api.v1.Stat;
 import io.grove.machine.MachineState;
 import io.grove.server.http.HttpAnswer;
 import io.grove.server.pipeline.MemberCore;
+import io.grove.server.read.Sight;
 import io.grove.server.read.Viewer;
 import io.grove.server.read.VisibleEphemerals;
 import io.grove.server.shares.FairWork;
 import io.grove.session.Session;
-import io.grove.session.SessionTable;
 import io.grove.tree.SessionId;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
@@ -24,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 
 /** {@code api/locks}: who holds the locks and leads at and below a path, and who waits, in their order. */
 final class LocksPage implements Page {
@@ -52,7 +52,9 @@ final class LocksPage implements Page {
             return;
         }
         refusals.deliver(
-                workers.submit(visit.owner(), () -> Answers.json(locks(top, members.viewer(visit)))), visit, receiver);
+                workers.submit(members.owner(visit), () -> Answers.json(locks(top, members.viewer(visit)))),
+                visit,
+                receiver);
     }
 
     private JsonArray locks(ZnodePath top, Viewer viewer) {
@@ -66,11 +68,15 @@ final class LocksPage implements Page {
             }
         });
         // As for the list of sessions.
-        SessionTable sessions = viewer.has(Duty.OBSERVE, state) ? state.sessions() : SessionTable.empty();
+        Sight sight = Sight.of(state, viewer.caller());
+        LongFunction<String> names = id -> {
+            Session session = state.sessions().find(new SessionId(id));
+            return session != null && sight.sees(session) ? session.clientName() : "";
+        };
         JsonArray locks = new JsonArray();
         byQueue.forEach((queue, contenders) -> {
             contenders.sort(ORDER);
-            locks.add(lock(queue, contenders, sessions));
+            locks.add(lock(queue, contenders, names));
         });
         return locks;
     }
@@ -85,13 +91,13 @@ final class LocksPage implements Page {
                 .build();
     }
 
-    private static JsonObject lock(String queue, List<Contender> contenders, SessionTable sessions) {
+    private static JsonObject lock(String queue, List<Contender> contenders, LongFunction<String> names) {
         JsonArray holders = new JsonArray();
         JsonArray waiting = new JsonArray();
         LockLine line = new LockLine();
         for (Contender contender : contenders) {
             LockLine.State state = line.next(contender);
-            JsonObject json = json(contender, sessions);
+            JsonObject json = json(contender, names);
             json.addProperty("mayHold", state == LockLine.State.MAY_HOLD);
             (state == LockLine.State.HOLDS ? holders : waiting).add(json);
         }
@@ -103,13 +109,12 @@ final class LocksPage implements Page {
         return lock;
     }
 
-    private static JsonObject json(Contender contender, SessionTable sessions) {
-        Session session = sessions.find(new SessionId(contender.stat().getEphemeralOwner()));
+    private static JsonObject json(Contender contender, LongFunction<String> names) {
         JsonObject json = new JsonObject();
         json.addProperty("znode", contender.path());
         json.addProperty("name", contender.name());
         json.addProperty("session", Long.toString(contender.stat().getEphemeralOwner()));
-        json.addProperty("client", session == null ? "" : session.clientName());
+        json.addProperty("client", names.apply(contender.stat().getEphemeralOwner()));
         json.addProperty("since", Long.toString(contender.stat().getCtimeMs()));
         json.addProperty("token", Long.toString(contender.stat().getCzxid()));
         return json;

@@ -179,7 +179,7 @@ final class LoginPage implements Page {
                 .map(Identity::id)
                 .findFirst()
                 .orElse(shown.user());
-        Login login = logins.begin(visit.address(), user, shown.authorization(), proof);
+        Login login = logins.begin(calls.share(caller), visit.address(), user, shown.authorization(), proof);
         answer.headers().put("set-cookie", entrance.cookie(login, visit.isEncrypted()));
         answer.headers().put(Entrance.TOKEN, login.token());
         return answer;

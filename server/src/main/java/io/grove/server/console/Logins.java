@@ -40,13 +40,18 @@ final class Logins {
     }
 
     /** Logs in a user who comes from an address. */
-    synchronized Login begin(String address, String user, String authorization, Proof proof) {
+    Login begin(String address, String user, String authorization, Proof proof) {
+        return begin("", address, user, authorization, proof);
+    }
+
+    /** The same for a user of a tenant, unless that name is empty. */
+    synchronized Login begin(String tenant, String address, String user, String authorization, Proof proof) {
         Login login = new Login(secret(), user, authorization, proof, secret());
         byId.put(login.id(), new Used(login, ticker.nanos(), false));
         newestId = login.id();
         // Invented users at the same address must not count against those whose credentials were checked.
         String kind = proof.proven().isSuper() ? "superuser at " : Login.isVerified(proof.proven()) ? "user at " : "";
-        Owner owner = new Owner(kind + address, user, Owner.ANY_CONNECTION);
+        Owner owner = new Owner(kind + address, user, Owner.ANY_CONNECTION).in(tenant);
         String loser = places.add(owner, login.id());
         if (loser != null) {
             byId.remove(loser);

@@ -10,7 +10,9 @@ import io.grove.server.endpoint.grpc.json.MemberStream;
 import io.grove.server.http.HttpAnswer;
 import io.grove.server.http.HttpExchange;
 import io.grove.server.http.HttpQuestion;
+import io.grove.server.read.Sight;
 import io.grove.server.read.Viewer;
+import io.grove.server.shares.Owner;
 import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
 import io.grpc.Attributes;
@@ -34,6 +36,16 @@ final class MemberCalls {
     /** Who makes the calls of a visit, for what is read without a call. */
     Viewer viewer(Visit visit) {
         return new Viewer(SessionId.NONE, caller(visit.connection(), Login.proven(visit.login())));
+    }
+
+    /** The owner of what a visit holds. */
+    Owner owner(Visit visit) {
+        return visit.owner().in(share(viewer(visit).caller()));
+    }
+
+    /** The tenant for which a caller holds places; empty for none. */
+    String share(Caller caller) {
+        return Sight.shareOf(services.core().state(), caller);
     }
 
     /** The identities of a connection, together with those that a credential has proven. */

@@ -10,6 +10,7 @@ import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.http.HttpAnswer;
 import io.grove.server.pipeline.MemberCore;
 import io.grove.server.pipeline.Proof;
+import io.grove.server.read.Sight;
 import io.grove.server.read.Viewer;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
@@ -87,6 +88,13 @@ final class SelfPage implements Page {
         self.addProperty("token", logins.token(login));
         self.addProperty("editable", !isReadOnly && !isLoginNeeded);
         self.add("duties", isLoginNeeded ? new JsonArray() : duties(calls.viewer(visit)));
+        JsonArray owned = new JsonArray();
+        if (!isLoginNeeded) {
+            Sight.owned(core.state(), calls.viewer(visit).caller())
+                    .tenants()
+                    .forEach(tenant -> owned.add(tenant.root().value()));
+        }
+        self.add("ownedRoots", owned);
         if (login != null && login.proof().expiresAtMs() != Proof.NEVER) {
             self.addProperty("expiresMs", Long.toString(login.proof().expiresAtMs()));
         }

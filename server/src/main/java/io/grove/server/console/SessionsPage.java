@@ -43,6 +43,7 @@ final class SessionsPage implements Page {
         read.addProperty("consistency", "CONSISTENCY_STALE");
         JsonObject request = new JsonObject();
         request.addProperty("pageToken", visit.parameter("page_token", ""));
+        request.addProperty("tenant", visit.parameter("tenant", ""));
         request.add("read", read);
         refusals.deliver(
                 calls.call(visit, "grove.v1.SessionService/ListSessions", request)

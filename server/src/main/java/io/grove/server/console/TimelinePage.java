@@ -4,7 +4,6 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.grove.access.Duty;
 import io.grove.api.v1.AuditRecord;
 import io.grove.api.v1.ListAuditRecordsRequest;
 import io.grove.api.v1.ListAuditRecordsResponse;
@@ -16,6 +15,7 @@ import io.grove.server.members.Description;
 import io.grove.server.members.MemberAdministration;
 import io.grove.server.peer.PeerCalls;
 import io.grove.server.pipeline.MemberCore;
+import io.grove.server.read.Sight;
 import io.grove.tree.ZnodePath;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -66,7 +66,8 @@ final class TimelinePage implements Page {
 
     @Override
     public void answer(Visit visit, Consumer<HttpAnswer> receiver) {
-        if (!calls.viewer(visit).has(Duty.OBSERVE, core.state())) {
+        Sight sight = Sight.of(core.state(), calls.viewer(visit).caller());
+        if (sight.isEmpty()) {
             // The refusal of a client, which is recorded, too.
             refusals.deliver(
                     calls.call(visit, "grove.v1.ClusterService/ListAuditRecords", new JsonObject()), visit, receiver);
@@ -76,10 +77,18 @@ final class TimelinePage implements Page {
         if (path == null) {
             return;
         }
+        if (!sight.seesPath(path.value())) {
+            receiver.accept(refusals.badArguments(
+                    visit.question(),
+                    "without the duty OBSERVE, the timeline is only for the subtrees of your tenants"));
+            return;
+        }
         ListAuditRecordsRequest request = ListAuditRecordsRequest.newBuilder()
                 .setPath(path.value())
                 .addAllOperations(OPERATIONS)
                 .setPageSize(PAGE_SIZE)
+                .addAllTenants(sight.names())
+                .setAsOwner(!sight.isWhole())
                 .setPageToken(visit.parameter("token", ""))
                 .build();
         Description known = members.describe();

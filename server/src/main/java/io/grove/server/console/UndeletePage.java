@@ -53,7 +53,7 @@ final class UndeletePage implements Page {
             Caller caller = members.viewer(visit).caller();
             refusals.deliver(
                     workers.submit(
-                            visit.owner(),
+                            members.owner(visit),
                             () -> Answers.json(plan(core.recentStates(), path, Long.parseLong(before), caller))),
                     visit,
                     receiver);

@@ -4,9 +4,11 @@ import io.grove.machine.MachineState;
 import io.grove.server.audit.AuditLog;
 import io.grove.server.audit.AuditRecord;
 import io.grove.server.audit.AuditRecord.Client;
+import io.grove.server.audit.TenantRecords;
 import io.grove.server.members.ChangeRefusedException;
 import io.grove.server.members.MemberChange;
 import io.grove.server.pipeline.PasswordRefusals;
+import io.grove.server.read.Sight;
 import io.grove.server.request.Operation;
 import io.grove.server.request.RefusalReason;
 import io.grove.server.request.Reply.Refusal;
@@ -15,7 +17,9 @@ import io.grove.session.Session;
 import io.grove.tree.Caller;
 import io.grove.tree.Identity;
 import io.grove.tree.SessionId;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -36,6 +40,9 @@ public final class AuditedRequests {
     /** Refusals cost their client nothing: more in a second are only counted, so that they cannot push out the rest. */
     private static final int REFUSALS_PER_SECOND = 100;
 
+    /** So many of the clients of each tenant are recorded in a second, whatever others do. */
+    private static final int REFUSALS_OF_TENANT = 10;
+
     private final AuditLog log;
     private final String member;
     private final Supplier<MachineState> state;
@@ -43,6 +50,7 @@ public final class AuditedRequests {
 
     private long second;
     private int refusals;
+    private final Map<String, Integer> refusalsByTenant = new HashMap<>();
 
     /**
      * Adds to this log.
@@ -82,7 +90,7 @@ public final class AuditedRequests {
 
     /** A request lacks a grant at a path in the mode REPORT. Returns false if there is no room for its record now. */
     public boolean wouldRefuse(Caller caller, SessionId session, Operation operation, String path, String why) {
-        if (!hasRoom()) {
+        if (!hasRoom(caller)) {
             log.leaveOut();
             return false;
         }
@@ -97,18 +105,26 @@ public final class AuditedRequests {
 
     /** A request was refused for a reason that is recorded, without a command in the log. */
     public void refused(Client client, String operation, String path, String reason, String message) {
-        if (hasRoom()) {
+        if (hasRoom(client.caller())) {
             add(client, operation, path.isEmpty() ? List.of() : List.of(path), reason, message);
         } else {
             log.leaveOut();
         }
     }
 
-    private synchronized boolean hasRoom() {
+    private boolean hasRoom(Caller caller) {
+        return hasRoom(Sight.shareOf(state.get(), caller));
+    }
+
+    private synchronized boolean hasRoom(String tenant) {
         long now = TimeUnit.NANOSECONDS.toSeconds(ticker.nanos());
+        if (now != second) {
+            refusalsByTenant.clear();
+        }
         refusals = now == second ? refusals + 1 : 1;
         second = now;
-        return refusals <= REFUSALS_PER_SECOND;
+        boolean hasOwnRoom = !tenant.isEmpty() && refusalsByTenant.merge(tenant, 1, Integer::sum) <= REFUSALS_OF_TENANT;
+        return hasOwnRoom || refusals <= REFUSALS_PER_SECOND;
     }
 
     private Client client(Caller caller, SessionId session) {
@@ -121,9 +137,16 @@ public final class AuditedRequests {
         add(client(caller, session), operation.label(), List.of(), AuditRecord.OK, "");
     }
 
+    /** The same for these znodes. */
+    public void done(Caller caller, Operation operation, List<String> paths) {
+        add(Client.of(caller), operation.label(), paths, AuditRecord.OK, "");
+    }
+
     private void add(Client client, String operation, List<String> paths, String outcome, String detail) {
-        log.add(new AuditRecord(
-                ticker.wallMillis(), state.get().zxid(), member, client, operation, paths, outcome, detail));
+        MachineState now = state.get();
+        AuditRecord record =
+                new AuditRecord(ticker.wallMillis(), now.zxid(), member, client, operation, paths, outcome, detail);
+        log.add(TenantRecords.marked(record, now, client.session()));
     }
 
     /** Records how a change of the membership ends. Returns the change. */

@@ -36,6 +36,7 @@ public final class StreamTimes {
             Operation operation,
             long nanos,
             String path,
+            long bytes,
             @Nullable RequestSpan span) {}
 
     /** Measures with these meters and this clock; the caller is the client of the stream. */
@@ -58,7 +59,7 @@ public final class StreamTimes {
 
     /** The first frame has arrived. */
     public synchronized void handshakeStarted(Operation operation) {
-        handshake = new Started(operation, ticker.nanos(), "", null);
+        handshake = new Started(operation, ticker.nanos(), "", 0, null);
     }
 
     /** The first frame was answered: the stream is open. */
@@ -98,7 +99,7 @@ public final class StreamTimes {
         }
         long nanos = ticker.nanos();
         synchronized (this) {
-            startedByXid.put(xid, new Started(operation, nanos, RefusalLog.isOn() ? path : "", span));
+            startedByXid.put(xid, new Started(operation, nanos, path, request.weight(), span));
         }
         meters.load().add(session, operation, path, request.weight(), nanos);
     }
@@ -122,8 +123,16 @@ public final class StreamTimes {
         record(take(xid), ServerMeters.OK);
     }
 
-    private synchronized @Nullable Started take(long xid) {
-        return startedByXid.remove(xid);
+    private @Nullable Started take(long xid) {
+        Started started;
+        synchronized (this) {
+            started = startedByXid.remove(xid);
+        }
+        if (started != null) {
+            // Only now the proofs before the request are known, and the tenant that it has given the session.
+            meters.load().addForTenants(caller, session, started.operation(), started.path(), started.bytes());
+        }
+        return started;
     }
 
     /** A request was answered. Returns its operation, null if this stream does not know the request. */

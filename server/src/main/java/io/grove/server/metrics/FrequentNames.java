@@ -57,6 +57,11 @@ final class FrequentNames {
         counts.values().forEach(count -> count.requests -= middle);
     }
 
+    /** How many requests each name may have lost. */
+    long lost() {
+        return lost;
+    }
+
     Set<Object> names() {
         return counts.keySet();
     }

@@ -1,10 +1,24 @@
 package io.grove.server.metrics;
 
+import io.grove.access.Access;
+import io.grove.access.AccessTable;
+import io.grove.access.Tenant;
+import io.grove.machine.MachineState;
 import io.grove.server.request.Operation;
+import io.grove.server.shares.Owner;
+import io.grove.session.Session;
+import io.grove.tree.Caller;
+import io.grove.tree.Permission;
+import io.grove.tree.SessionId;
+import io.grove.tree.ZnodePath;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Which clients, paths and operations cause the load of this member. It keeps the requests of the current minute and of
@@ -25,20 +39,60 @@ public final class Load {
     /** A path may be as long as a request. */
     private static final int PATH_LENGTH_MAX = 512;
 
+    /** The names that all tenants together may have in each list, unless that leaves one fewer than its minimum. */
+    private static final int NAMES_OF_TENANTS = 16_384;
+
+    private static final int NAMES_MIN = 16;
+
     private Window before = new Window(0);
     private Window current = new Window(0);
+    private volatile Supplier<MachineState> state = () -> MachineState.EMPTY;
 
     /** The requests of one minute. */
     private static final class Window {
         private final long start;
-        private final FrequentNames clients = new FrequentNames(NAMES_MAX);
-        private final FrequentNames paths = new FrequentNames(NAMES_MAX);
+        private final Counts all = new Counts(NAMES_MAX);
+        private final Map<Life, Counts> byTenant = new HashMap<>();
+
+        Window(long start) {
+            this.start = start;
+        }
+    }
+
+    /** A tenant, apart from earlier ones of the same name. */
+    private record Life(String name, long sinceZxid) {
+        static Life of(Tenant tenant) {
+            return new Life(tenant.name(), tenant.sinceZxid());
+        }
+    }
+
+    /** The requests of all, or of one tenant. */
+    private static final class Counts {
+        private final FrequentNames clients;
+        private final FrequentNames paths;
         private final FrequentNames operations = new FrequentNames(NAMES_MAX);
         private long requests;
         private long bytes;
 
-        Window(long start) {
-            this.start = start;
+        Counts(int namesMax) {
+            clients = new FrequentNames(namesMax);
+            paths = new FrequentNames(namesMax);
+        }
+
+        void add(Object client, Operation operation, String path, long size) {
+            requests++;
+            bytes += size;
+            boolean isSampled = requests > COUNTED_EACH;
+            if (isSampled && Long.remainderUnsigned((requests * GOLDEN_RATIO) >>> 32, SAMPLE) != 0) {
+                return;
+            }
+            int weight = isSampled ? SAMPLE : 1;
+            clients.add(client, weight, weight * size);
+            operations.add(operation, weight, weight * size);
+            if (!path.isEmpty()) {
+                String name = path.length() > PATH_LENGTH_MAX ? path.substring(0, PATH_LENGTH_MAX) : path;
+                paths.add(name, weight, weight * size);
+            }
         }
     }
 
@@ -81,19 +135,59 @@ public final class Load {
         if (nanos - current.start >= WINDOW_NANOS) {
             turn(nanos);
         }
-        current.requests++;
-        current.bytes += bytes;
-        boolean isSampled = current.requests > COUNTED_EACH;
-        if (isSampled && Long.remainderUnsigned((current.requests * GOLDEN_RATIO) >>> 32, SAMPLE) != 0) {
+        current.all.add(client, operation, path, bytes);
+    }
+
+    /** The same, and also for the tenants that it concerns. */
+    public void add(Caller caller, Object client, Operation operation, String path, long bytes, long nanos) {
+        add(client, operation, path, bytes, nanos);
+        addForTenants(caller, client, operation, path, bytes);
+    }
+
+    /**
+     * Counts a request for the tenants that it concerns: that of the session, without a path outside of its subtree;
+     * and that of the path if the caller has a grant there, with the address in place of a session of others.
+     */
+    public void addForTenants(Caller caller, Object client, Operation operation, String path, long bytes) {
+        MachineState now = state.get();
+        AccessTable policy = now.access();
+        if (policy.tenants().isEmpty()) {
             return;
         }
-        int weight = isSampled ? SAMPLE : 1;
-        current.clients.add(client, weight, weight * bytes);
-        current.operations.add(operation, weight, weight * bytes);
-        if (!path.isEmpty()) {
-            String name = path.length() > PATH_LENGTH_MAX ? path.substring(0, PATH_LENGTH_MAX) : path;
-            current.paths.add(name, weight, weight * bytes);
+        Session session = client instanceof SessionId id ? now.sessions().find(id) : null;
+        Tenant own = session == null ? null : policy.tenants().get(session.tenant());
+        Tenant touched = policy.tenantAt(path);
+        boolean isOwnPath = own != null && own.equals(touched);
+        int namesMax = Math.max(
+                NAMES_MIN,
+                Math.min(NAMES_MAX, NAMES_OF_TENANTS / policy.tenants().size()));
+        if (own != null) {
+            addFor(own, namesMax, client, operation, isOwnPath ? path : "", bytes);
         }
+        if (touched != null && !isOwnPath && hasGrant(now.accessOf(caller), path)) {
+            addFor(touched, namesMax, Owner.of(caller, Owner.ANY_CONNECTION).address(), operation, path, bytes);
+        }
+    }
+
+    private static boolean hasGrant(Access access, String path) {
+        try {
+            ZnodePath valid = new ZnodePath(path.endsWith("/") ? path + "0" : path);
+            return Stream.of(Permission.values()).anyMatch(permission -> access.isGranted(permission, valid));
+        } catch (IllegalArgumentException malformed) {
+            return false;
+        }
+    }
+
+    private synchronized void addFor(
+            Tenant tenant, int namesMax, Object client, Operation operation, String path, long bytes) {
+        current.byTenant
+                .computeIfAbsent(Life.of(tenant), first -> new Counts(namesMax))
+                .add(client, operation, path, bytes);
+    }
+
+    /** Sets the source of the current state, which has the tenants. */
+    public void follow(Supplier<MachineState> source) {
+        state = source;
     }
 
     private void turn(long nanos) {
@@ -102,31 +196,52 @@ public final class Load {
     }
 
     /** The causes of load now. */
-    public synchronized Report report(long nanos) {
+    public Report report(long nanos) {
+        return report(nanos, window -> Stream.of(window.all));
+    }
+
+    /** The causes of the load of these tenants. */
+    public Report report(long nanos, List<Tenant> tenants) {
+        return report(
+                nanos,
+                window ->
+                        tenants.stream().map(Life::of).map(window.byTenant::get).filter(Objects::nonNull));
+    }
+
+    private synchronized Report report(long nanos, Function<Window, Stream<Counts>> selection) {
         if (nanos - current.start >= WINDOW_NANOS) {
             turn(nanos);
         }
+        List<Counts> parts = Stream.of(before, current).flatMap(selection).toList();
         return new Report(
                 nanos - before.start,
-                new Share("", before.requests + current.requests, before.bytes + current.bytes, 0),
-                merged(before.clients, current.clients),
-                merged(before.paths, current.paths),
-                merged(before.operations, current.operations));
+                new Share(
+                        "",
+                        parts.stream().mapToLong(part -> part.requests).sum(),
+                        parts.stream().mapToLong(part -> part.bytes).sum(),
+                        0),
+                merged(parts, part -> part.clients),
+                merged(parts, part -> part.paths),
+                merged(parts, part -> part.operations));
     }
 
-    private static List<Share> merged(FrequentNames before, FrequentNames current) {
-        Set<Object> names = new HashSet<>(before.names());
-        names.addAll(current.names());
-        return names.stream()
-                .map(name -> sum(name, before.of(name), current.of(name)))
+    private static List<Share> merged(List<Counts> parts, Function<Counts, FrequentNames> kind) {
+        List<FrequentNames> lists = parts.stream().map(kind).toList();
+        Map<Object, Share> shares = new HashMap<>();
+        long lost = lists.stream().mapToLong(FrequentNames::lost).sum();
+        for (FrequentNames list : lists) {
+            for (Object name : list.names()) {
+                FrequentNames.Entry entry = list.of(name);
+                Share sum = shares.getOrDefault(name, new Share(name, lost, 0, lost));
+                long requests = sum.requests() + entry.requests() - entry.excess();
+                shares.put(name, new Share(name, requests, sum.bytes() + entry.bytes(), lost));
+            }
+        }
+        return shares.values().stream()
                 .sorted(Comparator.comparingLong(Share::requests)
                         .reversed()
                         .thenComparing(share -> share.cause().toString()))
                 .limit(SHOWN_MAX)
                 .toList();
-    }
-
-    private static Share sum(Object cause, FrequentNames.Entry a, FrequentNames.Entry b) {
-        return new Share(cause, a.requests() + b.requests(), a.bytes() + b.bytes(), a.excess() + b.excess());
     }
 }

@@ -6,23 +6,27 @@ import io.grove.server.request.Query;
 import io.grove.server.request.RefusalReason;
 import io.grove.server.request.Reply;
 import io.grove.server.request.ReplyWeight;
+import io.grove.session.Session;
 import io.grove.tree.SessionId;
 import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Lists the ephemerals of a session: one's own, or any one's for the duty OBSERVE. */
+/** Lists the ephemerals of a session: one's own, or those in the caller's {@link Sight}. */
 final class EphemeralsReader {
     private EphemeralsReader() {}
 
     static Reply read(Reading reading, Query.ListEphemerals query) {
         SessionId own = reading.viewer().session();
         SessionId session = query.session().isNone() ? own : query.session();
-        if (reading.state().sessions().find(session) == null) {
+        Session found = reading.state().sessions().find(session);
+        Sight sight = session.equals(own) ? Sight.WHOLE : reading.sight();
+        // An owner does not learn whether a session of others exists.
+        if (found == null && sight.tenants().isEmpty()) {
             return Reply.Refusal.of(RefusalReason.SESSION_EXPIRED, "session " + session + " does not exist");
         }
-        Reply.Refusal refusal = session.equals(own) ? null : reading.refusalOfObserver();
+        Reply.Refusal refusal = found != null && sight.sees(found) ? null : reading.refusalOfObserver();
         if (refusal != null) {
             return refusal;
         }
@@ -30,10 +34,10 @@ final class EphemeralsReader {
                 reading.state().sessions().ephemeralsByPath(session);
         PageToken token = query.page().token();
         if (token == null) {
-            return page(reading, query, all.entriesFrom(query.path()));
+            return page(reading, sight, query, all.entriesFrom(query.path()));
         }
         ZnodePath position = token.pathWithin(query.path());
-        return position == null ? PageToken.foreign() : page(reading, query, all.entriesAfter(position));
+        return position == null ? PageToken.foreign() : page(reading, sight, query, all.entriesAfter(position));
     }
 
     /** All those of the one who asks whose paths begin with a text. */
@@ -48,7 +52,10 @@ final class EphemeralsReader {
     }
 
     private static Reply page(
-            Reading reading, Query.ListEphemerals query, Iterable<Map.Entry<ZnodePath, SessionId>> candidates) {
+            Reading reading,
+            Sight sight,
+            Query.ListEphemerals query,
+            Iterable<Map.Entry<ZnodePath, SessionId>> candidates) {
         PageBudget budget = reading.budget(query);
         List<ZnodePath> paths = new ArrayList<>();
         for (Map.Entry<ZnodePath, SessionId> entry : candidates) {
@@ -56,8 +63,8 @@ final class EphemeralsReader {
             if (!path.value().startsWith(query.path().value())) {
                 break;
             }
-            if (!path.isWithin(query.path())) {
-                // A sibling such as /a-b, which sorts between /a and /a/b.
+            if (!path.isWithin(query.path()) || !sight.seesPath(path.value())) {
+                // A sibling such as /a-b, which sorts between /a and /a/b; or a znode of others.
                 continue;
             }
             if (!budget.take(0, ReplyWeight.ENTRY_BYTES + ReplyWeight.of(path.value()))) {

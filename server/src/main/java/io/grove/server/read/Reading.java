@@ -51,7 +51,15 @@ record Reading(KeptState kept, Viewer viewer, Access access, PageBudget.Effort e
         return denial == null ? null : Reply.Refusal.of(denial, SystemPaths.ZOOKEEPER);
     }
 
-    @Nullable Znode find(ZnodePath path) {
+    /** What the caller may observe of this state. */
+    Sight sight() {
+        return refusalOfObserver() == null
+                ? Sight.WHOLE
+                : Sight.owned(kept.now(), viewer.caller()).at(state().zxid());
+    }
+
+    @Nullable
+    Znode find(ZnodePath path) {
         return state().tree().find(path);
     }
 

@@ -6,10 +6,12 @@ import io.grove.server.request.Reply;
 import io.grove.server.request.ReplyWeight;
 import io.grove.session.Session;
 import io.grove.tree.SessionId;
+import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
-/** Lists the sessions of clients for the duty OBSERVE. The members' own sessions are excluded. */
+/** Lists the sessions of clients that are in the caller's {@link Sight}. The members' own sessions are excluded. */
 final class SessionsReader {
     /** Most sessions of a page. */
     static final int SESSIONS_MAX = 1_000;
@@ -17,26 +19,33 @@ final class SessionsReader {
     private SessionsReader() {}
 
     static Reply read(Reading reading, Query.ListSessions query) {
-        Reply.Refusal refusal = reading.refusalOfObserver();
+        Sight sight = reading.sight();
+        Reply.Refusal refusal =
+                sight.isEmpty() ? reading.refusalOfObserver() : sight.refusalOf(query.tenant(), reading.state());
         if (refusal != null) {
             return refusal;
         }
         PageToken token = query.page().token();
         if (token == null) {
-            return page(reading, query, SessionId.NONE);
+            return page(reading, sight, query, SessionId.NONE);
         }
         try {
-            return page(reading, query, new SessionId(Long.parseLong(token.position())));
+            return page(reading, sight, query, new SessionId(Long.parseLong(token.position())));
         } catch (IllegalArgumentException forged) {
             return PageToken.foreign();
         }
     }
 
-    private static Reply page(Reading reading, Query.ListSessions query, SessionId behind) {
+    private static Reply page(Reading reading, Sight sight, Query.ListSessions query, SessionId behind) {
         PageBudget budget = reading.budget(query, SESSIONS_MAX);
         List<Reply.ListedSession> listed = new ArrayList<>();
         SessionId last = behind;
         for (Session session : reading.state().sessions().after(behind)) {
+            if (!sight.sees(session)
+                    || !(query.tenant().isEmpty() || query.tenant().equals(session.tenant()))) {
+                // Neither the token nor the end of a page may tell of it.
+                continue;
+            }
             boolean hasRoom = session.isInternal() ? budget.pass() : budget.take(0, ReplyWeight.of(session));
             if (!hasRoom) {
                 String position = Long.toString(last.value());
@@ -46,10 +55,20 @@ final class SessionsReader {
             }
             last = session.id();
             if (!session.isInternal()) {
-                long ephemerals = reading.state().sessions().ephemeralCount(session.id());
-                listed.add(new Reply.ListedSession(session, ephemerals));
+                listed.add(new Reply.ListedSession(session, ephemerals(reading, sight, session)));
             }
         }
         return new Reply.Sessions(listed, "");
+    }
+
+    private static long ephemerals(Reading reading, Sight sight, Session session) {
+        if (sight.isWhole()) {
+            return reading.state().sessions().ephemeralCount(session.id());
+        }
+        long count = 0;
+        for (Map.Entry<ZnodePath, SessionId> entry : reading.state().sessions().ephemeralsByPath(session.id())) {
+            count += sight.seesPath(entry.getKey().value()) ? 1 : 0;
+        }
+        return count;
     }
 }

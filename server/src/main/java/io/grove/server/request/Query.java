@@ -121,8 +121,20 @@ public sealed interface Query {
      * Lists the sessions of clients, for the duty OBSERVE.
      *
      * @param page the requested page
+     * @param tenant only those of this tenant; empty for all
      */
-    record ListSessions(Page page) implements Paged {
+    record ListSessions(Page page, String tenant) implements Paged {
+        /** Those of any tenant or none. */
+        public ListSessions(Page page) {
+            this(page, "");
+        }
+
+        /** Page tokens depend on this text, and have to fit those of earlier versions. */
+        @Override
+        public String toString() {
+            return "ListSessions[page=" + page + "]" + tenant;
+        }
+
         /** The znode whose administrators may send this query. */
         @Override
         public ZnodePath path() {
@@ -131,7 +143,7 @@ public sealed interface Query {
 
         @Override
         public ListSessions at(Page other) {
-            return new ListSessions(other);
+            return new ListSessions(other, tenant);
         }
     }
 

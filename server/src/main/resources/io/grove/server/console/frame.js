@@ -13,6 +13,7 @@ import { AuditPage } from "./pages/audit.js";
 import { LocksPage } from "./pages/locks.js";
 import { MembersPage } from "./pages/members/page.js";
 import { SessionsPage } from "./pages/sessions.js";
+import { TenantsPage } from "./pages/tenants.js";
 import { TreePage } from "./pages/tree/page.js";
 import { Arrival, Connection, EndedLogin } from "./connection.js";
 import { Keys } from "./keys.js";
@@ -29,6 +30,7 @@ const pages = {
   members: { name: "Members", content: MembersPage },
   audit: { name: "Audit", content: AuditPage },
   access: { name: "Access", content: AccessPage },
+  tenants: { name: "Tenants", content: TenantsPage },
 };
 
 /** What is around every page. */

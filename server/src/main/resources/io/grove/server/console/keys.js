@@ -9,7 +9,7 @@ const keys = [
   ["arrows, Home, End", "walk through the tree, open and close"],
   ["e", "begin to edit, and stop"],
   ["Ctrl Enter", "compare and save what was typed"],
-  ["1 to 6", "the pages from left to right"],
+  ["1 to 7", "the pages from left to right"],
   ["Esc", "leave a dialog, or a search"],
   ["?", "this list"],
 ];
@@ -25,6 +25,7 @@ export function Keys() {
   useKey("4", () => go(address("members")));
   useKey("5", () => go(address("audit")));
   useKey("6", () => go(address("access")));
+  useKey("7", () => go(address("tenants")));
   const close = () => setOpen(false);
   return [
     h("button", { type: "button", onClick: () => setOpen(true), "aria-label": "Keys", title: "Keys ( ? )" }, "?"),

@@ -11,6 +11,7 @@ import io.grove.history.v1.ReadHistoryRequest;
 import io.grove.history.v1.ReadHistoryResponse;
 import io.grove.replay.Mark;
 import io.grove.replay.Moment;
+import io.grove.tree.ZnodePath;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -28,13 +29,18 @@ public final class HistoryCalls implements AutoCloseable {
         calls = new InternalCalls(config.withLearnMembers(false).withMembers(List.of(member)));
     }
 
+    /** What the owner of a tenant gets in place of the whole history. */
+    public record Interest(List<ZnodePath> tops, boolean isOnlyState) {}
+
     /** Begins to read after a mark, or else with the snapshot for a moment. */
-    public Answer read(Moment from, Optional<Mark> after, boolean isStale) throws IOException {
+    public Answer read(Moment from, Optional<Mark> after, boolean isStale, Interest interest) throws IOException {
         ReadHistoryRequest.Builder request = ReadHistoryRequest.newBuilder()
                 .setZxid(from.zxid())
                 .setTimeMs(from.timeMs())
-                .setStale(isStale);
-        after.ifPresent(mark -> request.setAfterIndex(mark.index()));
+                .setStale(isStale)
+                .setOnlyState(interest.isOnlyState());
+        interest.tops().forEach(top -> request.addPaths(top.value()));
+        after.ifPresent(mark -> request.setAfterIndex(mark.index()).setAfterZxid(mark.zxid()));
         return new Answer(calls.stream(HistoryServiceGrpc.getReadHistoryMethod(), request.build()));
     }
 
@@ -66,6 +72,11 @@ public final class HistoryCalls implements AutoCloseable {
             return Optional.of(first.getOrigin().getEnsemble())
                     .filter(id -> !id.isEmpty())
                     .map(UUID::fromString);
+        }
+
+        /** Whether the member sends only the subtrees of the interest. */
+        public boolean hasOnlySubtrees() {
+            return first.getOrigin().getOnlySubtrees();
         }
 
         /** Whether the member has heard from a leader recently. */

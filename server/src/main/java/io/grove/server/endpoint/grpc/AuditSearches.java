@@ -23,7 +23,8 @@ final class AuditSearches {
 
     /** A page of records; fails with {@link RefusedException}. */
     CompletableFuture<AuditPage> find(Owner owner, AuditQuery query) {
-        return log.find(owner, query).exceptionally(failure -> {
+        String tenant = query.sight().names().stream().findFirst().orElse("");
+        return log.find(owner.in(tenant), query).exceptionally(failure -> {
             if (failure instanceof RejectedExecutionException) {
                 throw new RefusedException(Refusal.overloaded(
                         Overload.AUDIT_SEARCHES, String.valueOf(failure.getMessage()), RETRY_AFTER_MS));

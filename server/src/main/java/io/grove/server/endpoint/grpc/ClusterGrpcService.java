@@ -48,7 +48,9 @@ import io.grove.server.endpoint.grpc.mapping.RefusedException;
 import io.grove.server.members.ChangeOrder;
 import io.grove.server.members.Description;
 import io.grove.server.members.MemberChange;
+import io.grove.server.metrics.Load;
 import io.grove.server.pipeline.CoreCounts;
+import io.grove.server.read.Sight;
 import io.grove.server.read.Viewer;
 import io.grove.server.request.Operation;
 import io.grove.server.request.RefusalReason;
@@ -60,11 +62,13 @@ import io.grpc.stub.StreamObserver;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The state of this member, and changes of the membership. */
 final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase {
@@ -271,9 +275,15 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                 Operation.GET_LOAD,
                 observer,
                 () -> {
-                    require(Callers.current(), Duty.OBSERVE, Operation.GET_LOAD, "seeing who causes load");
+                    MachineState state = services.core().state();
+                    Sight sight = sight(state, Operation.GET_LOAD, "seeing who causes load");
+                    String tenant = request.getTenant();
+                    requireNone(sight.refusalOf(tenant, state));
+                    Sight shown = tenant.isEmpty() ? sight : Sight.ofOwners(state, List.of(tenant));
+                    Load load = services.meters().load();
+                    long nanos = services.ticker().nanos();
                     return CompletableFuture.completedFuture(
-                            services.meters().load().report(services.ticker().nanos()));
+                            shown.isWhole() ? load.report(nanos) : load.report(nanos, shown.tenants()));
                 },
                 report -> HealthMapping.load(report, services.core().state())
                         .setHeader(header())
@@ -286,9 +296,13 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                 Operation.LIST_AUDIT_RECORDS,
                 observer,
                 () -> {
-                    AuditQuery query = AuditMapping.query(request);
-                    require(Callers.current(), Duty.OBSERVE, Operation.LIST_AUDIT_RECORDS, "reading who did what");
-                    return searches.find(Callers.owner(), query);
+                    MachineState state = services.core().state();
+                    AuditQuery query = AuditMapping.query(request, state);
+                    Sight sight = sight(state, Operation.LIST_AUDIT_RECORDS, "reading who did what");
+                    if (!sight.isWhole()) {
+                        request.getTenantsList().forEach(tenant -> requireNone(sight.refusalOf(tenant, state)));
+                    }
+                    return searches.find(Callers.owner(), sight.isWhole() ? query : query.in(sight));
                 },
                 this::message);
     }
@@ -303,7 +317,9 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
     /** A page of records for a caller who may read them; fails with {@link RefusedException}. */
     CompletableFuture<ListAuditRecordsResponse> auditRecords(ListAuditRecordsRequest request) {
         try {
-            return searches.find(Callers.owner(), AuditMapping.query(request))
+            return searches.find(
+                            Callers.owner(),
+                            AuditMapping.query(request, services.core().state()))
                     .thenApply(this::message)
                     .exceptionallyCompose(ClusterGrpcService::asStatus);
         } catch (RefusedException refused) {
@@ -316,6 +332,21 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                 failure.getCause() instanceof RefusedException refused
                         ? ErrorMapping.toException(refused.refusal())
                         : failure);
+    }
+
+    /** What the current caller may observe; refuses one who may observe nothing. */
+    private Sight sight(MachineState state, Operation operation, String what) {
+        Sight sight = Sight.of(state, Callers.current());
+        if (sight.tenants().isEmpty()) {
+            require(Callers.current(), Duty.OBSERVE, operation, what);
+        }
+        return sight;
+    }
+
+    private static void requireNone(@Nullable Refusal refusal) {
+        if (refusal != null) {
+            throw new RefusedException(refusal);
+        }
     }
 
     private void require(Caller caller, Duty duty, Operation operation, String what) {

@@ -73,6 +73,7 @@ public final class GrpcEndpoint implements AutoCloseable {
     private final WatchGrpcService watches;
     private final Workers backupWriter = new Workers("grove-backup", 1);
     private final Workers historyWriters = new Workers("grove-history-read", HistoryGrpcService.CALLS_MAX);
+    private final Workers historyReplays = Workers.inBackground("grove-history-replay", 1);
     private final ClusterGrpcService cluster;
 
     private final JsonCalls consoleCalls;
@@ -130,7 +131,7 @@ public final class GrpcEndpoint implements AutoCloseable {
                 .addTransportFilter(limits)
                 .addService(LateParsing.of(health.getHealthService()))
                 .addService(LateParsing.of(new MoveGrpcService(services, calls, backups)))
-                .addService(LateParsing.of(new HistoryGrpcService(services, executor, historyWriters)))
+                .addService(LateParsing.of(new HistoryGrpcService(services, executor, historyWriters, historyReplays)))
                 .build();
         reflection.describe(server);
     }
@@ -283,6 +284,7 @@ public final class GrpcEndpoint implements AutoCloseable {
         parsers.close();
         backupWriter.close();
         historyWriters.close();
+        historyReplays.close();
         executor.close();
         lifeExecutor.close();
         loops.close();

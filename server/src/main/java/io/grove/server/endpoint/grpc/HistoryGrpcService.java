@@ -26,7 +26,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Streams and purges the past of this member. The member only copies bytes; the client replays them. */
+/** Streams and purges the past of this member. For the duty, it only copies bytes, which the client replays. */
 final class HistoryGrpcService extends HistoryServiceGrpc.HistoryServiceImplBase {
     /** Each needs a thread. */
     static final int CALLS_MAX = 3;
@@ -38,11 +38,13 @@ final class HistoryGrpcService extends HistoryServiceGrpc.HistoryServiceImplBase
 
     private final EndpointServices services;
     private final LongCalls calls;
+    private final TenantHistoryCalls tenants;
 
     /** When each recent caller got its last audit record. Guarded by this object. */
     private final Map<Caller, Long> audited = new HashMap<>();
 
-    HistoryGrpcService(EndpointServices services, Executor executor, Executor threads) {
+    HistoryGrpcService(EndpointServices services, Executor executor, Executor threads, Executor replays) {
+        this.tenants = new TenantHistoryCalls(services, replays);
         this.services = services;
         this.calls =
                 new LongCalls(services, executor, threads, CALLS_MAX, "this member sends its history to other clients");
@@ -50,23 +52,30 @@ final class HistoryGrpcService extends HistoryServiceGrpc.HistoryServiceImplBase
 
     @Override
     public void readHistory(ReadHistoryRequest request, StreamObserver<ReadHistoryResponse> observer) {
-        calls.run(Operation.READ_HISTORY, Duty.BACKUP, request.getStale(), observer, (caller, answer) -> {
-            if (isNewRead(caller, request)) {
-                services.audit().done(caller, SessionId.NONE, Operation.READ_HISTORY);
-            }
-            answer.put(ReadHistoryResponse.newBuilder()
-                    .setOrigin(Origin.newBuilder()
-                            .setEnsemble(services.ensemble()
-                                    .get()
-                                    .map(UUID::toString)
-                                    .orElse(""))
-                            .setInContact(services.core().isInContact()))
-                    .build());
-            write(
-                    request,
-                    new HistoryWriter(answer.bytes(data ->
-                            ReadHistoryResponse.newBuilder().setData(data).build())));
-        });
+        calls.run(
+                Operation.READ_HISTORY,
+                Duty.BACKUP,
+                request.getStale(),
+                observer,
+                (caller, answer) -> {
+                    if (isNewRead(caller, request)) {
+                        services.audit().done(caller, SessionId.NONE, Operation.READ_HISTORY);
+                    }
+                    answer.put(
+                            ReadHistoryResponse.newBuilder().setOrigin(origin()).build());
+                    write(
+                            request,
+                            new HistoryWriter(answer.bytes(data -> ReadHistoryResponse.newBuilder()
+                                    .setData(data)
+                                    .build())));
+                },
+                (caller, answer) -> tenants.begin(request, caller, origin(), answer));
+    }
+
+    private Origin.Builder origin() {
+        return Origin.newBuilder()
+                .setEnsemble(services.ensemble().get().map(UUID::toString).orElse(""))
+                .setInContact(services.core().isInContact());
     }
 
     private synchronized boolean isNewRead(Caller caller, ReadHistoryRequest request) {

@@ -6,6 +6,7 @@ import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.Overloads;
 import io.grove.server.endpoint.StreamTimes;
 import io.grove.server.endpoint.grpc.mapping.ErrorMapping;
+import io.grove.server.endpoint.grpc.mapping.RefusedException;
 import io.grove.server.metrics.ServerMeters;
 import io.grove.server.request.Consistency;
 import io.grove.server.request.Operation;
@@ -21,8 +22,11 @@ import io.grove.tree.SessionId;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,6 +49,12 @@ final class LongCalls {
         void run(Caller caller, PacedStream<T> answer) throws IOException;
     }
 
+    /** Serves a caller who lacks the duty, in places of its own. */
+    interface Otherwise<T> {
+        /** Empty if the caller is refused. The work fails with {@link RefusedException}. */
+        Optional<CompletableFuture<?>> begin(Caller caller, PacedStream<T> answer);
+    }
+
     /**
      * Creates it.
      *
@@ -63,6 +73,16 @@ final class LongCalls {
 
     /** Unless a stale state will do, the member has all acknowledged writes when the work begins. */
     <T> void run(Operation operation, Duty duty, boolean isStale, StreamObserver<T> observer, Work<T> work) {
+        run(operation, duty, isStale, observer, work, (caller, answer) -> Optional.empty());
+    }
+
+    <T> void run(
+            Operation operation,
+            Duty duty,
+            boolean isStale,
+            StreamObserver<T> observer,
+            Work<T> work,
+            Otherwise<T> otherwise) {
         Call<T> call = new Call<>(operation, (ServerCallStreamObserver<T>) observer);
         Caller caller = Callers.current();
         services.core().grantReports().checkDuty(services.core().state(), caller, SessionId.NONE, duty, operation);
@@ -76,8 +96,13 @@ final class LongCalls {
                         call.refuse(refusal);
                     } else if (answer.reply() instanceof Reply.Decided decided
                             && !decided.decision().isAllowed()) {
-                        call.refuse(Refusal.of(
-                                RefusalReason.NO_AUTH, decided.decision().reason()));
+                        otherwise
+                                .begin(caller, call.answer)
+                                .ifPresentOrElse(
+                                        call::endWith,
+                                        () -> call.refuse(Refusal.of(
+                                                RefusalReason.NO_AUTH,
+                                                decided.decision().reason())));
                     } else if (places.tryAcquire()) {
                         threads.execute(() -> call.run(caller, work));
                     } else {
@@ -115,6 +140,24 @@ final class LongCalls {
                 refusal = Refusal.of(RefusalReason.INTERNAL, "a defect of the member");
             }
             places.release();
+            end(refusal);
+        }
+
+        void endWith(CompletableFuture<?> work) {
+            CompletableFuture<?> unused = work.whenComplete((done, failure) -> {
+                answer.end();
+                if (failure == null || observer.isCancelled()) {
+                    end(null);
+                } else if (failure instanceof RefusedException refused) {
+                    end(refused.refusal());
+                } else {
+                    LOG.error("event=defect operation={}", operation, failure);
+                    end(Refusal.of(RefusalReason.INTERNAL, "a defect of the member"));
+                }
+            });
+        }
+
+        private void end(@Nullable Refusal refusal) {
             if (refusal == null) {
                 ended(ServerMeters.OK);
                 observer.onCompleted();

@@ -21,6 +21,9 @@ final class PacedStream<T> {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition mayHaveChanged = lock.newCondition();
 
+    /** Guarded by this object. */
+    private boolean isOver;
+
     /** The client has disconnected, or does not read. */
     static final class NotReadException extends IOException {
         private static final long serialVersionUID = 1L;
@@ -48,7 +51,30 @@ final class PacedStream<T> {
 
     void put(T part) throws NotReadException {
         awaitReady();
-        call.onNext(part);
+        putAtOnce(part);
+    }
+
+    /** Sends a small part without waiting, from any thread. */
+    synchronized void putAtOnce(T part) {
+        if (!isOver) {
+            call.onNext(part);
+        }
+    }
+
+    /** The same, unless earlier parts still wait. */
+    void offer(T part) {
+        if (call.isReady()) {
+            putAtOnce(part);
+        }
+    }
+
+    /** No part is sent after this. */
+    synchronized void end() {
+        isOver = true;
+    }
+
+    boolean isCancelled() {
+        return call.isCancelled();
     }
 
     /** A stream whose bytes are sent in such parts. It has to be flushed. */

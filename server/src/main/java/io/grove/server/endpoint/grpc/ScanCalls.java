@@ -119,6 +119,7 @@ final class ScanCalls {
             Scan scan = new Scan(call, Callers.current(), first);
             meters.load()
                     .add(
+                            Callers.current(),
                             ClientAddress.of(Callers.current()),
                             Operation.SCAN,
                             first.target(),

@@ -64,7 +64,13 @@ final class UnaryAnswers {
     /** Notes who makes a request, for those who look for the cause of load. Returns the request. */
     Request counted(Operation operation, Request request, Caller caller) {
         meters.load()
-                .add(ClientAddress.of(caller), operation, request.target(), RequestWeight.of(request), ticker.nanos());
+                .add(
+                        caller,
+                        ClientAddress.of(caller),
+                        operation,
+                        request.target(),
+                        RequestWeight.of(request),
+                        ticker.nanos());
         if (isTracing) {
             TracedCalls.about(request.target());
         }

@@ -20,7 +20,7 @@
  *
  * @typedef {{
  *   sessionId: string, clientName?: string, labels?: Record<string, string>, timeout?: string, ephemerals?: string,
- *   attachEpoch?: string, connection?: Connection
+ *   attachEpoch?: string, connection?: Connection, tenant?: string
  * }} Session the console adds `connection` if a member holds one
  *
  * @typedef {{ member: string, address: string, identities: string[], moreIdentities: number }} Connection
@@ -42,7 +42,8 @@
  *
  * @typedef {{
  *   ensemble: string, member: string, user: string, identities: (string | { scheme: string, id?: string })[],
- *   readOnly: boolean, loginNeeded: boolean, token: string, editable?: boolean, duties: string[], expiresMs?: string
+ *   readOnly: boolean, loginNeeded: boolean, token: string, editable?: boolean, duties: string[], expiresMs?: string,
+ *   ownedRoots?: string[]
  * }} Self
  *
  * @typedef {{

@@ -36,6 +36,16 @@ export function useDuty(duty) {
 }
 
 /**
+ * Whether the user may observe a znode: with the duty, or as an owner of its tenant.
+ *
+ * @param {string} path
+ */
+export function useSight(path) {
+  const me = useStore(self);
+  return !!me && (me.duties.includes("observe") || !!me.ownedRoots?.some((root) => `${path}/`.startsWith(`${root}/`)));
+}
+
+/**
  * Whether the login can end by itself: a token expires, and a secret can be removed.
  *
  * @param {Self | undefined} me

@@ -12,7 +12,7 @@ import { table } from "../parts/table.js";
  * @typedef {{
  *   timeMs: string, zxid?: string, member?: string, operation: string, outcome?: string, paths?: string[],
  *   identities?: { scheme: string, id?: string }[], address?: string, sessionId?: string, clientName?: string,
- *   byService?: boolean, detail?: string
+ *   byService?: boolean, detail?: string, tenants?: string[]
  * }} AuditRecord
  *
  * @typedef {{ records: AuditRecord[], more: boolean, missing: string[], enabled: boolean }} Answer
@@ -36,12 +36,13 @@ export function AuditPage({ route }) {
   const { path, query } = route;
   const { since = "", user = "", refused = "" } = query;
   const until = dateOf(query["until"]);
+  const tenant = query["tenant"];
   // Not repeated: each question makes all members search their files.
   const { value, error, reload } = useLoaded(() => ask(route), [route]);
   return h(
     "section",
     { class: "page", "aria-labelledby": "title" },
-    h("h1", { id: "title" }, "Who did what"),
+    h("h1", { id: "title" }, tenant ? `Who did what in ${visible(tenant)}` : "Who did what"),
     h(Question, { key: `${path} ${user}`, route, reload }),
     error && h(Problem, { error }),
     !value && !error && h(Loading, { what: "the records" }),
@@ -62,6 +63,7 @@ export function AuditPage({ route }) {
         ...(since ? ["--since", since] : []),
         ...(until ? ["--until", until.toISOString()] : []),
         ...(user ? ["--user", user] : []),
+        ...(tenant ? ["--tenant", tenant] : []),
         ...(refused ? ["--refused"] : []),
       ),
     }),
@@ -137,12 +139,18 @@ function Records({ route: { path, query }, answer: { records, more, missing, ena
           label: "Records",
           rows: records,
           keyOf: (one) => String(records.indexOf(one)),
-          columns: columnsFor(path),
+          columns: records.some((one) => one.tenants?.length) ? [...columnsFor(path), tenantColumn] : columnsFor(path),
         })
       : h("p", { class: "quiet" }, "There are none."),
     more && h("p", null, h("a", { href: address("audit", path, { ...query, until }) }, "Older records")),
   ];
 }
+
+const tenantColumn = {
+  name: "Tenant",
+  width: "short",
+  cell: (/** @type {AuditRecord} */ { tenants = [] }) => tenants.join(", ") || "-",
+};
 
 /** @param {string} path */
 const columnsFor = (path) => [
@@ -212,7 +220,7 @@ function sourceOf({ clientName = "", address: from, sessionId = "0", member }) {
  * @param {Route} route
  * @returns {Promise<Answer>}
  */
-function ask({ path, query: { since = "", until, user = "", refused } }) {
+function ask({ path, query: { since = "", until, user = "", refused, tenant = "" } }) {
   const period = periods[/** @type {keyof typeof periods} */ (since)];
   const question = new URLSearchParams({
     path: path === "/" ? "" : path,
@@ -220,6 +228,7 @@ function ask({ path, query: { since = "", until, user = "", refused } }) {
     only_refused: String(!!refused),
     since_ms: String(period ? Date.now() - period : 0),
     until_ms: String(dateOf(until)?.getTime() ?? 0),
+    tenant,
     limit: "200",
   });
   return get(`api/audit?${question}`);

@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { get } from "../base/api.js";
 import { useLoaded } from "../base/hooks.js";
 import { address } from "../base/route.js";
-import { editing, useDuty } from "../base/self.js";
+import { editing, self, useDuty, useSight } from "../base/self.js";
 import { useStore } from "../base/store.js";
 import { commandLine, count, dateOf, duration, naturally, visible } from "../base/text.js";
 import { Filter, filtered } from "../parts/filter.js";
@@ -53,8 +53,12 @@ export function LocksPage({ route }) {
 
 /** @returns {Promise<Lock[]>} */
 async function listed() {
-  /** @type {Lock[]} */
-  const locks = await get("api/locks?path=/");
+  // The way from the top to the root of a tenant may be closed to its owner.
+  const tops = ["/", ...(self.value?.ownedRoots ?? [])];
+  /** @type {Lock[][]} */
+  const found = [];
+  for (const path of tops) found.push(await get(`api/locks?${new URLSearchParams({ path })}`));
+  const locks = [...new Map(found.flat().map((lock) => [lock.path, lock])).values()];
   return locks.sort((one, other) => naturally(one.path, other.path));
 }
 
@@ -92,7 +96,7 @@ const WAITING_MAX = 200;
 function Detail({ lock, reload }) {
   const isEditing = useStore(editing);
   const mayEnd = useDuty("sessions");
-  const mayObserve = useDuty("observe");
+  const mayObserve = useSight(lock.path);
   const [ending, setEnding] = useState(/** @type {Contender | undefined} */ (undefined));
   const line = [...lock.holders, ...lock.waiting].slice(0, WAITING_MAX);
   return h(

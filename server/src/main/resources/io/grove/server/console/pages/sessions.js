@@ -23,7 +23,8 @@ const SESSIONS_MAX = 20_000;
  * @param {{ route: Route }} properties
  */
 export function SessionsPage({ route }) {
-  const { value, error, reload } = useLoaded(listed, [], 5000);
+  const tenant = route.query["tenant"] ?? "";
+  const { value, error, reload } = useLoaded(() => listed(tenant), [tenant], 5000);
   const sessions = value?.sessions;
   const shown = filtered(route, sessions, textOf);
   const id = route.query["session"];
@@ -31,7 +32,7 @@ export function SessionsPage({ route }) {
   return h(
     "section",
     { class: "page", "aria-labelledby": "title" },
-    h("h1", { id: "title" }, "Sessions"),
+    h("h1", { id: "title" }, tenant ? `Sessions of ${visible(tenant)}` : "Sessions"),
     error && h(Problem, { error }),
     !sessions && !error && h(Loading, { what: "the sessions" }),
     sessions && [
@@ -55,11 +56,11 @@ export function SessionsPage({ route }) {
             rows: shown,
             keyOf: ({ sessionId }) => sessionId,
             chosen: id,
-            columns,
+            columns: sessions.some((one) => one.tenant) ? [...columns, tenantColumn] : columns,
           })
         : h("p", { class: "quiet" }, sessions.length ? "None matches." : "No client is connected."),
     ],
-    h(Command, { command: "grove sessions list" }),
+    h(Command, { command: commandLine("sessions", "list", ...(tenant ? ["--tenant", tenant] : [])) }),
   );
 }
 
@@ -82,8 +83,13 @@ const columns = [
   { name: "Member", width: "short", cell: (/** @type {Session} */ { connection }) => connection?.member ?? "-" },
 ];
 
-/** @returns {Promise<{ sessions: Session[], missing: string[], hasMore: boolean }>} */
-async function listed() {
+const tenantColumn = { name: "Tenant", width: "short", cell: (/** @type {Session} */ { tenant }) => tenant || "-" };
+
+/**
+ * @param {string} tenant empty for all
+ * @returns {Promise<{ sessions: Session[], missing: string[], hasMore: boolean }>}
+ */
+async function listed(tenant) {
   /** @type {Session[]} */
   const sessions = [];
   /** @type {Set<string>} */
@@ -91,7 +97,7 @@ async function listed() {
   let token = "";
   do {
     /** @type {{ sessions?: Session[], nextPageToken?: string, missing: string[] }} */
-    const page = await get(`api/sessions?${new URLSearchParams({ page_token: token })}`);
+    const page = await get(`api/sessions?${new URLSearchParams({ page_token: token, tenant })}`);
     sessions.push(...(page.sessions ?? []));
     page.missing.forEach((member) => missing.add(member));
     token = page.nextPageToken ?? "";
@@ -116,7 +122,9 @@ function identityText({ connection }) {
 /** @param {Session} session */
 function textOf(session) {
   const { sessionId, clientName = "", labels, connection } = session;
-  return [sessionId, clientName, labelText(labels), connection?.address, identityText(session)].join(" ");
+  return [sessionId, clientName, labelText(labels), connection?.address, identityText(session), session.tenant].join(
+    " ",
+  );
 }
 
 /**
@@ -145,6 +153,7 @@ function Detail({ id, session, reload }) {
     h(Facts, {
       facts: [
         ["Session", id],
+        ["Tenant", session.tenant],
         ["Connected to", session.connection?.member ?? "no known connection"],
         ["Address", session.connection?.address],
         ["Identities", session.connection && identityText(session)],

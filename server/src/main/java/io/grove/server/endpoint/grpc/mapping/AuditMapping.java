@@ -4,10 +4,12 @@ import io.grove.api.v1.AuditRecord;
 import io.grove.api.v1.Identity;
 import io.grove.api.v1.ListAuditRecordsRequest;
 import io.grove.api.v1.ListAuditRecordsResponse;
+import io.grove.machine.MachineState;
 import io.grove.server.audit.AuditFilter;
 import io.grove.server.audit.AuditPage;
 import io.grove.server.audit.AuditQuery;
 import io.grove.server.audit.AuditRecord.Client;
+import io.grove.server.read.Sight;
 import java.util.Set;
 
 /** Translates the search for records. */
@@ -18,7 +20,7 @@ public final class AuditMapping {
     private AuditMapping() {}
 
     /** The query; refuses with {@link RefusedException}. */
-    public static AuditQuery query(ListAuditRecordsRequest request) {
+    public static AuditQuery query(ListAuditRecordsRequest request, MachineState state) {
         long sinceMs = FieldMapping.notNegative("since_ms", request.getSinceMs());
         long untilMs = FieldMapping.notNegative("until_ms", request.getUntilMs());
         long size = FieldMapping.notNegative("page_size", request.getPageSize());
@@ -32,10 +34,12 @@ public final class AuditMapping {
                         untilMs == 0 ? Long.MAX_VALUE : untilMs,
                         request.getUser(),
                         Set.copyOf(request.getOperationsList()),
-                        request.getOnlyRefused()),
+                        request.getOnlyRefused(),
+                        Set.copyOf(request.getTenantsList())),
                 size == 0 ? PAGE_SIZE : (int) Math.min(size, PAGE_SIZE_MAX),
                 request.getPageToken(),
-                request.getAfterToken());
+                request.getAfterToken(),
+                request.getAsOwner() ? Sight.ofOwners(state, request.getTenantsList()) : Sight.WHOLE);
         if (!query.hasGoodTokens()) {
             throw RefusedException.badArguments("page_token or after_token is not one that a member has answered");
         }
@@ -63,6 +67,7 @@ public final class AuditMapping {
                 .setSessionId(client.session().value())
                 .setClientName(client.name())
                 .setByService(client.isService())
+                .addAllTenants(record.tenants())
                 .setDetail(record.detail());
         client.users()
                 .forEach(user -> message.addIdentities(

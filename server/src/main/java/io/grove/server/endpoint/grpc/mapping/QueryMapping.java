@@ -106,7 +106,7 @@ final class QueryMapping {
     }
 
     static Query.ListSessions listSessions(ListSessionsRequest request) {
-        return new Query.ListSessions(page(request.getPageSize(), request.getPageToken()));
+        return new Query.ListSessions(page(request.getPageSize(), request.getPageToken()), request.getTenant());
     }
 
     private static Page page(int size, String text) {

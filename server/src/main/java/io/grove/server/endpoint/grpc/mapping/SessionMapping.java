@@ -48,6 +48,7 @@ public final class SessionMapping {
                 .putAllLabels(session.terms().labels())
                 .setTimeout(FieldMapping.duration(session.timeoutMs()))
                 .setEphemerals(listed.ephemerals())
+                .setTenant(session.tenant())
                 .setAttachEpoch(session.attachEpoch());
     }
 }

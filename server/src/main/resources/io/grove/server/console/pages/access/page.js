@@ -2,7 +2,8 @@ import { h } from "preact";
 import { readHere } from "../../base/api.js";
 import { useLoaded } from "../../base/hooks.js";
 import { address } from "../../base/route.js";
-import { useDuty } from "../../base/self.js";
+import { self, useDuty } from "../../base/self.js";
+import { useStore } from "../../base/store.js";
 import { dateOf, duration, visible } from "../../base/text.js";
 import { Command, Facts, Loading, Notice, Problem } from "../../parts/small.js";
 import { Filter, filtered } from "../../parts/filter.js";
@@ -22,12 +23,14 @@ const SHOWN_MAX = 100;
  */
 export function AccessPage({ route }) {
   const mayObserve = useDuty("observe");
+  const isOwner = !!useStore(self)?.ownedRoots?.length;
   return h(
     "section",
     { class: "page flowing access", "aria-labelledby": "title" },
     h("h1", { id: "title" }, "Access"),
     h(CanI, { mayObserve }),
-    mayObserve
+    !mayObserve && isOwner && h(Notice, null, "You see the roles of your tenants."),
+    mayObserve || isOwner
       ? h(WholePolicy, { route })
       : h(Notice, null, "The list of closed paths, roles and users needs the duty observe."),
   );

@@ -1,7 +1,7 @@
 import { h } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { ensemble } from "../../base/ensemble.js";
-import { useDuty } from "../../base/self.js";
+import { useSight } from "../../base/self.js";
 import { useStore } from "../../base/store.js";
 import { visible } from "../../base/text.js";
 import { Command, Loading, Moment, Notice, Problem } from "../../parts/small.js";
@@ -33,7 +33,7 @@ export function Timeline({ path, before }) {
     "section",
     { class: "timeline", "aria-label": "Earlier changes" },
     h("h2", null, "Earlier changes"),
-    useDuty("observe")
+    useSight(path)
       ? [
           before > searched &&
             h(
@@ -44,9 +44,13 @@ export function Timeline({ path, before }) {
             ),
           h(Entries, { key: searched, path, before: searched, members }),
         ]
-      : h("p", { class: "quiet" }, "They come from the audit records, which need the duty observe."),
+      : h(
+          "p",
+          { class: "quiet" },
+          "They come from the audit records, which need the duty observe, or the role of the tenant's owners.",
+        ),
     h(Command, {
-      label: "All changes with their values, with the duty backup",
+      label: "All changes with their values, for the duty backup and owners of the tenant",
       command: historyCommand(members, "list", path),
     }),
   );

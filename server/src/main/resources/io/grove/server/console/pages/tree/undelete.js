@@ -5,7 +5,7 @@ import { fromBase64 } from "../../base/data.js";
 import { ensemble } from "../../base/ensemble.js";
 import { useLoaded } from "../../base/hooks.js";
 import { address } from "../../base/route.js";
-import { editing, mayEdit, self, useDuty } from "../../base/self.js";
+import { editing, mayEdit, self, useSight } from "../../base/self.js";
 import { useStore } from "../../base/store.js";
 import { bytes, counted, parentOf, visible } from "../../base/text.js";
 import { Actions, Dialog } from "../../parts/dialog.js";
@@ -49,7 +49,7 @@ const obstacles = {
  */
 export function Undelete({ path, reload }) {
   const members = useStore(ensemble).value?.members ?? [];
-  const isObserver = useDuty("observe");
+  const isObserver = useSight(path);
   const search = useMemo(() => new AbortController(), [path]);
   useEffect(() => () => search.abort(), [search]);
   const { value, error } = useLoaded(() => wayBack(path, isObserver, search.signal), [path, isObserver]);

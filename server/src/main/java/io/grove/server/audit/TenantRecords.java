@@ -1,0 +1,126 @@
+package io.grove.server.audit;
+
+import io.grove.access.AccessEdit;
+import io.grove.access.AccessTable;
+import io.grove.access.Tenant;
+import io.grove.machine.MachineState;
+import io.grove.server.read.Sight;
+import io.grove.server.request.Operation;
+import io.grove.session.Session;
+import io.grove.tree.SessionId;
+import io.grove.tree.ZnodePath;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Which tenants a record is about, and what their owners see of it. */
+public final class TenantRecords {
+    /** Their details are about one tenant alone, also without a path. */
+    private static final Set<String> WITH_OWN_DETAIL =
+            Set.of(Operation.CHANGE_ACCESS.label(), Operation.KILL_SESSION.label());
+
+    private TenantRecords() {}
+
+    /** The record with the tenants of its paths, and with that of a session. */
+    public static AuditRecord marked(AuditRecord record, MachineState state, SessionId session) {
+        AccessTable policy = state.access();
+        if (policy.tenants().isEmpty()) {
+            return record;
+        }
+        Set<String> names = new TreeSet<>();
+        Session known = state.sessions().find(session);
+        if (known != null && !known.tenant().isEmpty()) {
+            names.add(known.tenant());
+        }
+        for (String path : record.paths()) {
+            Tenant tenant = policy.tenantAt(path);
+            if (tenant != null) {
+                names.add(tenant.name());
+            } else if (isDeletedTree(record)) {
+                policy.tenants().forEach((name, below) -> {
+                    if (below.root().isWithin(new ZnodePath(path))) {
+                        names.add(name);
+                    }
+                });
+            }
+        }
+        return record.of(List.copyOf(names));
+    }
+
+    private static boolean isDeletedTree(AuditRecord record) {
+        return record.operation().equals(Operation.DELETE_TREE.label())
+                && record.outcome().equals(AuditRecord.OK);
+    }
+
+    /** The tenant that an edit is about, if it names nothing of others; else an empty list. */
+    static List<String> of(AccessEdit edit, AccessTable before, AccessTable after) {
+        if (edit instanceof AccessEdit.SetTenant set) {
+            return List.of(set.tenant().name());
+        }
+        if (edit instanceof AccessEdit.RemoveTenant remove) {
+            return List.of(remove.tenant());
+        }
+        String role = role(edit);
+        Tenant tenant = edit instanceof AccessEdit.SetMode set
+                ? after.tenantAt(set.path().value())
+                : after.tenantOfRole(role);
+        boolean isForeign = tenant == null
+                || (before.roles().containsKey(role) && before.tenantOfRole(role) == null)
+                || (edit instanceof AccessEdit.SetGrant grant && !grant.path().isWithin(tenant.root()));
+        return tenant == null || isForeign ? List.of() : List.of(tenant.name());
+    }
+
+    private static String role(AccessEdit edit) {
+        if (edit instanceof AccessEdit.AddRole add) {
+            return add.role();
+        }
+        if (edit instanceof AccessEdit.RemoveRole remove) {
+            return remove.role();
+        }
+        if (edit instanceof AccessEdit.SetGrant grant) {
+            return grant.role();
+        }
+        if (edit instanceof AccessEdit.Bind bind) {
+            return bind.role();
+        }
+        return edit instanceof AccessEdit.Unbind unbind ? unbind.role() : "";
+    }
+
+    /** The part of a record that is in a sight; null if there is none. */
+    static @Nullable AuditRecord seen(AuditRecord record, Sight whole) {
+        if (whole.isWhole()) {
+            return record;
+        }
+        Sight sight = whole.at(record.zxid());
+        List<String> tenants =
+                record.tenants().stream().filter(sight::seesTenant).toList();
+        // The lost records may have been its own.
+        if (tenants.isEmpty() && (sight.isEmpty() || !record.operation().equals(AuditRecord.RECORDS_LOST))) {
+            return null;
+        }
+        List<String> paths = record.paths().stream().filter(sight::seesPath).toList();
+        boolean isOwn = paths.size() == record.paths().size()
+                && (!paths.isEmpty()
+                        || (WITH_OWN_DETAIL.contains(record.operation())
+                                && record.outcome().equals(AuditRecord.OK)));
+        if (isDeletedTree(record) && !isOwn) {
+            paths = sight.tenants().stream()
+                    .map(Tenant::root)
+                    .filter(root ->
+                            record.paths().stream().anyMatch(top -> root.value().startsWith(top + "/")))
+                    .map(ZnodePath::value)
+                    .toList();
+        }
+        return new AuditRecord(
+                record.timeMs(),
+                record.zxid(),
+                record.member(),
+                record.client(),
+                record.operation(),
+                paths,
+                record.outcome(),
+                isOwn ? record.detail() : "",
+                tenants);
+    }
+}

@@ -1,0 +1,203 @@
+package io.grove.server.backup;
+
+import io.grove.access.Tenant;
+import io.grove.codec.SnapshotCodec;
+import io.grove.codec.SnapshotItem;
+import io.grove.command.Change;
+import io.grove.command.Command;
+import io.grove.machine.Applied;
+import io.grove.machine.MachineState;
+import io.grove.replay.HistoryException;
+import io.grove.replay.Mark;
+import io.grove.server.audit.AuditRecord;
+import io.grove.server.audit.ChangeRecords;
+import io.grove.tree.Acl;
+import io.grove.tree.Identity;
+import io.grove.tree.TreeWalk;
+import io.grove.tree.Znode;
+import io.grove.tree.ZnodePath;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes what a replay does to some subtrees of one tenant, and to their ancestors within it; nothing else of the state
+ * reaches the stream. The parts begin with a letter, and the first five prepare the next state:
+ *
+ * <ul>
+ *   <li>{@code X}: no znodes; {@code P}: a znode, whose name is its path; {@code R}: a removed path; {@code Q}: the
+ *       quotas; {@code E}: an event;
+ *   <li>{@code B}: the first state; {@code C}: the state after a command, and its sender; {@code U}: the state after
+ *       writes without events; {@code M}: the proof of all so far;
+ *   <li>{@code G}: a gap, which ends the stream; {@code Z}: the end.
+ * </ul>
+ */
+final class SubtreeWriter {
+    private final DataOutputStream out;
+    private final Tenant tenant;
+    private final List<ZnodePath> tops;
+    private final Guard guard;
+
+    /** Decides whether the reader may have a znode. */
+    interface Guard {
+        /** Throws if not. */
+        void require(ZnodePath path, Znode znode);
+    }
+
+    SubtreeWriter(OutputStream out, Tenant tenant, List<ZnodePath> tops, Guard guard) {
+        this.out = new DataOutputStream(out);
+        this.tenant = tenant;
+        this.tops = tops;
+        this.guard = guard;
+    }
+
+    /** The first state, or the one after writes without events. */
+    void whole(MachineState state, boolean isFirst) throws IOException {
+        out.write('X');
+        for (ZnodePath top : tops) {
+            List<ZnodePath> ancestors = new ArrayList<>();
+            for (ZnodePath path = top.parent(); path.isWithin(tenant.root()); path = path.parent()) {
+                ancestors.add(0, path);
+            }
+            for (ZnodePath path : ancestors) {
+                put(path, state.tree().find(path));
+            }
+            for (TreeWalk walk = state.tree().walk(top); walk.advance(); ) {
+                put(walk.path(), walk.znode());
+            }
+        }
+        quotas(state);
+        state(isFirst ? 'B' : 'U', state.zxid(), state.timeMs());
+    }
+
+    /** The events of a command within the tenant. A changed list counts as one. */
+    List<Change> events(Applied applied) {
+        List<Change> events = applied.envelope().command() instanceof Command.SetAcl set
+                ? List.of(new Change.DataChanged(set.path(), Acl.OPEN))
+                : applied.changes();
+        return events.stream()
+                .filter(event -> event.path().isWithin(tenant.root()))
+                .toList();
+    }
+
+    /** Whether a command has set one of the quotas that are sent. */
+    boolean setsQuota(Applied applied) {
+        return applied.envelope().command() instanceof Command.SetQuota set && isSent(set.path());
+    }
+
+    /** A command with these events, unless it concerns only other znodes. */
+    void step(MachineState before, Applied applied, List<Change> events) throws IOException {
+        MachineState next = applied.next();
+        Set<ZnodePath> touched = new TreeSet<>();
+        for (Change event : events) {
+            touched.add(event.path());
+            if (event instanceof Change.OfChildren) {
+                touched.add(event.path().parent());
+            }
+        }
+        touched.removeIf(path -> !isSent(path));
+        if (touched.isEmpty() && !setsQuota(applied)) {
+            return;
+        }
+        for (ZnodePath path : touched) {
+            put(path, next.tree().find(path));
+        }
+        for (Change event : events) {
+            if (touched.contains(event.path())) {
+                out.write('E');
+                out.write(event instanceof Change.NodeCreated ? '+' : event instanceof Change.NodeDeleted ? '-' : '~');
+                text(event.path().value());
+            }
+        }
+        if (setsQuota(applied)) {
+            quotas(next);
+        }
+        state('C', next.zxid(), next.timeMs());
+        sender(ChangeRecords.client(before, applied));
+    }
+
+    private boolean isSent(ZnodePath path) {
+        return path.isWithin(tenant.root()) && tops.stream().anyMatch(top -> path.isWithin(top) || top.isWithin(path));
+    }
+
+    private void put(ZnodePath path, @Nullable Znode znode) throws IOException {
+        if (znode == null) {
+            out.write('R');
+            text(path.value());
+        } else {
+            guard.require(path, znode);
+            out.write('P');
+            block(SnapshotCodec.encode(new SnapshotItem.OfZnode(
+                    0, path.value(), znode.stat(), znode.createCount(), znode.acl(), znode.data())));
+        }
+    }
+
+    private void quotas(MachineState state) throws IOException {
+        List<ZnodePath> paths =
+                state.quotas().paths().stream().filter(this::isSent).toList();
+        out.write('Q');
+        out.writeInt(paths.size());
+        for (ZnodePath path : paths) {
+            block(SnapshotCodec.encode(new SnapshotItem.OfQuota(
+                    path, Objects.requireNonNull(state.quotas().find(path)))));
+        }
+    }
+
+    /** As much as an audit record says: no groups, and no hashes of passwords. */
+    private void sender(AuditRecord.@Nullable Client client) throws IOException {
+        List<Identity> identities = new ArrayList<>(client == null ? List.of() : client.users());
+        if (client != null && !client.address().isEmpty()) {
+            identities.add(new Identity(Identity.IP, client.address()));
+        }
+        out.writeInt(identities.size());
+        for (Identity identity : identities) {
+            text(identity.scheme());
+            text(identity.id());
+        }
+        out.writeLong(client == null ? 0 : client.session().value());
+        text(client == null ? "" : client.name());
+        out.writeBoolean(client == null || client.isService());
+    }
+
+    /** Without the digest, which depends on the znodes of others. */
+    void mark(Mark mark) throws IOException {
+        state('M', mark.zxid(), mark.timeMs());
+        out.writeLong(mark.index());
+        out.flush();
+    }
+
+    void gap(HistoryException gap) throws IOException {
+        Mark next = gap.resumesAt().orElse(new Mark(-1, -1, 0, 0));
+        state('G', next.zxid(), next.timeMs());
+        out.writeLong(next.index());
+        text(String.valueOf(gap.getMessage()));
+        out.flush();
+    }
+
+    void end() throws IOException {
+        out.write('Z');
+        out.flush();
+    }
+
+    private void state(char kind, long zxid, long timeMs) throws IOException {
+        out.write(kind);
+        out.writeLong(zxid);
+        out.writeLong(timeMs);
+    }
+
+    private void text(String text) throws IOException {
+        block(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private void block(byte[] bytes) throws IOException {
+        out.writeInt(bytes.length);
+        out.write(bytes);
+    }
+}

@@ -1,0 +1,216 @@
+package io.grove.server.backup;
+
+import io.grove.access.Access;
+import io.grove.access.Tenant;
+import io.grove.command.Change;
+import io.grove.machine.Applied;
+import io.grove.machine.MachineState;
+import io.grove.replay.HistoryException;
+import io.grove.replay.HistorySink;
+import io.grove.replay.KeptHistory;
+import io.grove.replay.Mark;
+import io.grove.replay.Moment;
+import io.grove.replay.Replay;
+import io.grove.tree.Acl;
+import io.grove.tree.Caller;
+import io.grove.tree.Identity;
+import io.grove.tree.Permission;
+import io.grove.tree.Znode;
+import io.grove.tree.ZnodePath;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * One replay that a member makes for the owner of a tenant. It sends the subtrees at a moment and their later changes,
+ * never from before the tenant was added, and never a znode whose list keeps the owner out.
+ */
+public final class TenantReplay implements Replay.Listener {
+    private final Question question;
+    private final Supplier<MachineState> present;
+    private final SubtreeWriter writer;
+    private MachineState first = MachineState.EMPTY;
+    private boolean hasBegun;
+
+    /** Whether writes without events have changed the tenant since the last state that was sent. */
+    private boolean isBehind;
+
+    /**
+     * What an owner asks for.
+     *
+     * @param tops paths within the tenant
+     * @param isOnlyState whether the changes after the moment are left out
+     */
+    public record Question(Caller caller, Tenant tenant, List<ZnodePath> tops, Moment from, boolean isOnlyState) {}
+
+    /** The owner may not read a znode of the subtrees. */
+    public static final class UnlistedException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        UnlistedException(ZnodePath path) {
+            super("the list of " + path + " does not let the caller read it and its list, then or now: ask for a path"
+                    + " without it, or ask a user with the duty BACKUP");
+        }
+    }
+
+    /** Ends a replay that would begin long before the tenant. */
+    private static final class TooEarlyException extends IOException {
+        private static final long serialVersionUID = 1L;
+    }
+
+    /** Writes to a stream, which should have a buffer. */
+    public TenantReplay(Question question, Supplier<MachineState> present, OutputStream out) {
+        this.question = question;
+        this.present = present;
+        this.writer = new SubtreeWriter(out, question.tenant(), question.tops(), this::requireListed);
+    }
+
+    /**
+     * Replays and writes.
+     *
+     * @param progress may end the replay by throwing
+     * @param bytesMax the largest footprint of the replayed state
+     */
+    public void run(KeptHistory history, Replay.Progress progress, long bytesMax) throws IOException {
+        Replay replay = new Replay(this, progress, bytesMax);
+        try {
+            try {
+                read(history, replay);
+            } catch (UncheckedIOException e) {
+                throw e.getCause();
+            }
+            writer.end();
+        } catch (HistoryException gap) {
+            writer.gap(gap);
+        }
+    }
+
+    private void read(KeptHistory history, Replay replay) throws IOException {
+        long since = question.tenant().sinceZxid();
+        try {
+            history.read(question.from(), new HistorySink() {
+                @Override
+                public void begin(Mark base, InputStream snapshot) throws IOException {
+                    if (base.zxid() < since) {
+                        throw new TooEarlyException();
+                    }
+                    replay.begin(base, snapshot);
+                }
+
+                @Override
+                public void entry(long index, ByteBuffer batch) throws IOException {
+                    replay.entry(index, batch);
+                }
+
+                @Override
+                public boolean mark(Mark mark) throws IOException {
+                    return replay.mark(mark);
+                }
+            });
+        } catch (TooEarlyException early) {
+            history.read(Moment.ofZxid(since), replay);
+        }
+    }
+
+    @Override
+    public void begun(MachineState state) {
+        first = state;
+    }
+
+    @Override
+    public void applied(MachineState before, Applied applied) {
+        MachineState next = applied.next();
+        if (!hasBegun
+                && (before.zxid() < question.tenant().sinceZxid()
+                        || question.from().includes(next.zxid(), next.timeMs()))) {
+            first = next;
+            return;
+        }
+        try {
+            begin();
+            if (!question.isOnlyState()) {
+                follow(before, applied);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void begin() throws IOException {
+        if (hasBegun) {
+            return;
+        }
+        if (first.zxid() < question.tenant().sinceZxid() || !question.from().includes(first.zxid(), first.timeMs())) {
+            Mark begin = Mark.of(-1, first);
+            throw new HistoryException(
+                    "the history of the tenant " + question.tenant().name() + " begins at " + begin
+                            + ", when it was added",
+                    begin);
+        }
+        requireTenant(first);
+        writer.whole(first, true);
+        first = MachineState.EMPTY;
+        hasBegun = true;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // States share the znodes that have not changed.
+    private void follow(MachineState before, Applied applied) throws IOException {
+        ZnodePath root = question.tenant().root();
+        requireTenant(applied.next());
+        if (before.tree().find(root) == applied.next().tree().find(root) && !writer.setsQuota(applied)) {
+            return;
+        }
+        List<Change> events = writer.events(applied);
+        if (events.isEmpty() && !writer.setsQuota(applied)) {
+            isBehind = true;
+        } else {
+            catchUp(before);
+            writer.step(before, applied, events);
+        }
+    }
+
+    private void catchUp(MachineState state) throws IOException {
+        if (isBehind) {
+            writer.whole(state, false);
+            isBehind = false;
+        }
+    }
+
+    @Override
+    public boolean proven(Mark mark, MachineState state) throws IOException {
+        begin();
+        catchUp(state);
+        writer.mark(mark);
+        return !question.isOnlyState();
+    }
+
+    private void requireTenant(MachineState state) throws HistoryException {
+        Tenant then = state.access().tenants().get(question.tenant().name());
+        if (then == null || then.sinceZxid() != question.tenant().sinceZxid()) {
+            throw new HistoryException("the tenant " + question.tenant().name() + " was removed meanwhile", null);
+        }
+    }
+
+    /** As for reads of recent states, the list of then and that of now have to allow it. */
+    private void requireListed(ZnodePath path, Znode then) {
+        MachineState state = present.get();
+        Znode now = state.tree().find(path);
+        if (!isListed(state, then.acl()) || (now != null && !isListed(state, now.acl()))) {
+            throw new UnlistedException(path);
+        }
+    }
+
+    private boolean isListed(MachineState state, Acl acl) {
+        if (acl.isOpen()) {
+            return true;
+        }
+        Access access = state.accessOf(question.caller());
+        boolean hasHashes = acl.entries().stream()
+                .anyMatch(entry -> entry.identity().scheme().equals(Identity.DIGEST));
+        return access.isListed(Permission.READ, acl) && (!hasHashes || access.isListed(Permission.ADMIN, acl));
+    }
+}

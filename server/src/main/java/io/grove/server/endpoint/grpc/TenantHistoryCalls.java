@@ -1,0 +1,145 @@
+package io.grove.server.endpoint.grpc;
+
+import com.google.protobuf.ByteString;
+import io.grove.access.Tenant;
+import io.grove.history.v1.Origin;
+import io.grove.history.v1.ReadHistoryRequest;
+import io.grove.history.v1.ReadHistoryResponse;
+import io.grove.replay.Moment;
+import io.grove.server.backup.TenantReplay;
+import io.grove.server.endpoint.EndpointServices;
+import io.grove.server.endpoint.grpc.mapping.RefusedException;
+import io.grove.server.read.Sight;
+import io.grove.server.request.Operation;
+import io.grove.server.request.Overload;
+import io.grove.server.request.RefusalReason;
+import io.grove.server.request.Reply.Refusal;
+import io.grove.server.shares.FairWork;
+import io.grove.server.shares.Owner;
+import io.grove.snapshot.HeapTooSmallException;
+import io.grove.tree.Caller;
+import io.grove.tree.ZnodePath;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Replays the history for owners of tenants: one at a time, in turns, and apart from the places of administrators. A
+ * replay holds a second state, which has to fit into {@code state.bytes.max} together with the present one.
+ */
+final class TenantHistoryCalls {
+    private static final Logger LOG = LoggerFactory.getLogger(TenantHistoryCalls.class);
+    private static final int WAITING_MAX = 16;
+    private static final int PATHS_MAX = 2;
+    private static final long TURN_S = 60;
+    private static final long RETRY_AFTER_MS = 5_000;
+
+    /** The client waits only a short time for each message. */
+    private static final long SIGN_OF_LIFE_MS = 500;
+
+    private final EndpointServices services;
+    private final FairWork turns;
+
+    TenantHistoryCalls(EndpointServices services, Executor thread) {
+        this.services = services;
+        this.turns = new FairWork(
+                thread,
+                1,
+                WAITING_MAX,
+                () -> overloaded(WAITING_MAX
+                        + " owners wait for the history at this member, and this one is among those with most calls"));
+    }
+
+    private static RefusedException overloaded(String why) {
+        return new RefusedException(Refusal.overloaded(Overload.BACKUPS, why, RETRY_AFTER_MS));
+    }
+
+    /** Begins a call, unless the caller owns no tenant that has its paths. It fails with {@link RefusedException}. */
+    Optional<CompletableFuture<?>> begin(
+            ReadHistoryRequest request, Caller caller, Origin.Builder origin, PacedStream<ReadHistoryResponse> answer) {
+        Sight sight = Sight.owned(services.core().state(), caller);
+        List<String> paths = request.getPathsList();
+        Tenant tenant = paths.isEmpty() || paths.size() > PATHS_MAX ? null : sight.tenantAt(paths.get(0));
+        if (tenant == null || !paths.stream().allMatch(path -> tenant.equals(sight.tenantAt(path)))) {
+            return Optional.empty();
+        }
+        List<ZnodePath> tops;
+        try {
+            tops = paths.stream().distinct().map(ZnodePath::new).toList();
+        } catch (IllegalArgumentException malformed) {
+            return Optional.of(CompletableFuture.failedFuture(
+                    RefusedException.badArguments(String.valueOf(malformed.getMessage()))));
+        }
+        Moment from = request.hasAfterIndex()
+                ? Moment.ofZxid(request.getAfterZxid())
+                : new Moment(request.getZxid(), request.getTimeMs());
+        TenantReplay.Question question = new TenantReplay.Question(caller, tenant, tops, from, request.getOnlyState());
+        ReadHistoryResponse first = ReadHistoryResponse.newBuilder()
+                .setOrigin(origin.setOnlySubtrees(true))
+                .build();
+        answer.putAtOnce(first);
+        CompletableFuture<?> done =
+                turns.submit(Owner.of(caller, Owner.ANY_CONNECTION).in(tenant.name()), () -> {
+                    replay(question, answer);
+                    return true;
+                });
+        keepAlive(answer, done);
+        return Optional.of(done);
+    }
+
+    private void keepAlive(PacedStream<ReadHistoryResponse> answer, CompletableFuture<?> done) {
+        if (!done.isDone()) {
+            answer.offer(data(ByteString.EMPTY));
+            services.scheduler().schedule(() -> keepAlive(answer, done), SIGN_OF_LIFE_MS);
+        }
+    }
+
+    private static ReadHistoryResponse data(ByteString bytes) {
+        return ReadHistoryResponse.newBuilder().setData(bytes).build();
+    }
+
+    private void replay(TenantReplay.Question question, PacedStream<ReadHistoryResponse> answer) {
+        long start = services.ticker().nanos();
+        Runnable check = () -> {
+            if (answer.isCancelled() || services.ticker().nanos() - start > TimeUnit.SECONDS.toNanos(TURN_S)) {
+                throw overloaded("the member has replayed its history for " + TURN_S + " s, and gives others a turn");
+            }
+        };
+        long room = services.core().stateLimit().bytesMax()
+                - services.core().state().footprint().bytes();
+        try {
+            check.run();
+            services.audit()
+                    .done(
+                            question.caller(),
+                            Operation.READ_HISTORY,
+                            question.tops().stream().map(ZnodePath::value).toList());
+            OutputStream out = answer.bytes(bytes -> {
+                check.run();
+                return data(bytes);
+            });
+            new TenantReplay(question, services.core()::state, out)
+                    .run(services.history().get(), (zxid, timeMs) -> check.run(), room);
+        } catch (TenantReplay.UnlistedException e) {
+            throw new RefusedException(Refusal.of(RefusalReason.NO_AUTH, String.valueOf(e.getMessage())));
+        } catch (HeapTooSmallException e) {
+            throw new RefusedException(Refusal.of(
+                    RefusalReason.TOO_LARGE,
+                    "the member has no room for a past state beside the present one within"
+                            + " state.bytes.max: ask a user with the duty BACKUP"));
+        } catch (PacedStream.NotReadException e) {
+            throw overloaded("the answer was not read in time");
+        } catch (IOException e) {
+            // The cause may name znodes of others.
+            LOG.warn("event=call_failed operation=read_history reason=\"{}\"", e.toString());
+            throw new RefusedException(
+                    Refusal.of(RefusalReason.INTERNAL, "the member cannot replay its history; its log says why"));
+        }
+    }
+}

@@ -1,0 +1,45 @@
+import { listFor } from "./kit/ensemble.js";
+import { grove, visit } from "./kit/setup.js";
+
+const change = (...edits) => grove.call("AccessService/ChangeAccess", { edits });
+const permissions = ["READ", "WRITE", "CREATE", "DELETE", "ADMIN"].map((name) => `PERMISSION_${name}`);
+
+/** The edits that add a tenant whose owner is the user of this list. */
+const tenant = (name, list) => [
+  { addRole: `${name}.owner` },
+  { setGrant: { role: `${name}.owner`, grant: { path: `/${name}`, permissions } } },
+  { bind: { role: `${name}.owner`, member: list.entries[0].identity } },
+  { setMode: { path: `/${name}`, mode: "PATH_MODE_CLOSED" } },
+  { setTenant: { name, root: `/${name}`, limits: { znodes: "2" } } },
+];
+
+visit("an owner sees its tenant, and an administrator all", async (tab, context) => {
+  await grove.call("TreeService/SetAcl", { path: "/zookeeper", acl: listFor("ann") });
+  await change(...tenant("shop", listFor("ben")), ...tenant("rival", listFor("cy")));
+  context.after(async () => {
+    for (const name of ["shop", "rival"])
+      await change({ removeTenant: name }, { removeRole: `${name}.owner` }, { setMode: { path: `/${name}`, mode: "PATH_MODE_OPEN" } });
+    await grove.call("TreeService/SetAcl", { path: "/zookeeper", acl: listFor() });
+  });
+  await grove.create("/shop/cart");
+
+  await tab.go("tenants", "You have no right");
+  await tab.logIn("ben");
+  await tab.see("shop", "2 of 2");
+  await tab.lacks("rival");
+  await tab.role("link", "shop").click();
+  await tab.see("Busiest paths", "grove top --tenant shop");
+  await tab.isAccessible();
+  await tab.role("link", "its records").click();
+  await tab.see("/shop/cart");
+  await tab.lacks("rival");
+  await tab.go("tree/shop/cart?tab=history", "Earlier changes");
+  await tab.lacks("need the duty observe");
+  await tab.go("access", "shop.owner");
+  await tab.lacks("rival");
+
+  await tab.press("ben");
+  await tab.press("Log out");
+  await tab.logIn("ann");
+  await tab.go("tenants", "shop", "rival");
+});

@@ -1,0 +1,46 @@
+package io.grove.server.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.grove.access.Tenant;
+import io.grove.codec.FormatException;
+import io.grove.machine.MachineState;
+import io.grove.replay.HistoryException;
+import io.grove.replay.Mark;
+import io.grove.replay.Replay;
+import io.grove.testing.States;
+import io.grove.tree.ZnodePath;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Any bytes as the history of subtrees. */
+class SubtreeFuzzTest {
+    static List<byte[]> seeds() throws IOException {
+        MachineState state = States.after(MachineState.EMPTY, States.create("/a", null), States.create("/a/b", null));
+        ZnodePath root = new ZnodePath("/a");
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        SubtreeWriter writer = new SubtreeWriter(
+                out, new Tenant("a", root, Tenant.Limits.NONE, false), List.of(root), (path, znode) -> {});
+        writer.whole(state, true);
+        writer.whole(state, false);
+        writer.mark(Mark.of(3, state));
+        writer.end();
+        return List.of(out.toByteArray());
+    }
+
+    @MethodSource("seeds")
+    @FuzzTest
+    void areReadOrRefused(byte[] bytes) throws IOException {
+        try {
+            SubtreeReader.read(
+                    new ByteArrayInputStream(bytes), new Replay((mark, state) -> true, Replay.Progress.NONE));
+        } catch (FormatException | HistoryException refused) {
+            assertThat(Arrays.equals(bytes, seeds().get(0))).isFalse();
+        }
+    }
+}
