@@ -1,24 +1,10 @@
 package io.grove.cli;
 
-import io.grove.Grove;
 import io.grove.cli.LoadSummary.Rate;
 import io.grove.cli.program.Terminals;
-import io.grove.client.ClientConfig;
-import io.grove.client.GroveAdmin;
-import io.grove.client.GroveException;
-import io.grove.client.GroveException.Reason;
-import io.grove.client.MemberAddress;
 import io.grove.client.MemberLoad;
-import io.grove.client.internal.MemberRoutes;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -35,9 +21,6 @@ import picocli.CommandLine.Option;
         })
 final class TopCommand extends ConnectedCommand {
     private static final long PAUSE_MS = 2_000;
-    private static final Duration ANSWER_MAX = Duration.ofSeconds(3);
-    private static final Set<Reason> NO_ANSWER =
-            Set.of(Reason.REQUEST_TIMEOUT, Reason.TLS_FAILED, Reason.UNIMPLEMENTED);
 
     @Option(names = "--once", description = "Prints them once.")
     private boolean isOnce;
@@ -48,71 +31,30 @@ final class TopCommand extends ConnectedCommand {
     @Option(names = "--tenant", paramLabel = "NAME", description = "Only the load of this tenant.")
     private String tenant = "";
 
-    /** The members that did not answer the last question. */
-    private final List<MemberAddress> silent = new ArrayList<>();
-
-    private List<String> problems = List.of();
-
     @Override
     public Integer call() throws InterruptedException {
         if (limit < 1) {
             throw wrongUsage("--limit " + limit + " is below 1");
         }
-        Map<MemberAddress, GroveAdmin> members = new LinkedHashMap<>();
-        try {
-            ClientConfig config = connection().configWithoutSession();
-            // The others are shown although one does not answer.
-            Duration given = config.requestTimeout();
-            Duration patience = given.compareTo(ANSWER_MAX) < 0 ? given : ANSWER_MAX;
-            ClientConfig each = config.withRequestTimeout(patience).withLearnMembers(false);
-            MemberRoutes routes = MemberRoutes.of(each);
-            problems = routes.problems();
-            for (MemberAddress member : routes.addresses()) {
-                members.put(member, Grove.admin(each.withMembers(List.of(member))));
-            }
+        try (EachMember members = new EachMember(connection().configWithoutSession())) {
             boolean isRepeated = !isOnce && output().format() == OutputFormat.TEXT && Terminals.isOutput();
             LoadSummary load = ask(members);
-            print(load);
+            print(load, members);
             while (isRepeated && !output().isReaderGone()) {
                 Thread.sleep(PAUSE_MS);
                 load = ask(members);
                 output().clear();
-                print(load);
+                print(load, members);
             }
-            return silent.isEmpty() && problems.isEmpty() ? 0 : GroveCli.DEGRADED;
-        } finally {
-            members.values().forEach(GroveAdmin::close);
+            return members.exitCode();
         }
     }
 
-    /** The loads of the members that answer; fails when none does, or when the caller may not see them. */
-    private LoadSummary ask(Map<MemberAddress, GroveAdmin> members) {
-        Map<MemberAddress, CompletableFuture<MemberLoad>> asked = new LinkedHashMap<>();
-        members.forEach((address, admin) -> asked.put(address, admin.load(tenant)));
-        List<MemberLoad> loads = new ArrayList<>();
-        List<GroveException> failures = new ArrayList<>();
-        silent.clear();
-        asked.forEach((address, answer) -> {
-            try {
-                loads.add(answer.join());
-            } catch (CompletionException e) {
-                if (!(e.getCause() instanceof GroveException failure)) {
-                    throw e;
-                }
-                failures.add(failure);
-                if (!NO_ANSWER.contains(failure.reason())) {
-                    throw failure.rethrown();
-                }
-                silent.add(address);
-            }
-        });
-        if (loads.isEmpty()) {
-            throw failures.get(0).rethrown();
-        }
-        return new LoadSummary(loads);
+    private LoadSummary ask(EachMember members) {
+        return new LoadSummary(members.ask(admin -> admin.load(tenant)));
     }
 
-    private void print(LoadSummary load) {
+    private void print(LoadSummary load, EachMember members) {
         if (output().format() == OutputFormat.TEXT) {
             output().line(String.format(
                     Locale.ROOT,
@@ -123,8 +65,7 @@ final class TopCommand extends ConnectedCommand {
         print(load, "CLIENT", MemberLoad::clients);
         print(load, "PATH", MemberLoad::paths);
         print(load, "OPERATION", MemberLoad::operations);
-        problems.forEach(output()::incomplete);
-        silent.forEach(address -> output().incomplete(address + " does not answer, so its requests are missing"));
+        members.printMissing(output(), "requests");
     }
 
     private void print(LoadSummary load, String kind, Function<MemberLoad, List<MemberLoad.Share>> list) {
