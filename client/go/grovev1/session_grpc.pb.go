@@ -50,7 +50,8 @@ type SessionServiceClient interface {
 	CloseSession(ctx context.Context, in *CloseSessionRequest, opts ...grpc.CallOption) (*CloseSessionResponse, error)
 	// Returns the identities of the caller.
 	WhoAmI(ctx context.Context, in *WhoAmIRequest, opts ...grpc.CallOption) (*WhoAmIResponse, error)
-	// Lists the sessions of clients. Needs the duty OBSERVE. Errors: BAD_ARGUMENTS, NO_AUTH.
+	// Lists the sessions of clients. Needs the duty OBSERVE; owners of tenants get the sessions of these. Errors:
+	// BAD_ARGUMENTS, NO_AUTH, and NO_NODE for an unknown tenant.
 	ListSessions(ctx context.Context, in *ListSessionsRequest, opts ...grpc.CallOption) (*ListSessionsResponse, error)
 	// Closes any session of a client and deletes its ephemerals, at one zxid. Needs the duty SESSIONS. Errors:
 	// BAD_ARGUMENTS, NO_AUTH, SESSION_EXPIRED.
@@ -162,7 +163,8 @@ type SessionServiceServer interface {
 	CloseSession(context.Context, *CloseSessionRequest) (*CloseSessionResponse, error)
 	// Returns the identities of the caller.
 	WhoAmI(context.Context, *WhoAmIRequest) (*WhoAmIResponse, error)
-	// Lists the sessions of clients. Needs the duty OBSERVE. Errors: BAD_ARGUMENTS, NO_AUTH.
+	// Lists the sessions of clients. Needs the duty OBSERVE; owners of tenants get the sessions of these. Errors:
+	// BAD_ARGUMENTS, NO_AUTH, and NO_NODE for an unknown tenant.
 	ListSessions(context.Context, *ListSessionsRequest) (*ListSessionsResponse, error)
 	// Closes any session of a client and deletes its ephemerals, at one zxid. Needs the duty SESSIONS. Errors:
 	// BAD_ARGUMENTS, NO_AUTH, SESSION_EXPIRED.

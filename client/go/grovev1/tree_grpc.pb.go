@@ -75,8 +75,8 @@ type TreeServiceClient interface {
 	// Counts the descendants of a znode and the bytes of their data. The time depends only on the depth of the path.
 	// Needs READ. Errors: BAD_ARGUMENTS, NO_NODE, NO_AUTH.
 	CountDescendants(ctx context.Context, in *CountDescendantsRequest, opts ...grpc.CallOption) (*CountDescendantsResponse, error)
-	// Lists the ephemerals of a session: the caller's own or, with the duty OBSERVE, any. Errors: BAD_ARGUMENTS,
-	// SESSION_EXPIRED, WRONG_SECRET, NO_AUTH.
+	// Lists the ephemerals of a session: the caller's own or, with the duty OBSERVE, any. The owner of a tenant gets
+	// those that its sessions have in its subtree. Errors: BAD_ARGUMENTS, SESSION_EXPIRED, WRONG_SECRET, NO_AUTH.
 	ListEphemerals(ctx context.Context, in *ListEphemeralsRequest, opts ...grpc.CallOption) (*ListEphemeralsResponse, error)
 	// Performs several reads on one state; each succeeds or fails on its own. Errors: BAD_ARGUMENTS, TOO_LARGE.
 	BatchRead(ctx context.Context, in *BatchReadRequest, opts ...grpc.CallOption) (*BatchReadResponse, error)
@@ -334,8 +334,8 @@ type TreeServiceServer interface {
 	// Counts the descendants of a znode and the bytes of their data. The time depends only on the depth of the path.
 	// Needs READ. Errors: BAD_ARGUMENTS, NO_NODE, NO_AUTH.
 	CountDescendants(context.Context, *CountDescendantsRequest) (*CountDescendantsResponse, error)
-	// Lists the ephemerals of a session: the caller's own or, with the duty OBSERVE, any. Errors: BAD_ARGUMENTS,
-	// SESSION_EXPIRED, WRONG_SECRET, NO_AUTH.
+	// Lists the ephemerals of a session: the caller's own or, with the duty OBSERVE, any. The owner of a tenant gets
+	// those that its sessions have in its subtree. Errors: BAD_ARGUMENTS, SESSION_EXPIRED, WRONG_SECRET, NO_AUTH.
 	ListEphemerals(context.Context, *ListEphemeralsRequest) (*ListEphemeralsResponse, error)
 	// Performs several reads on one state; each succeeds or fails on its own. Errors: BAD_ARGUMENTS, TOO_LARGE.
 	BatchRead(context.Context, *BatchReadRequest) (*BatchReadResponse, error)

@@ -15,31 +15,35 @@ const tenant = (name, list) => [
 
 visit("an owner sees its tenant, and an administrator all", async (tab, context) => {
   await grove.call("TreeService/SetAcl", { path: "/zookeeper", acl: listFor("ann") });
-  await change(...tenant("shop", listFor("ben")), ...tenant("rival", listFor("cy")));
+  await change(...tenant("kiosk", listFor("ben")), ...tenant("rival", listFor("cy")));
   context.after(async () => {
-    for (const name of ["shop", "rival"])
-      await change({ removeTenant: name }, { removeRole: `${name}.owner` }, { setMode: { path: `/${name}`, mode: "PATH_MODE_OPEN" } });
+    for (const name of ["kiosk", "rival"])
+      await change(
+        { removeTenant: name },
+        { removeRole: `${name}.owner` },
+        { setMode: { path: `/${name}`, mode: "PATH_MODE_OPEN" } },
+      );
     await grove.call("TreeService/SetAcl", { path: "/zookeeper", acl: listFor() });
   });
-  await grove.create("/shop/cart");
+  await grove.create("/kiosk/cart");
 
   await tab.go("tenants", "You have no right");
   await tab.logIn("ben");
-  await tab.see("shop", "2 of 2");
+  await tab.see("kiosk", "2 of 2");
   await tab.lacks("rival");
-  await tab.role("link", "shop").click();
-  await tab.see("Busiest paths", "grove top --tenant shop");
+  await tab.role("link", "kiosk").click();
+  await tab.see("Busiest paths", "grove top --tenant kiosk");
   await tab.isAccessible();
   await tab.role("link", "its records").click();
-  await tab.see("/shop/cart");
+  await tab.see("/kiosk/cart");
   await tab.lacks("rival");
-  await tab.go("tree/shop/cart?tab=history", "Earlier changes");
+  await tab.go("tree/kiosk/cart?tab=history", "Earlier changes");
   await tab.lacks("need the duty observe");
-  await tab.go("access", "shop.owner");
+  await tab.go("access", "kiosk.owner");
   await tab.lacks("rival");
 
   await tab.press("ben");
   await tab.press("Log out");
   await tab.logIn("ann");
-  await tab.go("tenants", "shop", "rival");
+  await tab.go("tenants", "kiosk", "rival");
 });

@@ -229,6 +229,33 @@ class OwnersViewTest {
     }
 
     @Test
+    void aRootBelowOthersComesBackWithListsAndWithoutItsNeighbours() throws Exception {
+        admin.ok("create", "/teams", MARK);
+        addTenant("deep", "/teams/deep", "dan");
+        Commands dan = stranger.with("--auth=digest:dan:secret");
+        dan.ok("create", "/teams/deep/a", "one");
+        dan.ok("create", "/teams/deep/a/b", "two");
+        dan.ok("acl", "set", "/teams/deep/a/b", "auth::cdrwa");
+        String list = dan.ok("history", "list", "/teams/deep/a");
+        assertThat(list).isEqualTo(admin.ok("history", "list", "/teams/deep/a")).hasLineCount(3);
+        String last = list.lines().toList().get(2).split(" +", -1)[1];
+
+        dan.ok("history", "restore", "/teams/deep/a", "--to", "/teams/deep/copy", "--at", last, "--yes");
+        assertThat(dan.ok("acl", "get", "/teams/deep/copy/b")).contains("digest:dan");
+        dan.ok("rm", "-r", "/teams/deep/a");
+        dan.ok("history", "restore", "/teams/deep/a/b", "--at", last, "--yes");
+        assertThat(dan.ok("get", "/teams/deep/a/b")).contains("two");
+        dan.ok("set", "/teams/deep/a", "later");
+        dan.ok("history", "restore", "/teams/deep", "--at", last, "--yes");
+        assertThat(admin.ok("get", "/teams")).contains(MARK);
+
+        admin.ok("rm", "-r", "/teams");
+        assertThat(dan.ok("audit", "--operation=delete_tree", "-o", "json"))
+                .contains("[\"/teams/deep\"]")
+                .doesNotContain("\"/teams\"");
+    }
+
+    @Test
     void noByteOfOthersOrOfEarlierTimesIsSent() throws Exception {
         Outcome list = ann.run("history", "list", "/shop");
         assertThat(list.err()).contains("The history begins at zxid");
