@@ -164,7 +164,8 @@ class AdministrationTest {
             assertThat(ok("sessions", "list")).contains("SESSION", "billing", "{zone=b}");
             assertThat(ok("sessions", "list", "--json"))
                     .contains("{\"session\":" + id + ",\"client_name\":\"billing\",\"labels\":{\"zone\":\"b\"},"
-                            + "\"timeout_ms\":10000,\"ephemerals\":1,\"attach_epoch\":1,\"connected_here\":true}");
+                            + "\"timeout_ms\":10000,\"ephemerals\":1,\"attach_epoch\":1,"
+                            + "\"connected_here\":true,\"tenant\":\"\"}");
             assertThat(ok("sessions", "ephemerals", id)).isEqualToIgnoringNewLines("/billing");
 
             ok("sessions", "kill", id);

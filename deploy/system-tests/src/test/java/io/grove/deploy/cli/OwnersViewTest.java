@@ -13,8 +13,13 @@ import io.grove.client.MemberAddress;
 import io.grove.client.Operation;
 import io.grove.client.ReadOptions;
 import io.grove.deploy.cli.Commands.Outcome;
+import io.grove.deploy.past.MemberHistory;
 import io.grove.deploy.past.grpc.HistoryCalls;
+import io.grove.machine.Applied;
+import io.grove.machine.MachineState;
+import io.grove.replay.Mark;
 import io.grove.replay.Moment;
+import io.grove.replay.Replay;
 import io.grove.server.request.PageToken;
 import io.grove.server.testing.Browser;
 import io.grove.server.testing.TestEnsemble;
@@ -22,6 +27,7 @@ import io.grove.testing.FreePorts;
 import io.grove.tree.ZnodePath;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -253,6 +259,40 @@ class OwnersViewTest {
         assertThat(dan.ok("audit", "--operation=delete_tree", "-o", "json"))
                 .contains("[\"/teams/deep\"]")
                 .doesNotContain("\"/teams\"");
+    }
+
+    @Test
+    void aReadContinuesAfterItsLastProof() throws Exception {
+        ann.ok("create", "/shop/steps", "0");
+        List<String> events = new ArrayList<>();
+        Replay replay = new Replay(
+                new Replay.Listener() {
+                    @Override
+                    public void begun(MachineState state) {
+                        events.add("begun");
+                    }
+
+                    @Override
+                    public void applied(MachineState before, Applied applied) {
+                        applied.changes()
+                                .forEach(change -> events.add(change.path().value()));
+                    }
+
+                    @Override
+                    public boolean proven(Mark mark, MachineState state) {
+                        return true;
+                    }
+                },
+                Replay.Progress.NONE);
+        try (MemberHistory history =
+                new MemberHistory(config("ann"), MemberHistory.Freshness.LINEARIZABLE, remark -> {})) {
+            history.about(List.of(new ZnodePath("/shop/steps")), false).read(Moment.LATEST, replay);
+            ann.ok("create", "/shop/steps/a");
+            history.read(Moment.LATEST, replay);
+            ann.ok("create", "/shop/steps/b");
+            history.read(Moment.LATEST, replay);
+        }
+        assertThat(events).containsExactly("begun", "/shop/steps/a", "/shop/steps/b");
     }
 
     @Test
