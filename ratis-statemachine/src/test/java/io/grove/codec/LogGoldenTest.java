@@ -39,7 +39,8 @@ final class LogGoldenTest {
                 "log-v1-access",
                 "log-v1-move",
                 "log-v1-move-tenant",
-                "log-v1-first-numbers");
+                "log-v1-first-numbers",
+                "log-v1-tenants");
     }
 
     @ParameterizedTest
@@ -57,6 +58,14 @@ final class LogGoldenTest {
                         .toList());
         Goldens.writeIfMissing("log-v1-first-numbers", LogCodec.encode(first), Described.text(first));
 
+        Batch tenants = new Batch(
+                1_750_000_000_123L,
+                Samples.envelopes().stream()
+                        .filter(envelope -> envelope.command() instanceof Command.JoinTenant
+                                || (envelope.command() instanceof Command.ChangeAccess change
+                                        && change.edits().equals(Samples.tenantEdits())))
+                        .toList());
+        Goldens.writeIfMissing("log-v1-tenants", LogCodec.encode(tenants), Described.text(tenants));
         Goldens.assertDescribes(name, Described.text(LogCodec.decode(Goldens.bytes(name))));
     }
 

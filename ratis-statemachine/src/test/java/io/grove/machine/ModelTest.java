@@ -77,6 +77,8 @@ final class ModelTest {
         reachable.remove(Command.MoveTenant.class.getSimpleName());
         // The model has no policy; RandomPolicyTest has a model of its own.
         reachable.remove(Command.ChangeAccess.class.getSimpleName());
+        // TenantsTest covers tenants.
+        reachable.remove(Command.JoinTenant.class.getSimpleName());
         // For endpoints, which answer each operation of a failed multi.
         reachable.remove(ErrorCode.RUNTIME_INCONSISTENCY.name());
         return reachable;

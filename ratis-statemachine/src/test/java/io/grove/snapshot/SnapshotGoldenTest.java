@@ -77,6 +77,26 @@ final class SnapshotGoldenTest {
     }
 
     @Test
+    void aTenantAndItsSessionAreRead() throws IOException {
+        MachineState joined = States.after(
+                MachineState.EMPTY,
+                new Command.OpenSession(4_000, new byte[32], "api", false),
+                new Command.RaiseFeatureLevel(FeatureLevel.ACCESS),
+                new Command.SetAcl(SystemPaths.ZOOKEEPER, Acl.WORLD_READ, OptionalLong.empty()),
+                new Command.ChangeAccess(Samples.tenantEdits(), OptionalLong.empty()),
+                new Command.JoinTenant(new SessionId(1), "billing"));
+        Goldens.writeIfMissing("snapshot-v1-tenants", SnapshotSamples.bytes(joined), States.text(joined));
+
+        MachineState state = SnapshotReader.read(new ByteArrayInputStream(Goldens.bytes("snapshot-v1-tenants")));
+
+        Goldens.assertDescribes("snapshot-v1-tenants", States.text(state));
+        assertThat(state.sessions().countOf("billing")).isOne();
+        assertThat(state.access().tenants().get("billing").bytesIn(state.tree()))
+                .isEqualTo("billing".length());
+        assertThat(state.digest()).isEqualTo(joined.digest());
+    }
+
+    @Test
     void aRunningMoveIsRead() throws IOException {
         MoveProgress progress = new MoveProgress(-7, 1, 1L << 32, false);
         MoveEdit session = new MoveEdit.PutSession(new SessionId(Long.MIN_VALUE + 1), 4_000, new byte[32]);

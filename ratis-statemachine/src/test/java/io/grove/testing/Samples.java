@@ -143,6 +143,8 @@ public final class Samples {
         commands.add(new RaiseFeatureLevel(Integer.MAX_VALUE));
         commands.add(new ChangeAccess(List.of(), OptionalLong.of(0)));
         commands.add(new ChangeAccess(edits(), OptionalLong.empty()));
+        commands.add(new ChangeAccess(tenantEdits(), OptionalLong.empty()));
+        commands.add(new Command.JoinTenant(SESSION, "billing"));
         commands.add(new Command.Move(new MoveProgress(-1, 1, 0, false), List.of(), OptionalLong.empty()));
         commands.add(new Command.Move(new MoveProgress(7, 2, 1L << 32, true), moveEdits(), OptionalLong.of(-1)));
         commands.add(new Command.MoveTenant(
@@ -200,6 +202,18 @@ public final class Samples {
                 new AccessEdit.AddRole("other"),
                 new AccessEdit.RemoveRole("other"),
                 new AccessEdit.SetMode(PATH, PathMode.REPORT));
+    }
+
+    /** Edits of tenants. The empty policy accepts them in this order, and then has the tenant {@code billing}. */
+    public static List<AccessEdit> tenantEdits() {
+        ZnodePath root = new ZnodePath("/teams/billing");
+        Tenant.Limits limits = new Tenant.Limits(Long.MAX_VALUE, 2, 3, 4, 5, 6);
+        return List.of(
+                new AccessEdit.AddRole("billing.owner"),
+                new AccessEdit.SetMode(root, PathMode.CLOSED),
+                new AccessEdit.SetTenant(new Tenant("other", PATH, Tenant.Limits.NONE, false)),
+                new AccessEdit.RemoveTenant("other"),
+                new AccessEdit.SetTenant(new Tenant("billing", root, limits, true)));
     }
 
     /** Access control lists: the ones with names, and one with every scheme. */

@@ -118,7 +118,8 @@ final class StreamWrites {
             }
             connection.answer(
                     xid,
-                    refusal == null
+                    // A write that is refused now may have been applied when it was sent the first time.
+                    refusal == null || !(applied.result() instanceof Result.Done)
                             ? watches.await(turn, applied.next(), answerTo(applied))
                             : Answer.at(applied.next().zxid(), refusal));
         });

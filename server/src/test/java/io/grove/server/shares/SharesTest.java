@@ -88,4 +88,9 @@ class SharesTest {
             assertThat(addresses).hasSize(Math.min(SIZE, i + 1));
         }
     }
+
+    @Test
+    void aTenantWithManyAddressesGivesWayToAnother() {
+        assertSurvives(i -> new Owner("noisy", "host " + i, "", i));
+    }
 }

@@ -73,4 +73,12 @@ class UsageTest {
         }
         return own;
     }
+
+    @Test
+    void aTenantWithAThousandConnectionsGetsNoMoreThanOneConnection() {
+        fillInTurns(1_000, i -> new Owner("noisy", "host " + i, "user " + i, i));
+
+        assertThat(usage.total()).isBetween(SIZE * 4L / 10, SIZE / 2L + 1);
+        assertThat(fill(new Owner("quiet", "host 1", "user 1", 1))).isGreaterThan(SIZE / 7);
+    }
 }

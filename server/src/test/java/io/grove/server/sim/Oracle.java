@@ -63,6 +63,23 @@ public final class Oracle {
         for (long zxid = fromZxid + 1; zxid <= toZxid && changes <= bounds.historyChangesMax(); zxid++) {
             changes += at(zxid).changes().size();
         }
+        return changes > bounds.historyChangesMax() || isForgottenForTenants(fromZxid, toZxid);
+    }
+
+    /** Tenants divide a full history among themselves, and the part of a removed one is dropped. */
+    private boolean isForgottenForTenants(long fromZxid, long toZxid) {
+        if (stateAt(toZxid).access().version() == 0) {
+            return false;
+        }
+        long changes = 0;
+        for (long zxid = 1; zxid <= toZxid; zxid++) {
+            changes += at(zxid).changes().size();
+            if (zxid > fromZxid
+                    && at(zxid).next().access().tenants().size()
+                            < stateAt(zxid - 1).access().tenants().size()) {
+                return true;
+            }
+        }
         return changes > bounds.historyChangesMax();
     }
 

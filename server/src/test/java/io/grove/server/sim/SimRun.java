@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One seed: random clients on three members under faults, followed by checks of the final state. The same seed gives
@@ -31,9 +32,12 @@ final class SimRun {
     private final List<SimClient> clients = new ArrayList<>();
     private final SimUnaryCaller caller;
 
-    private SimRun(long seed, Sabotage sabotage) {
+    private final @Nullable SimTenants tenants;
+
+    private SimRun(long seed, Sabotage sabotage, boolean hasTenants) {
         ensemble = new SimEnsemble(seed, SimBounds.of(seed));
         ensemble.oracle.sabotage = sabotage;
+        tenants = hasTenants ? new SimTenants(ensemble) : null;
         nemesis = new Nemesis(ensemble);
         for (int i = 0; i < CLIENTS; i++) {
             clients.add(new SimClient(ensemble));
@@ -48,10 +52,20 @@ final class SimRun {
 
     /** The same with members that break their promises. */
     static void run(long seed, SimStatistics statistics, Sabotage sabotage) {
-        SimRun run = new SimRun(seed, sabotage);
+        SimRun run = new SimRun(seed, sabotage, false);
         run.play();
         run.checkAtEnd();
         statistics.add(run.ensemble, run.clients, run.nemesis);
+    }
+
+    /** The same while tenants come, change their limits and go; returns the ensemble at its end. */
+    static SimEnsemble runWithTenants(long seed) {
+        SimRun run = new SimRun(seed, new Sabotage(), true);
+        run.tenants.begin();
+        run.ensemble.time.schedule(run.tenants::quiet, RUN_MS);
+        run.play();
+        run.checkAtEnd();
+        return run.ensemble;
     }
 
     private void play() {

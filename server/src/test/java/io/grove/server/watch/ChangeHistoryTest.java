@@ -2,9 +2,14 @@ package io.grove.server.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grove.access.Access;
+import io.grove.access.AccessTable;
+import io.grove.access.EditRefusedException;
 import io.grove.command.Change;
+import io.grove.testing.Samples;
 import io.grove.tree.Acl;
 import io.grove.tree.AclEntry;
+import io.grove.tree.Caller;
 import io.grove.tree.Identity;
 import io.grove.tree.Permission;
 import io.grove.tree.ZnodePath;
@@ -122,5 +127,21 @@ class ChangeHistoryTest {
     private List<String> replay(Watch watch, long fromZxid, long zxid) {
         return WatchMatrixTest.texts(
                 history.replay(sink, watch, fromZxid, zxid, sink.access(), 100).events());
+    }
+
+    @Test
+    void aWatchAboveTenantsGetsTheirChangesInTheOrderOfTheCommit() throws EditRefusedException {
+        ChangeHistory wide = new ChangeHistory(new ChangeHistory.Limits(100, 100_000), zxid -> null);
+        wide.record(1, List.of(change("create /teams")));
+        wide.follow(AccessTable.EMPTY.with(Samples.tenantEdits(), 2), 1);
+        wide.record(2, List.of(change("create /teams/x"), change("create /teams/billing"), change("create /teams/y")));
+        wide.record(3, List.of(change("create /teams/billing/z")));
+        Watch watch = new Watch(1, new ZnodePath("/teams"), WatchMode.PERSISTENT_RECURSIVE);
+
+        Replay missed = wide.replay(sink, watch, 0, 3, Access.of(AccessTable.EMPTY, Caller.ANONYMOUS), 100);
+
+        assertThat(missed.events())
+                .extracting(event -> event.path().name())
+                .containsExactly("teams", "x", "billing", "y", "z");
     }
 }

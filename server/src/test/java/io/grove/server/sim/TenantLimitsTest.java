@@ -1,0 +1,321 @@
+package io.grove.server.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grove.access.AccessEdit;
+import io.grove.access.Tenant.Limits;
+import io.grove.command.Command;
+import io.grove.command.Expected;
+import io.grove.server.pipeline.RequestPipeline;
+import io.grove.server.pipeline.SessionStream;
+import io.grove.server.request.Answer;
+import io.grove.server.request.ClientKind;
+import io.grove.server.request.Consistency;
+import io.grove.server.request.OpenSessionParams;
+import io.grove.server.request.Query;
+import io.grove.server.request.ReadOptions;
+import io.grove.server.request.RefusalReason;
+import io.grove.server.request.Reply;
+import io.grove.server.request.Request;
+import io.grove.server.session.AnswerEncoder;
+import io.grove.server.session.OutboundFrame;
+import io.grove.server.watch.Watch;
+import io.grove.server.watch.WatchEventType;
+import io.grove.server.watch.WatchMode;
+import io.grove.testing.States;
+import io.grove.tree.Caller;
+import io.grove.tree.Identity;
+import io.grove.tree.SessionId;
+import io.grove.tree.ZnodePath;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** The limits of tenants that members enforce, on three members in simulated time. */
+class TenantLimitsTest {
+    private static final Caller ANN = caller("ann");
+    private static final Caller BEN = caller("ben");
+
+    private final SimEnsemble ensemble = new SimEnsemble(1, new SimBounds(100, 100_000, 2_000));
+    private final SimTenants tenants = new SimTenants(ensemble);
+
+    private static Caller caller(String name) {
+        return new Caller(List.of(new Identity(Identity.X509, "CN=" + name)));
+    }
+
+    private void limit(String tenant, Caller owner, Limits limits) {
+        tenants.apply(SimTenants.edits(tenant, owner.identities().get(0), limits));
+    }
+
+    private static Limits rate(long perSecond, long burst) {
+        return new Limits(0, 0, 0, 0, perSecond, burst);
+    }
+
+    private static Request set(String path) {
+        return new Request.Write(new Command.SetData(new ZnodePath(path), null, Expected.ANY), null);
+    }
+
+    private static Request get(String path) {
+        return new Request.Read(new Query.Get(new ZnodePath(path)), new ReadOptions(Consistency.SESSION, 0));
+    }
+
+    private static Request watch(long id, String path, OptionalLong from) {
+        return new Request.AddWatch(new Watch(id, new ZnodePath(path), WatchMode.PERSISTENT), from);
+    }
+
+    private CompletableFuture<Answer> unary(Caller caller, Request request) {
+        return ensemble.cores.get(0).pipeline().submitUnary(request, caller, 1_000);
+    }
+
+    private static int answers(List<Client> clients) {
+        return clients.stream().mapToInt(client -> client.replies.size()).sum();
+    }
+
+    private List<Client> clients(int count, Caller caller) {
+        return IntStream.range(0, count)
+                .mapToObj(i -> new Client(i % 3, caller, ClientKind.GROVE))
+                .toList();
+    }
+
+    @Test
+    void writesKeepTheRateInTheWholeEnsembleAndFollowANewLimit() {
+        limit("a", ANN, rate(100, 1));
+        List<Client> clients = clients(6, ANN);
+        clients.forEach(client -> client.repeat(set("/a")));
+        ensemble.time.advance(2_000);
+
+        int before = answers(clients);
+        ensemble.time.advance(4_000);
+        assertThat(answers(clients) - before).isBetween(380, 420);
+
+        limit("a", ANN, rate(20, 1));
+        before = answers(clients);
+        ensemble.time.advance(4_000);
+        assertThat(answers(clients) - before).isBetween(70, 90);
+        assertThat(clients).allMatch(client -> client.end == null);
+    }
+
+    @Test
+    void aCallBeyondTheBurstIsRefusedWithTenantLimitAndTime() {
+        limit("a", ANN, rate(2, 3));
+
+        List<Reply> replies = IntStream.range(0, 4)
+                .mapToObj(i -> unary(ANN, get("/a")).join().reply())
+                .toList();
+
+        assertThat(replies.subList(0, 3)).allMatch(Reply.Node.class::isInstance);
+        assertThat(((Reply.Refusal) replies.get(3)).metadata())
+                .isEqualTo(
+                        Map.of("tenant", "a", "limited_by", "tenant_requests", "limit", "2", "retry_after_ms", "500"));
+        ensemble.time.advance(500);
+        assertThat(unary(ANN, get("/a")).join().isRefused()).isFalse();
+    }
+
+    @Test
+    void strangersUseNothingOfATenant() {
+        limit("a", ANN, new Limits(0, 0, 1, 1, 1, 1));
+        Client stranger = new Client(0, BEN, ClientKind.GROVE);
+        for (int i = 1; i <= 20; i++) {
+            stranger.send(set("/a")).send(get("/a")).send(watch(i, "/a", OptionalLong.empty()));
+        }
+        ensemble.time.advance(300);
+
+        assertThat(stranger.replies)
+                .hasSize(60)
+                .allMatch(reply -> ((Reply.Refusal) reply).reason() == RefusalReason.NO_AUTH);
+        assertThat(ensemble.cores).allMatch(core -> core.tenantUse("a").requests() == 0);
+        assertThat(ensemble.oracle.state().sessions().countOf("a")).isZero();
+        assertThat(unary(ANN, get("/a")).join().isRefused()).isFalse();
+    }
+
+    @Test
+    void aQuietClientTakesTurnsWithOneThatSendsMuch() {
+        limit("a", ANN, rate(50, 1));
+        Client busy = new Client(0, ANN, ClientKind.GROVE);
+        Client quiet = new Client(0, ANN, ClientKind.GROVE);
+        IntStream.range(0, 50).forEach(i -> busy.send(get("/a")));
+
+        quiet.send(get("/a"));
+        ensemble.time.advance(600);
+
+        assertThat(quiet.replies).hasSize(1);
+        assertThat(busy.replies).hasSizeLessThan(20);
+    }
+
+    @Test
+    void deletingAndClosingDoNotWait() {
+        limit("a", ANN, Limits.NONE);
+        Client holder =
+                new Client(0, ANN, ClientKind.GROVE).send(new Request.Write(States.create("/a/lock", null), null));
+        ensemble.time.advance(300);
+        limit("a", ANN, rate(1, 1));
+        clients(9, ANN).forEach(client -> client.repeat(set("/a")));
+
+        holder.send(new Request.Write(new Command.Delete(new ZnodePath("/a/lock"), Expected.ANY), null));
+        holder.stream.close(0);
+        ensemble.time.advance(300);
+
+        assertThat(holder.replies).hasSize(2).allMatch(Reply.Written.class::isInstance);
+        assertThat(ensemble.oracle.closeReason(holder.session)).isEqualTo(Command.CloseReason.CLIENT);
+    }
+
+    @Test
+    void afterItsPatienceGrovesClientIsRefusedAndZooKeepersStillWaits() {
+        limit("a", ANN, rate(1, 1));
+        Client reader = new Client(0, ANN, ClientKind.GROVE);
+        Client writer = new Client(1, ANN, ClientKind.GROVE);
+        Client old = new Client(2, ANN, ClientKind.ZOOKEEPER);
+        for (int i = 0; i < 15; i++) {
+            reader.send(get("/a"));
+            writer.send(set("/a"));
+            old.send(i % 2 == 0 ? set("/a") : get("/a"));
+        }
+
+        ensemble.time.advance(25_000);
+
+        assertThat(reader.replies)
+                .hasSize(15)
+                .last()
+                .isInstanceOfSatisfying(
+                        Reply.Refusal.class,
+                        refusal -> assertThat(refusal.message()).contains("the tenant a"));
+        assertThat(reader.end).isNull();
+        assertThat(writer.end.metadata()).containsEntry("limited_by", "tenant_requests");
+        assertThat(old.replies).hasSize(15).noneMatch(Reply.Refusal.class::isInstance);
+        assertThat(ensemble.cores).allMatch(core -> core.counts().requestsInFlight() == 0);
+    }
+
+    @Test
+    void sessionsAreLimitedInTheWholeEnsembleExceptThoseOfAdministrators() {
+        limit("a", ANN, new Limits(0, 0, 2, 0, 0, 0));
+        List<Client> clients = clients(6, ANN);
+        clients.forEach(client -> client.send(get("/a")));
+        ensemble.time.advance(300);
+        Client administrator = new Client(0, Caller.ENSEMBLE, ClientKind.GROVE).send(set("/a"));
+        clients.forEach(client -> client.send(set("/a")));
+        ensemble.time.advance(300);
+
+        assertThat(ensemble.oracle.state().sessions().countOf("a")).isEqualTo(2);
+        assertThat(clients)
+                .filteredOn(client -> client.replies.get(1) instanceof Reply.Refusal)
+                .hasSize(4)
+                .allSatisfy(client -> assertThat(((Reply.Refusal) client.replies.get(1)).metadata())
+                        .containsEntry("limited_by", "tenant_sessions"));
+        assertThat(administrator.replies).singleElement().isInstanceOf(Reply.Written.class);
+        assertThat(new Client(0, ANN, ClientKind.ZOOKEEPER).stream.submit(1, 0, get("/a")))
+                .as("it has to wait")
+                .isNotNull();
+    }
+
+    @Test
+    void watchesCountFromBeforeTheSessionJoinedUntilItEnds() {
+        limit("a", ANN, new Limits(0, 0, 0, 2, 0, 0));
+        Client client = new Client(0, ANN, ClientKind.GROVE);
+
+        client.send(watch(1, "/open", OptionalLong.empty()))
+                .send(watch(2, "/a", OptionalLong.empty()))
+                .send(watch(3, "/a", OptionalLong.empty()));
+        ensemble.time.advance(300);
+
+        assertThat(client.replies.subList(0, 2)).allMatch(Reply.WatchAdded.class::isInstance);
+        assertThat(((Reply.Refusal) client.replies.get(2)).metadata()).containsEntry("limited_by", "tenant_watches");
+        client.stream.disconnected();
+        assertThat(ensemble.cores.get(0).tenantUse("a").watches()).isZero();
+    }
+
+    @Test
+    void aWatchResumesBehindMoreWritesOfAnotherTenantThanTheHistoryHolds() {
+        limit("a", ANN, Limits.NONE);
+        limit("b", BEN, Limits.NONE);
+        OptionalLong seen = OptionalLong.of(ensemble.oracle.zxid());
+        Client quiet = new Client(0, ANN, ClientKind.GROVE).send(set("/a"));
+        Client noisy = new Client(0, BEN, ClientKind.GROVE).repeat(set("/b"));
+        ensemble.time.advance(8_000);
+        assertThat(noisy.replies).hasSizeGreaterThan(200);
+
+        quiet.send(watch(1, "/a", seen));
+        noisy.send(watch(1, "/b", seen));
+        ensemble.time.advance(300);
+
+        assertThat(quiet.events).containsExactly(WatchEventType.NODE_DATA_CHANGED);
+        assertThat(noisy.events).startsWith(WatchEventType.RESYNC);
+    }
+
+    @Test
+    void anOwnerCanNeitherDisconnectOthersNorFloodThePolicy() {
+        limit("a", ANN, Limits.NONE);
+        limit("b", BEN, Limits.NONE);
+        Client other = new Client(0, BEN, ClientKind.GROVE).send(get("/b"));
+        RequestPipeline pipeline = ensemble.cores.get(0).pipeline();
+
+        List<CompletableFuture<Answer>> changes = IntStream.range(0, 30)
+                .mapToObj(i -> i % 2 == 0
+                        ? List.<AccessEdit>of(
+                                new AccessEdit.AddRole("a.x"), new AccessEdit.Bind("a.x", Identity.ANYONE))
+                        : List.<AccessEdit>of(new AccessEdit.RemoveRole("a.x")))
+                .map(edits -> pipeline.changeAccess(new Command.ChangeAccess(edits, OptionalLong.empty()), ANN, 1_000))
+                .toList();
+        ensemble.time.advance(500);
+
+        assertThat(changes).filteredOn(change -> !change.join().isRefused()).hasSize(20);
+        assertThat(other.end).isNull();
+    }
+
+    /** A session on one stream, with its heartbeats. */
+    private final class Client {
+        private final SessionStream stream;
+        private final List<Reply> replies = new ArrayList<>();
+        private final List<WatchEventType> events = new ArrayList<>();
+        private long xid;
+        private long writeNumber;
+        private SessionId session;
+        private Reply.Refusal end;
+        private Request repeated;
+
+        Client(int member, Caller caller, ClientKind kind) {
+            SimNode node = ensemble.nodes().get(member);
+            stream = kind == ClientKind.GROVE
+                    ? node.core().pipeline().connect(caller, node.clock(), this::drain, AnswerEncoder.NONE)
+                    : node.core().pipeline().connectUnnumbered(caller, node.clock(), this::drain, AnswerEncoder.NONE);
+            stream.open(new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "client"));
+            ensemble.time.advance(100);
+            node.clock().repeat(stream::heartbeat, 1_000);
+        }
+
+        Client send(Request request) {
+            assertThat(stream.submit(++xid, request instanceof Request.Write ? ++writeNumber : 0, request))
+                    .isNull();
+            return this;
+        }
+
+        /** Sends a write again after each answer. */
+        Client repeat(Request write) {
+            repeated = write;
+            return send(write);
+        }
+
+        private void drain() {
+            for (OutboundFrame frame = stream.outbox().poll();
+                    frame != null;
+                    frame = stream.outbox().poll()) {
+                if (frame instanceof OutboundFrame.Opened opened) {
+                    session = opened.sessionId();
+                } else if (frame instanceof OutboundFrame.Ended ended) {
+                    end = ended.refusal();
+                } else if (frame instanceof OutboundFrame.Events received) {
+                    received.events().forEach(event -> events.add(event.type()));
+                } else if (frame instanceof OutboundFrame.Answered answered) {
+                    replies.add(answered.answer().reply());
+                    if (repeated != null && answered.answer().reply() instanceof Reply.Written) {
+                        stream.acknowledged(writeNumber);
+                        send(repeated);
+                    }
+                }
+            }
+        }
+    }
+}
