@@ -21,6 +21,7 @@ import io.grove.client.PathMode;
 import io.grove.client.Permission;
 import io.grove.client.ReadOptions;
 import io.grove.client.SessionEvent;
+import io.grove.client.Tenant;
 import io.grove.client.UserSecret;
 import io.grove.deploy.ensemble.EnsembleLayout;
 import io.grove.deploy.ensemble.Launcher;
@@ -47,12 +48,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Measures what the access policy costs, with three members on loopback. Arguments: launcher, empty folder, and either
- * "rates ROUNDS" or "reconnect CLIENTS anonymous|secrets|tokens WARMUP". docs/reference/performance.md has the method.
+ * Measures what the access policy costs, with three members on loopback. Arguments: launcher, empty folder, and one of
+ * "rates ROUNDS", "tenants ROUNDS" and "reconnect CLIENTS anonymous|secrets|tokens WARMUP".
+ * docs/reference/performance.md has the method.
  */
 public final class Policy {
     private static final int ROLES = 100;
     private static final int GRANTS_OF_ROLE = 10;
+    private static final int IDLE_TENANTS = 1_000;
     private static final int LOAD_CLIENTS = 8;
     private static final int OUTSTANDING = 32;
     private static final int OPENING = 64;
@@ -69,6 +72,9 @@ public final class Policy {
 
     /** What one side has done in one turn. */
     private record Turn(double perSecond, double cpuMicros) {}
+
+    /** The clients of one side, and the edits that lead to its policy from that of the other side. */
+    private record Side(ClientConfig clients, List<AccessEdit> edits) {}
 
     private Policy(LocalEnsemble ensemble) {
         this.ensemble = ensemble;
@@ -103,11 +109,12 @@ public final class Policy {
             int number = Integer.parseInt(arguments[3]);
             switch (arguments[2]) {
                 case "rates" -> trial.rates(number);
+                case "tenants" -> trial.tenants(number);
                 case "reconnect" ->
                     trial.reconnect(
                             trial.callers(number + 1, arguments[4], new RSASSASigner(key)),
                             Integer.parseInt(arguments[5]));
-                default -> throw new IllegalArgumentException("the third argument is rates or reconnect");
+                default -> throw new IllegalArgumentException("the third argument is rates, tenants or reconnect");
             }
         }
         System.exit(0);
@@ -154,21 +161,50 @@ public final class Policy {
         List<AccessEdit> edits = new ArrayList<>();
         ClientConfig user = withUser("load", edits);
         change(edits);
-        compare("set", (client, path) -> client.set(path, VALUE), user, rounds);
-        compare("get", (client, path) -> client.get(path, ReadOptions.session()), user, rounds);
+        compare(new Side(anonymous, opening()), new Side(user, closing(List.of(new Identity("user", "load")))), rounds);
+    }
+
+    /** The load works below a closed path on both sides. On one, that is a tenant with all limits, among idle ones. */
+    private void tenants(int rounds) throws InterruptedException {
+        List<AccessEdit> edits = new ArrayList<>();
+        ClientConfig user = withUser("load", edits);
+        List<AccessEdit> adding = new ArrayList<>();
+        List<AccessEdit> removing = new ArrayList<>();
+        long far = 1_000_000_000;
+        for (int i = 0; i <= IDLE_TENANTS; i++) {
+            Tenant tenant =
+                    new Tenant("team" + i, "/apps/team" + i, new Tenant.Limits(far, far, far, far, far, 0), false);
+            edits.add(new AccessEdit.AddRole(tenant.ownerRole()));
+            edits.add(new AccessEdit.SetGrant(tenant.ownerRole(), tenant.root(), EnumSet.allOf(Permission.class)));
+            edits.add(new AccessEdit.SetMode(tenant.root(), PathMode.CLOSED));
+            adding.add(new AccessEdit.SetTenant(tenant));
+            removing.add(new AccessEdit.RemoveTenant(tenant.name()));
+        }
+        edits.add(new AccessEdit.Bind("team0.owner", new Identity("user", "load")));
+        change(edits);
+        compare(new Side(user, removing), new Side(user, adding), rounds);
+    }
+
+    private void compare(Side without, Side with, int rounds) throws InterruptedException {
+        compare("set", (client, path) -> client.set(path, VALUE), without, with, rounds);
+        compare("get", (client, path) -> client.get(path, ReadOptions.session()), without, with, rounds);
     }
 
     private void compare(
-            String name, BiFunction<GroveClient, String, CompletableFuture<?>> request, ClientConfig user, int rounds)
+            String name,
+            BiFunction<GroveClient, String, CompletableFuture<?>> request,
+            Side without,
+            Side with,
+            int rounds)
             throws InterruptedException {
-        List<GroveClient> strangers = connect(anonymous);
-        List<GroveClient> users = connect(user);
+        List<GroveClient> strangers = connect(without.clients());
+        List<GroveClient> users = connect(with.clients());
         List<Turn> open = new ArrayList<>();
         List<Turn> closed = new ArrayList<>();
         // The order is open, closed, closed, open: a drift of the machine's speed then favours neither.
         for (int turn = 0; turn < 2 * (WARMUP_ROUNDS + rounds); turn++) {
             if (turn % 2 == 1) {
-                change(turn % 4 == 1 ? closing(List.of(new Identity("user", "load"))) : opening());
+                change((turn % 4 == 1 ? with : without).edits());
             }
             boolean isClosed = turn % 4 == 1 || turn % 4 == 2;
             Turn result = load(isClosed ? users : strangers, request);
@@ -176,15 +212,15 @@ public final class Policy {
                 (isClosed ? closed : open).add(result);
             }
         }
-        if (!admin.policy().join().roles().isEmpty()) {
-            change(opening());
+        if ((WARMUP_ROUNDS + rounds) % 2 == 1) {
+            change(without.edits());
         }
         double[] ratios = IntStream.range(0, rounds)
                 .mapToDouble(i -> closed.get(i).perSecond() / open.get(i).perSecond())
                 .sorted()
                 .toArray();
         System.out.printf(
-                "%s: %.2f of the rate (quartiles %.2f, %.2f); open %s; closed %s%n",
+                "%s: %.2f of the rate (quartiles %.2f, %.2f); without %s; with %s%n",
                 name, ratios[rounds / 2], ratios[rounds / 4], ratios[3 * rounds / 4], mean(open), mean(closed));
         strangers.forEach(GroveClient::close);
         users.forEach(GroveClient::close);

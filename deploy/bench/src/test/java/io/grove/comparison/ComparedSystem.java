@@ -42,6 +42,9 @@ interface ComparedSystem extends AutoCloseable {
     /** A client for a load, connected to one member. */
     LoadClient loadClient(String member) throws Exception;
 
+    /** Where the clients of a member connect to, as {@code HOST:PORT}. */
+    String address(String member);
+
     /** How many members have a vote, as the system itself says. */
     int voters() throws Exception;
 

@@ -89,6 +89,17 @@ final class EtcdLoad implements LoadClient {
         return found(channel.call(RANGE, ofKey(key)));
     }
 
+    /** Only the keys, as the member knows them. The range ends at the character after the slash. */
+    @Override
+    public CompletableFuture<?> list(String key) {
+        return found(channel.call(
+                RANGE,
+                ofKey(key + "/")
+                        .addField(2, bytes(ByteString.copyFromUtf8(key + "0")))
+                        .addField(7, number(1))
+                        .addField(8, number(1))));
+    }
+
     /** A read of nothing would be cheap. */
     private static CompletableFuture<?> found(CompletableFuture<UnknownFieldSet> answer) {
         return answer.thenApply(range -> {

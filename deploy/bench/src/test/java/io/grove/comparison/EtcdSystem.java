@@ -167,6 +167,11 @@ final class EtcdSystem implements ComparedSystem {
     }
 
     @Override
+    public String address(String member) {
+        return "127.0.0.1:" + ports.get(ComparedSystem.members().indexOf(member));
+    }
+
+    @Override
     public LoadClient loadClient(String member) {
         return new EtcdLoad("127.0.0.1", ports.get(ComparedSystem.members().indexOf(member)));
     }

@@ -29,6 +29,11 @@ record GroveLoad(GroveClient client) implements LoadClient {
     }
 
     @Override
+    public CompletableFuture<?> list(String key) {
+        return client.children(key, ReadOptions.session());
+    }
+
+    @Override
     public CompletableFuture<?> create(String key, byte[] value) {
         return client.create(key, value, CreateOptions.persistent());
     }

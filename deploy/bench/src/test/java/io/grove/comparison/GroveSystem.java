@@ -129,6 +129,11 @@ class GroveSystem implements ComparedSystem {
     }
 
     @Override
+    public String address(String member) {
+        return ensemble.layout().clientAddress(member).toString();
+    }
+
+    @Override
     public LoadClient loadClient(String member) {
         return new GroveLoad(
                 Grove.connect(ClientConfig.of(List.of(ensemble.layout().clientAddress(member)))));

@@ -20,6 +20,9 @@ interface LoadClient extends AutoCloseable {
     /** Reads a value that is not older than any write acknowledged before the call. */
     CompletableFuture<?> getLinearizable(String key);
 
+    /** Reads the names of the keys one level below a key. */
+    CompletableFuture<?> list(String key);
+
     /** Creates a key. */
     CompletableFuture<?> create(String key, byte[] value);
 

@@ -47,6 +47,13 @@ record ZooKeeperLoad(ZooKeeper client) implements LoadClient {
     }
 
     @Override
+    public CompletableFuture<?> list(String key) {
+        Answer<Object> answer = new Answer<>();
+        client.getChildren(key, false, (code, path, context, names) -> answer.arrived(code, names), null);
+        return answer;
+    }
+
+    @Override
     public CompletableFuture<?> create(String key, byte[] value) {
         return create(key, value, CreateMode.PERSISTENT);
     }

@@ -138,8 +138,16 @@ final class ZooKeeperSystem implements ComparedSystem {
     }
 
     @Override
+    public String address(String member) {
+        return "127.0.0.1:" + ports.get(ComparedSystem.members().indexOf(member));
+    }
+
+    @Override
     public LoadClient loadClient(String member) throws Exception {
-        String address = "127.0.0.1:" + ports.get(ComparedSystem.members().indexOf(member));
+        return loadClientAt(address(member));
+    }
+
+    static LoadClient loadClientAt(String address) throws IOException {
         return new ZooKeeperLoad(new ZooKeeper(address, SESSION_TIMEOUT_MS, event -> {}));
     }
 

@@ -1,0 +1,84 @@
+package io.grove.comparison;
+
+import io.grove.Grove;
+import io.grove.client.AccessEdit;
+import io.grove.client.Acl;
+import io.grove.client.AclOptions;
+import io.grove.client.ClientConfig;
+import io.grove.client.Credential;
+import io.grove.client.GroveAdmin;
+import io.grove.client.GroveClient;
+import io.grove.client.Identity;
+import io.grove.client.PathMode;
+import io.grove.client.Permission;
+import io.grove.client.Tenant;
+import java.io.IOException;
+import java.net.URI;
+import java.util.EnumSet;
+import java.util.List;
+
+/**
+ * How the two teams of {@link TenantComparison} reach a system. In Grove each is a tenant with a password; the other
+ * systems check no rights.
+ *
+ * @param system the name of the system
+ * @param addresses those of its members
+ */
+record Teams(String system, List<String> addresses) {
+    static final String QUIET = "quiet";
+    static final String NOISY = "noisy";
+
+    boolean isGrove() {
+        return system.startsWith("grove");
+    }
+
+    /** A client of a team, at the member whose turn it is by a number. */
+    LoadClient client(String team, int number) throws IOException {
+        String address = addresses.get(number % addresses.size());
+        if (isGrove()) {
+            return new GroveLoad(Grove.connect(config(address, team)));
+        }
+        URI parts = URI.create("//" + address);
+        return system.equals("etcd")
+                ? new EtcdLoad(parts.getHost(), parts.getPort())
+                : ZooKeeperSystem.loadClientAt(address);
+    }
+
+    private static ClientConfig config(String address, String user) {
+        return ClientConfig.of(address).withCredentials(List.of(Credential.digest(user, user)));
+    }
+
+    /** Makes the root of each team; in Grove, the noisy one gets this limit on requests a second, unless it is 0. */
+    void create(long requests) throws IOException {
+        if (!isGrove()) {
+            try (LoadClient client = client(QUIET, 0)) {
+                List.of(QUIET, NOISY)
+                        .forEach(team -> client.create("/" + team, new byte[0]).join());
+            }
+            return;
+        }
+        ClientConfig administrator = config(addresses.get(0), "admin");
+        try (GroveClient client = Grove.connect(administrator);
+                GroveAdmin admin = Grove.admin(administrator)) {
+            client.setAcl("/zookeeper", Acl.callerOnly(), AclOptions.any()).join();
+            admin.changePolicy(tenant(QUIET, 0)).join();
+            admin.changePolicy(tenant(NOISY, requests)).join();
+        }
+    }
+
+    private List<AccessEdit> tenant(String team, long requests) {
+        Tenant tenant = new Tenant(team, "/" + team, new Tenant.Limits(0, 0, 0, 0, requests, requests / 10), false);
+        try (GroveClient owner = Grove.connect(config(addresses.get(0), team))) {
+            Identity digest = owner.whoAmI().join().stream()
+                    .filter(own -> own.scheme().equals("digest"))
+                    .findFirst()
+                    .orElseThrow();
+            return List.of(
+                    new AccessEdit.AddRole(tenant.ownerRole()),
+                    new AccessEdit.SetGrant(tenant.ownerRole(), tenant.root(), EnumSet.allOf(Permission.class)),
+                    new AccessEdit.Bind(tenant.ownerRole(), digest),
+                    new AccessEdit.SetMode(tenant.root(), PathMode.CLOSED),
+                    new AccessEdit.SetTenant(tenant));
+        }
+    }
+}
