@@ -107,7 +107,7 @@ final class Campaign implements AutoCloseable {
         int electionsBefore = MemberLogs.elections(logs);
         List<Theme> themes = theme == Theme.MIXED ? plan.themes() : List.of(theme);
         Round round = new Round("/round" + number, members, nemesis, themes, random, what -> story.accept("  " + what));
-        List<Entry> history = round.play(plan.round());
+        List<Entry> history = round.play(plan.round(), theme == Theme.MIXED || number % 2 == 1);
         Verdict verdict = HistoryChecker.check(history);
         List<String> exits = members.takeExits();
         int elections = MemberLogs.elections(logs) - electionsBefore;

@@ -64,11 +64,14 @@ final class Round {
         this.story = story;
     }
 
-    /** Runs the round; returns its history. */
-    List<Entry> play(Duration length) throws InterruptedException, EnsembleException, IOException {
+    /** Runs the round, whose znodes may become a tenant while the workers begin; returns its history. */
+    List<Entry> play(Duration length, boolean isTenant) throws InterruptedException, EnsembleException, IOException {
         members.recordTo(recorder);
         try {
             begin();
+            if (isTenant) {
+                story.accept(Tenancy.adopt(members.clientConfig(), space.root()));
+            }
             harm(Deadline.after(length));
             end();
         } catch (TimeoutException | GroveException e) {
