@@ -37,10 +37,10 @@ type AccessServiceClient interface {
 	// roles. Errors: NO_AUTH.
 	GetAccess(ctx context.Context, in *GetAccessRequest, opts ...grpc.CallOption) (*GetAccessResponse, error)
 	// Applies edits in their order, all or none. For administrators, and for the owners of a tenant if all edits are
-	// about its roles. Errors: NO_AUTH; UPGRADE_NOT_FINISHED; BAD_VERSION;
-	// NO_NODE and NODE_EXISTS for a user, secret, role, grant or binding that is missing or exists, with the index of the
-	// edit as `edit` in the metadata; TOO_LARGE; BAD_ARGUMENTS, also if the caller would no longer be an administrator,
-	// or if a path would be closed while everyone is one.
+	// about its roles. Errors: NO_AUTH; UPGRADE_NOT_FINISHED; BAD_VERSION; NO_NODE and NODE_EXISTS for a user, secret,
+	// role, grant, binding or tenant that is missing or exists, with the index of the edit as `edit` in the metadata;
+	// TOO_LARGE; OVERLOADED for an owner; BAD_ARGUMENTS, also if the caller would no longer be an administrator, or if a
+	// path would be closed while everyone is one.
 	ChangeAccess(ctx context.Context, in *ChangeAccessRequest, opts ...grpc.CallOption) (*ChangeAccessResponse, error)
 	// Says whether an operation would be allowed, and why. A question about other identities needs the duty OBSERVE.
 	// Errors: BAD_ARGUMENTS, NO_AUTH.
@@ -108,10 +108,10 @@ type AccessServiceServer interface {
 	// roles. Errors: NO_AUTH.
 	GetAccess(context.Context, *GetAccessRequest) (*GetAccessResponse, error)
 	// Applies edits in their order, all or none. For administrators, and for the owners of a tenant if all edits are
-	// about its roles. Errors: NO_AUTH; UPGRADE_NOT_FINISHED; BAD_VERSION;
-	// NO_NODE and NODE_EXISTS for a user, secret, role, grant or binding that is missing or exists, with the index of the
-	// edit as `edit` in the metadata; TOO_LARGE; BAD_ARGUMENTS, also if the caller would no longer be an administrator,
-	// or if a path would be closed while everyone is one.
+	// about its roles. Errors: NO_AUTH; UPGRADE_NOT_FINISHED; BAD_VERSION; NO_NODE and NODE_EXISTS for a user, secret,
+	// role, grant, binding or tenant that is missing or exists, with the index of the edit as `edit` in the metadata;
+	// TOO_LARGE; OVERLOADED for an owner; BAD_ARGUMENTS, also if the caller would no longer be an administrator, or if a
+	// path would be closed while everyone is one.
 	ChangeAccess(context.Context, *ChangeAccessRequest) (*ChangeAccessResponse, error)
 	// Says whether an operation would be allowed, and why. A question about other identities needs the duty OBSERVE.
 	// Errors: BAD_ARGUMENTS, NO_AUTH.

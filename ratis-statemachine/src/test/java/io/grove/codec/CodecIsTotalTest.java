@@ -20,7 +20,9 @@ final class CodecIsTotalTest {
     @Test
     void everyCommandIsSampled() {
         assertThat(classesOf(Samples.commands())).isEqualTo(leavesOf(Command.class));
-        assertThat(classesOf(Samples.edits())).isEqualTo(leavesOf(AccessEdit.class));
+        assertThat(classesOf(Stream.concat(Samples.edits().stream(), Samples.tenantEdits().stream())
+                        .toList()))
+                .isEqualTo(leavesOf(AccessEdit.class));
         assertThat(classesOf(Samples.operations())).isEqualTo(leavesOf(Command.Operation.class));
     }
 
