@@ -60,7 +60,7 @@ final class Account {
     private void fill() {
         long now = ticker.nanos();
         double rate = tenant.limits().requestsPerSecond();
-        double burst = Math.max(tenant.limits().effectiveBurst(), hasWaiting() ? rate * STEP_SECONDS_MAX : 0);
+        double burst = Math.max((double) tenant.limits().effectiveBurst(), hasWaiting() ? rate * STEP_SECONDS_MAX : 0);
         here.fill(now, rate, burst);
         writes.fill(now, rate, burst);
         long nowSecond = TimeUnit.NANOSECONDS.toSeconds(now);

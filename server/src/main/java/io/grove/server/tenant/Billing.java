@@ -151,8 +151,8 @@ public final class Billing {
         }
     }
 
-    private static long requests(long bytes, long znodes) {
-        return 1 + bytes / BYTES_PER_REQUEST + znodes / ZNODES_PER_REQUEST;
+    private static int requests(long bytes, long znodes) {
+        return (int) (1 + bytes / BYTES_PER_REQUEST + znodes / ZNODES_PER_REQUEST);
     }
 
     private void add(@Nullable Tenant tenant, double requests) {

@@ -80,7 +80,7 @@ public final class ChangeHistory {
         next.tenants().forEach((name, tenant) -> roots.add(tenant.root().value()));
         for (String root : List.copyOf(ofTenants.keySet())) {
             if (!roots.remove(root)) {
-                RecentChanges removed = ofTenants.remove(root);
+                RecentChanges removed = Objects.requireNonNull(ofTenants.remove(root));
                 dropAll(removed);
                 rest.missUpTo(removed.droppedZxid());
             }
