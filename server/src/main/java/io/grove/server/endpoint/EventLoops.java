@@ -1,11 +1,13 @@
 package io.grove.server.endpoint;
 
+import io.grove.server.shares.TenantTurns;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.bootstrap.ServerBootstrap;
 import io.grpc.netty.shaded.io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.IoEventLoop;
+import io.grpc.netty.shaded.io.netty.channel.IoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.IoHandlerFactory;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.RecvByteBufAllocator;
@@ -43,10 +45,36 @@ public final class EventLoops implements AutoCloseable {
         return new MultiThreadIoEventLoopGroup(threads, new DefaultThreadFactory(name, true), handlers) {
             @Override
             protected IoEventLoop newChild(Executor executor, IoHandlerFactory factory, Object... unused) {
-                return new SingleThreadIoEventLoop(
-                        this, executor, factory, Integer.MAX_VALUE, RejectedExecutionHandlers.reject(), TASKS_MS);
+                return new Loop(this, executor, factory);
             }
         };
+    }
+
+    /** One of the threads. A scheduled task runs after the thread has read its connections again. */
+    private static final class Loop extends SingleThreadIoEventLoop {
+        private final Executor turns = new TenantTurns(unlessEnded(this), unlessEnded(task -> {
+            Future<?> unused = schedule(task, 0, TimeUnit.NANOSECONDS);
+        }));
+
+        Loop(IoEventLoopGroup group, Executor executor, IoHandlerFactory factory) {
+            super(group, executor, factory, Integer.MAX_VALUE, RejectedExecutionHandlers.reject(), TASKS_MS);
+        }
+    }
+
+    /** After the end, tasks are dropped instead of refused: the caller may hold a lock, and must get no exception. */
+    private static Executor unlessEnded(Executor loop) {
+        return task -> {
+            try {
+                loop.execute(task);
+            } catch (RejectedExecutionException ended) {
+                // The connection is gone, too.
+            }
+        };
+    }
+
+    /** The thread of a connection, on which {@linkplain TenantTurns tenants take turns}. */
+    public static Executor inTurns(EventExecutor thread) {
+        return thread instanceof Loop loop ? loop.turns : thread;
     }
 
     /** Connections take turns after each buffer. They would reset this number if they got Netty's own class. */
@@ -80,20 +108,11 @@ public final class EventLoops implements AutoCloseable {
         return Epoll.isAvailable() ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
     }
 
-    /**
-     * The thread that runs the current call, which is that of its connection. After the end, tasks are dropped instead
-     * of refused, because the caller may hold a lock and must not get an exception.
-     */
+    /** The thread that runs the current call, which is that of its connection. */
     public Executor current() {
         for (EventExecutor loop : serving) {
             if (loop.inEventLoop()) {
-                return task -> {
-                    try {
-                        loop.execute(task);
-                    } catch (RejectedExecutionException ended) {
-                        // The connection is gone, too.
-                    }
-                };
+                return inTurns(loop);
             }
         }
         throw new IllegalStateException(

@@ -1,7 +1,9 @@
 package io.grove.server.endpoint;
 
+import io.grove.server.shares.TenantTurns;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -12,17 +14,23 @@ public final class SerialDrain {
     private final AtomicInteger requests = new AtomicInteger();
     private final Executor executor;
     private final Runnable drain;
+    private volatile Supplier<String> tenant = () -> "";
 
-    /** Runs this task on this executor. */
+    /** Runs this task on this executor, for the tenant that was last {@linkplain #follow named}. */
     public SerialDrain(Executor executor, Runnable drain) {
         this.executor = executor;
         this.drain = drain;
     }
 
+    /** The runs are work of the tenant that this names; see {@link TenantTurns}. */
+    public void follow(Supplier<String> name) {
+        tenant = name;
+    }
+
     /** Requests a run. Thread-safe. */
     public void request() {
         if (requests.getAndIncrement() == 0) {
-            executor.execute(this::run);
+            executor.execute(new TenantTurns.Task(tenant.get(), this::run));
         }
     }
 
@@ -35,7 +43,7 @@ public final class SerialDrain {
             LOG.error("event=defect what=drain", e);
         }
         if (requests.addAndGet(-seen) != 0) {
-            executor.execute(this::run);
+            executor.execute(new TenantTurns.Task(tenant.get(), this::run));
         }
     }
 }

@@ -5,6 +5,7 @@ import io.grove.command.Result;
 import io.grove.machine.Applied;
 import io.grove.server.request.Answer;
 import io.grove.server.request.CheckedRequest;
+import io.grove.server.request.Overload;
 import io.grove.server.request.RefusalReason;
 import io.grove.server.request.Reply;
 import io.grove.server.request.Request;
@@ -21,11 +22,12 @@ import org.jspecify.annotations.Nullable;
  * The writes of one attached stream: each gets its place in the lane, and its answer goes to the outbox. Guarded by the
  * state lock.
  *
- * <p><b>Write numbers of refused writes.</b> A write that is refused here - too large, malformed - has a number
- * already, and the writes behind it continue from that number. So it keeps its place: a barrier is sent under its
- * number, and it is answered with its refusal when that is applied. Only a number that does not follow the one before
- * is refused without a trace, for it has no place. And when there is no room for a write, the whole stream ends with
- * OVERLOADED: the client attaches again and sends everything unanswered again, so that nothing is skipped.
+ * <p><b>Write numbers of refused writes.</b> A write that is refused here - too large, malformed, beyond the limit of
+ * its tenant - has a number already, and the writes behind it continue from that number. So it keeps its place: a
+ * barrier is sent under its number, and it is answered with its refusal when that is applied. Only a number that does
+ * not follow the one before is refused without a trace, for it has no place. And when there is no room for a write, the
+ * whole stream ends with OVERLOADED: the client attaches again and sends everything unanswered again, so that nothing
+ * is skipped.
  */
 final class StreamWrites {
     /** What the log gets in place of a refused write. */
@@ -107,36 +109,67 @@ final class StreamWrites {
             return null;
         }
         nextWriteNumber = writeNumber + 1;
-        awaitTurn(bill);
+        Outcome outcome = new Outcome(xid, write.turn(), refusal);
+        awaitTurn(bill, writeNumber, outcome);
         Command sent = RequestRules.owned(write.command(), connection.sessionId());
-        Request.TurnWatch turn = write.turn();
         Caller caller = state.current().access().withoutUnnamedGroups(connection.caller());
         lane.write(state.current(), writeNumber, caller, sent, applied -> {
             share.release(bytes);
             if (!clientNumbers) {
                 lane.acknowledged(writeNumber);
             }
-            connection.answer(
-                    xid,
-                    // A write that is refused now may have been applied when it was sent the first time.
-                    refusal == null || !(applied.result() instanceof Result.Done)
-                            ? watches.await(turn, applied.next(), answerTo(applied))
-                            : Answer.at(applied.next().zxid(), refusal));
+            outcome.answer(applied, bill);
         });
         return null;
     }
 
-    /** Holds back the write that follows, and all later requests, until the limit of its tenant lets it pass. */
-    private void awaitTurn(Bill bill) {
+    /** How one write is answered. */
+    private final class Outcome {
+        private final long xid;
+        private final Request.@Nullable TurnWatch turn;
+        private Reply.@Nullable Refusal refusal;
+
+        Outcome(long xid, Request.@Nullable TurnWatch turn, Reply.@Nullable Refusal refusal) {
+            this.xid = xid;
+            this.turn = turn;
+            this.refusal = refusal;
+        }
+
+        /** The log decides: a write may be refused when it is sent for the first time and not later, or the reverse. */
+        void answer(Applied applied, Bill bill) {
+            long zxid = applied.next().zxid();
+            if (!(applied.result() instanceof Result.Done)) {
+                connection.answer(
+                        xid,
+                        watches.await(turn, applied.next(), new Answer(zxid, applied.writeZxid(), Reply.of(applied))));
+            } else {
+                connection.answer(xid, Answer.at(zxid, refusal == null ? refusedBefore(bill) : refusal));
+            }
+        }
+    }
+
+    /** A barrier is in the place of the write: a member with stricter limits has refused it, or that of a tenant. */
+    private static Reply.Refusal refusedBefore(Bill bill) {
+        String text = "the write was refused when it was sent the first time";
+        return bill.charges().isEmpty()
+                ? Reply.Refusal.badArguments(text)
+                : Reply.Refusal.overloaded(
+                        Overload.TENANT_REQUESTS, text + ", by a limit of the tenant " + bill.tenant(), 0);
+    }
+
+    /**
+     * Holds back the write that follows, and all later requests, until the limit of its tenant passes or refuses it.
+     */
+    private void awaitTurn(Bill bill, long writeNumber, Outcome outcome) {
         StreamTenant.Wait turn = tenant.pass(bill);
         if (turn != null) {
             SessionLane.ReadStep hold = lane.waitingRead(root -> {}, null);
-            turn.then(refusal -> {
-                if (refusal == null) {
-                    lane.ready(hold, state.current());
-                } else {
-                    endBehindWrites(refusal);
+            turn.then(late -> {
+                if (late != null && outcome.refusal == null) {
+                    outcome.refusal = late;
+                    lane.replace(writeNumber, REFUSED.command());
                 }
+                lane.ready(hold, state.current());
             });
         }
     }
@@ -163,14 +196,6 @@ final class StreamWrites {
         String expected = nextWriteNumber == 0 ? "at most " + (lastWriteNumber + 1) : Long.toString(nextWriteNumber);
         return Reply.Refusal.of(
                 RefusalReason.WRITE_OUT_OF_ORDER, "write_number " + writeNumber + " came, expected was " + expected);
-    }
-
-    private static Answer answerTo(Applied applied) {
-        // A barrier in its place: another member has refused this write, by stricter limits, when it came first.
-        Reply reply = applied.result() instanceof Result.Done
-                ? Reply.Refusal.badArguments("the write was refused when it was sent the first time")
-                : Reply.of(applied);
-        return new Answer(applied.next().zxid(), applied.writeZxid(), reply);
     }
 
     /** The stream is gone: what waits is forgotten. */

@@ -55,6 +55,10 @@ public final class OutboxRoom {
         return true;
     }
 
+    String tenant() {
+        return owner.tenant();
+    }
+
     /** Whether so much is taken that a frame may find no room. */
     boolean isCrowded() {
         return usage.total() > bytesMax / SPARE_PART;

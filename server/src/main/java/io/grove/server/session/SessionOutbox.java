@@ -234,6 +234,11 @@ public final class SessionOutbox {
         return bytes + takenBytes < size && !room.hasAmpleRoom(bytes, size);
     }
 
+    /** The tenant for which its frames count, empty for none. Needs no lock. */
+    public String tenant() {
+        return room.tenant();
+    }
+
     /** Counts its frames for a tenant from now on, or for none if the name is empty. */
     synchronized void moveTo(String tenant) {
         room = room.movedTo(tenant, bytes + takenBytes);

@@ -62,7 +62,7 @@ public final class SessionLane {
 
     /** A write that is to be applied. */
     private static final class WriteStep implements Step {
-        final CommandEnvelope envelope;
+        CommandEnvelope envelope;
         final WriteCompletion completion;
         boolean isSent;
 
@@ -376,5 +376,21 @@ public final class SessionLane {
         size = 0;
         writes = 0;
         unsentWrites = 0;
+    }
+
+    /** Replaces the command of a write that waits behind a step which is not ready, and so was never sent. */
+    public void replace(long writeNumber, Command command) {
+        for (Step step : steps) {
+            if (step instanceof WriteStep write && write.envelope.writeNumber() == writeNumber) {
+                write.envelope = new CommandEnvelope(
+                        sessionId,
+                        attachEpoch,
+                        writeNumber,
+                        write.envelope.acknowledged(),
+                        write.envelope.caller(),
+                        command);
+                return;
+            }
+        }
     }
 }

@@ -127,7 +127,15 @@ final class AnswerChecker {
         if (answer.writeZxid() == 0) {
             assertThat(((Reply.Refusal) answer.reply()).reason())
                     .as("%s", answer)
-                    .isEqualTo(RefusalReason.TOO_LARGE);
+                    .isIn(RefusalReason.TOO_LARGE, RefusalReason.OVERLOADED);
+            for (long zxid = 1; zxid <= answer.zxid(); zxid++) {
+                Applied applied = ensemble.oracle.at(zxid);
+                assertThat(applied.envelope().writeNumber() == sent.writeNumber
+                                && applied.envelope().sessionId().equals(client.sessionId)
+                                && !applied.changes().isEmpty())
+                        .as("a refused write was applied: %s", applied.envelope())
+                        .isFalse();
+            }
             return;
         }
         Applied applied = ensemble.oracle.at(answer.writeZxid());

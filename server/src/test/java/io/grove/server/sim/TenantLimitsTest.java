@@ -184,7 +184,19 @@ class TenantLimitsTest {
                         Reply.Refusal.class,
                         refusal -> assertThat(refusal.message()).contains("the tenant a"));
         assertThat(reader.end).isNull();
-        assertThat(writer.end.metadata()).containsEntry("limited_by", "tenant_requests");
+        assertThat(writer.end).isNull();
+        assertThat(writer.replies)
+                .hasSize(15)
+                .last()
+                .isInstanceOfSatisfying(
+                        Reply.Refusal.class,
+                        refusal -> assertThat(refusal.metadata()).containsEntry("limited_by", "tenant_requests"));
+        assertThat(ensemble.oracle.state().tree().find(new ZnodePath("/a")).version())
+                .as("a refused write is not applied")
+                .isEqualTo(8
+                        + writer.replies.stream()
+                                .filter(Reply.Written.class::isInstance)
+                                .count());
         assertThat(old.replies).hasSize(15).noneMatch(Reply.Refusal.class::isInstance);
         assertThat(ensemble.cores).allMatch(core -> core.counts().requestsInFlight() == 0);
     }

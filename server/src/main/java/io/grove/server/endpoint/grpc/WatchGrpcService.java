@@ -11,6 +11,7 @@ import io.grove.server.endpoint.grpc.mapping.Headers;
 import io.grove.server.endpoint.grpc.mapping.RefusedException;
 import io.grove.server.endpoint.grpc.mapping.WatchMapping;
 import io.grove.server.pipeline.WatchStream;
+import io.grove.server.shares.TenantTurns;
 import io.grove.server.watch.Watch;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
@@ -28,7 +29,7 @@ final class WatchGrpcService extends WatchServiceGrpc.WatchServiceImplBase {
     WatchGrpcService(EndpointServices services, Headers headers, Executor executor) {
         this.services = services;
         this.headers = headers;
-        this.executor = executor;
+        this.executor = new TenantTurns(executor, executor);
     }
 
     /** Number of open streams. */
@@ -60,6 +61,7 @@ final class WatchGrpcService extends WatchServiceGrpc.WatchServiceImplBase {
         streamCount.incrementAndGet();
         WatchStream stream =
                 services.core().pipeline().watch(watch, fromZxid, Callers.current(), Runnable::run, serial::request);
+        serial.follow(stream.outbox()::tenant);
         stream.expireWith(Callers.proof(), services.core().credentials());
         drain.start(stream, mark -> services.scheduler().repeat(mark, markEveryMs));
         serial.request();

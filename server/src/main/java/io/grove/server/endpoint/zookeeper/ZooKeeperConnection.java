@@ -4,6 +4,7 @@ import io.grove.command.MoveProgress;
 import io.grove.machine.MachineState;
 import io.grove.server.config.ZooKeeperSettings;
 import io.grove.server.endpoint.EndpointServices;
+import io.grove.server.endpoint.EventLoops;
 import io.grove.server.endpoint.SerialDrain;
 import io.grove.server.endpoint.StreamTimes;
 import io.grove.server.pipeline.SessionStream;
@@ -79,8 +80,9 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
                 services.config().get(ZooKeeperSettings.REQUEST_BYTES_MAX),
                 endpoint.transit().requestsOf(channel));
         times = new StreamTimes(services.meters(), services.ticker(), services.audit(), caller);
-        drain = new SerialDrain(channel.eventLoop(), this::drain);
+        drain = new SerialDrain(EventLoops.inTurns(channel.eventLoop()), this::drain);
         stream = services.core().pipeline().connectUnnumbered(caller, Runnable::run, drain::request, this::encode);
+        drain.follow(stream.outbox()::tenant);
         RecordWriter writer =
                 new RecordWriter(channel, traffic, endpoint.transit().answersOf(channel));
         SaslExchange sasl = new SaslExchange(endpoint, writer, this::afterDecoding);
