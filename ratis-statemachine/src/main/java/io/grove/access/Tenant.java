@@ -88,6 +88,7 @@ public record Tenant(String name, ZnodePath root, Limits limits, boolean isFroze
         return "the tenant " + name
                 + switch (transit.phase()) {
                     case LEFT -> " has left this ensemble, and is no longer served here";
+                    case MOVED -> " has left this ensemble, and is served by another one";
                     case ARRIVING -> " is incomplete here, because it is being restored or discarded";
                     case NONE, SETTLED -> " is frozen for its move to another ensemble, and takes no writes";
                 };

@@ -18,6 +18,8 @@ public record Transit(Phase phase, long mark, String destination, long leaseMs) 
         NONE,
         /** It has left this ensemble, where its znodes no longer change. */
         LEFT,
+        /** It has left, and its destination has begun to serve it, so the znodes here are outdated. */
+        MOVED,
         /** It is being restored here. */
         ARRIVING,
         /** It is served here after a move, or after one that was given up. */
@@ -38,6 +40,11 @@ public record Transit(Phase phase, long mark, String destination, long leaseMs) 
 
     /** Whether the subtree is outdated or incomplete, so that only the superuser may read it. */
     public boolean isAway() {
-        return phase == Phase.LEFT || phase == Phase.ARRIVING;
+        return hasLeft() || phase == Phase.ARRIVING;
+    }
+
+    /** Whether this is its source, where it is complete but no longer served. */
+    public boolean hasLeft() {
+        return phase == Phase.LEFT || phase == Phase.MOVED;
     }
 }

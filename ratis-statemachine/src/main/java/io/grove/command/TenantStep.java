@@ -16,6 +16,8 @@ public enum TenantStep {
     PUT,
     /** At the destination: the tenant is served. */
     FINISH,
+    /** At the source: the destination serves, so this copy may be discarded, and is never served or moved again. */
+    CONFIRM,
     /** Deletes some znodes of a tenant that is away; after the last one, the tenant, too. */
     DISCARD
 }

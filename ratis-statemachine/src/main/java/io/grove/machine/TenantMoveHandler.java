@@ -66,6 +66,13 @@ final class TenantMoveHandler {
         if (transit.phase() == Phase.ARRIVING) {
             return isOfMove ? arrive(draft, tenant, move) : unfit(draft, tenant);
         }
+        if (move.step() == TenantStep.CONFIRM && transit.hasLeft() && isOfMove) {
+            return set(
+                    draft, tenant.in(new Transit(Phase.MOVED, move.mark(), transit.destination(), transit.leaseMs())));
+        }
+        if (transit.phase() == Phase.MOVED) {
+            return unfit(draft, tenant);
+        }
         return switch (move.step()) {
             case LEAVE -> leave(draft, tenant, move.destination());
             case STAY -> stay(draft, tenant);

@@ -98,7 +98,7 @@ abstract class TenantMoveCommand extends ConnectedCommand {
         private boolean isForced;
 
         @Override
-        int run(TenantMoves moves) {
+        int run(TenantMoves moves) throws InterruptedException {
             moves.unfreeze(reached(connection()), isForced);
             return print(new JsonLine(), name + " is served here.");
         }
@@ -174,13 +174,19 @@ abstract class TenantMoveCommand extends ConnectedCommand {
             name = "discard",
             mixinStandardHelpOptions = true,
             description = {
-                "Deletes a frozen tenant, or an incomplete copy, with its znodes, quotas and roles.",
-                "Its users stay, and its root stays closed. Make sure that another ensemble serves it."
+                "Deletes a tenant that has moved, or an incomplete copy, with its znodes, quotas and roles.",
+                "Its users stay, and its root stays closed."
             })
     static final class Discard extends TenantMoveCommand {
+        @Option(
+                names = "--force",
+                description =
+                        "Also a frozen tenant without a finished move. Make sure that another ensemble serves it.")
+        private boolean isForced;
+
         @Override
         int run(TenantMoves moves) {
-            boolean existed = moves.discard(reached(connection()));
+            boolean existed = moves.discard(reached(connection()), isForced);
             return print(
                     new JsonLine().put("existed", existed),
                     existed ? name + " is discarded." : "There is no tenant " + name + "; nothing was deleted.");

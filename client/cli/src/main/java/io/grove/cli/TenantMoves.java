@@ -13,8 +13,11 @@ public interface TenantMoves {
     /** Stops serving the tenant, and ends its sessions; returns their number. */
     int freeze(ClientConfig source);
 
-    /** Serves the tenant again. Unless it is forced, that is refused if a move has named a destination. */
-    void unfreeze(ClientConfig source, boolean isForced);
+    /**
+     * Serves the tenant again, when the leases of its ended sessions are over. That is refused after a finished move,
+     * and unless it is forced, also if a move has named a destination.
+     */
+    void unfreeze(ClientConfig source, boolean isForced) throws InterruptedException;
 
     /** Reads the tenant alone. */
     Backup backup(ClientConfig source);
@@ -25,8 +28,11 @@ public interface TenantMoves {
     /** Checks the destination, freezes the tenant, copies it, and serves it there. */
     Arrival move(ClientConfig source, ClientConfig destination) throws InterruptedException;
 
-    /** Deletes a tenant that has left, or an incomplete copy. Returns whether there was one. */
-    boolean discard(ClientConfig ensemble);
+    /**
+     * Deletes a tenant that has moved, or an incomplete copy; if it is forced, any frozen tenant. Returns whether there
+     * was one.
+     */
+    boolean discard(ClientConfig ensemble, boolean isForced);
 
     /**
      * The backup of a tenant.

@@ -39,6 +39,11 @@ public final class ExportCommand extends SnapshotFileCommand {
     @Override
     protected int run(MachineState state, long bytes) throws IOException {
         Remarks.aboutLost(state.access()).ifPresent(output()::incomplete);
+        state.access().tenants().forEach((name, tenant) -> {
+            if (tenant.transit().isAway()) {
+                output().incomplete(tenant.whyFrozen() + ", but the export has its znodes at " + tenant.root());
+            }
+        });
         if (zookeeper != null) {
             return write(state, zookeeper);
         }

@@ -68,8 +68,10 @@ public final class TenantMover implements TenantMoves {
             if (here.ensemble().equals(there.ensemble())) {
                 throw refused("the source and the destination are the same ensemble");
             }
-            boolean hasLeft = here.transit().phase() == Phase.LEFT;
+            boolean hasLeft = here.transit().hasLeft();
             if (hasLeft && there.transit().equals(Transit.settled(here.transit().mark()))) {
+                from.apply(new Command.MoveTenant(
+                        TenantStep.CONFIRM, name, here.transit().mark()));
                 return new Arrival(0, List.of());
             }
             if (!hasLeft || here.transit().destination().isEmpty()) {
@@ -92,10 +94,12 @@ public final class TenantMover implements TenantMoves {
                 throw refused("another command has unfrozen the tenant " + name);
             }
             long mark = send(copy, to, copy.state().zxid(), endedNanos);
-            if (!ask(from).transit().equals(new Transit(Phase.LEFT, mark, there.ensemble(), 0))) {
+            if (!ask(from).transit().equals(copy.tenant().transit())) {
                 throw refused("another command has unfrozen or discarded the tenant " + name);
             }
-            return finish(copy, to, omissions);
+            Arrival arrival = finish(copy, to, omissions);
+            from.apply(new Command.MoveTenant(TenantStep.CONFIRM, name, mark));
+            return arrival;
         }
     }
 
@@ -144,13 +148,15 @@ public final class TenantMover implements TenantMoves {
     }
 
     @Override
-    public void unfreeze(ClientConfig source, boolean isForced) {
+    public void unfreeze(ClientConfig source, boolean isForced) throws InterruptedException {
         try (TenantCalls from = new TenantCalls(source)) {
-            String destination = ask(from).transit().destination();
-            if (!destination.isEmpty() && !isForced) {
+            Transit transit = ask(from).transit();
+            String destination = transit.destination();
+            if (transit.phase() == Phase.LEFT && !destination.isEmpty() && !isForced) {
                 throw refused("the tenant " + name + " has left for the ensemble " + destination
                         + ": make sure that it is not served there, then add --force");
             }
+            awaitLeases(transit.phase() == Phase.LEFT ? transit.leaseMs() : 0);
             from.apply(new Command.MoveTenant(TenantStep.STAY, name, 0));
         }
     }
@@ -175,9 +181,13 @@ public final class TenantMover implements TenantMoves {
         } catch (IllegalArgumentException e) {
             throw refused("in this backup, " + e.getMessage());
         }
-        if (copy.tenant().transit().phase() != Phase.LEFT) {
+        if (!copy.tenant().transit().hasLeft()) {
             omissions.add("The tenant was not frozen for this backup: it lacks later writes,"
                     + " and its source may still serve it.");
+        } else if (!copy.tenant().transit().destination().isEmpty()) {
+            omissions.add("The tenant had left for the ensemble "
+                    + copy.tenant().transit().destination()
+                    + ": this backup lacks the writes there, and that ensemble may still serve it.");
         }
         try (TenantCalls to = new TenantCalls(destination)) {
             if (ask(to).transit().equals(Transit.settled(mark(copy)))) {
@@ -224,13 +234,16 @@ public final class TenantMover implements TenantMoves {
             throw refused("the copy of " + name + " differs from its source, and is not served: repeat the command");
         }
         long leaseMs = copy.tenant().transit().leaseMs();
-        long restMs = leaseMs - TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - endedNanos);
+        awaitLeases(leaseMs - TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - endedNanos));
+        return mark;
+    }
+
+    private void awaitLeases(long restMs) throws InterruptedException {
         if (restMs > 0) {
             progress.accept(
                     "Waiting " + restMs + " ms, until no client can believe that it holds a lock at the source.");
             Thread.sleep(restMs);
         }
-        return mark;
     }
 
     private Arrival finish(TenantCopy copy, TenantCalls to, List<String> omissions) {
@@ -240,9 +253,13 @@ public final class TenantMover implements TenantMoves {
     }
 
     @Override
-    public boolean discard(ClientConfig ensemble) {
+    public boolean discard(ClientConfig ensemble, boolean isForced) {
         try (TenantCalls calls = new TenantCalls(ensemble)) {
             Standing standing = ask(calls);
+            if (standing.transit().phase() == Phase.LEFT && !isForced) {
+                throw refused("no move of the tenant " + name + " has finished, so this may be its only copy:"
+                        + " repeat `grove tenant move`, or make sure that another ensemble serves it and add --force");
+            }
             discard(calls, standing);
             return standing.exists();
         }
@@ -273,7 +290,7 @@ public final class TenantMover implements TenantMoves {
 
     private static long mark(TenantCopy copy) {
         Transit transit = copy.tenant().transit();
-        return transit.phase() == Phase.LEFT ? transit.mark() : copy.state().zxid();
+        return transit.hasLeft() ? transit.mark() : copy.state().zxid();
     }
 
     private static void requireComplete(TenantCopy copy) {

@@ -1,5 +1,6 @@
 package io.grove.server.leader;
 
+import io.grove.access.Tenant;
 import io.grove.command.Command;
 import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
@@ -75,7 +76,9 @@ public final class NodeReaper {
                 index.checkAgain(path, endMs);
                 continue;
             }
-            if (znode != null) {
+            // The machine would refuse it, so a frozen tenant would fill the log until it is discarded.
+            Tenant tenant = state.access().tenantAt(path.value());
+            if (znode != null && (tenant == null || !tenant.transit().isAway())) {
                 reaps.add(new Command.Reap(path, znode.pzxid()));
             }
             int proposals = index.proposals(path) + 1;

@@ -2,10 +2,14 @@ package io.grove.server.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grove.access.AccessEdit;
+import io.grove.access.PathMode;
+import io.grove.access.Tenant;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
 import io.grove.command.Expected;
 import io.grove.command.FeatureLevel;
+import io.grove.command.TenantStep;
 import io.grove.machine.Applied;
 import io.grove.machine.CoordinationMachine;
 import io.grove.machine.MachineState;
@@ -18,6 +22,7 @@ import io.grove.tree.SessionId;
 import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class NodeReaperTest {
@@ -104,6 +109,27 @@ class NodeReaperTest {
         apply(proposed.get(0));
         assertThat(state.tree().find(new ZnodePath("/ttl"))).isNull();
         assertThat(reaper.size()).isZero();
+    }
+
+    @Test
+    void proposesNothingForATenantThatHasLeft() {
+        apply(new Command.RaiseFeatureLevel(FeatureLevel.ACCESS));
+        ZnodePath root = new ZnodePath("/t");
+        List<AccessEdit> edits = List.of(
+                new AccessEdit.AddRole("t.owner"),
+                new AccessEdit.SetMode(root, PathMode.REPORT),
+                new AccessEdit.SetTenant(new Tenant("t", root, Tenant.Limits.NONE, false)));
+        apply(new Command.ChangeAccess(edits, OptionalLong.empty()));
+        createSpent("/t/spent");
+        apply(new Command.MoveTenant(TenantStep.LEAVE, "t", 0));
+        reaper.sweep(state);
+        assertThat(proposed).isEmpty();
+
+        apply(new Command.MoveTenant(TenantStep.STAY, "t", 0));
+        time.advance(2_000);
+        reaper.sweep(state);
+
+        assertThat(proposed).hasSize(1);
     }
 
     @Test

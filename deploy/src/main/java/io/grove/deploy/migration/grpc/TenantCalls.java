@@ -31,7 +31,7 @@ public final class TenantCalls implements AutoCloseable {
      * A tenant at an ensemble.
      *
      * @param exists whether the ensemble has it
-     * @param transit how far its move is, without the lease
+     * @param transit how far its move is
      * @param sessions some of the sessions that have to end, if it has left
      * @param ensemble the id of the ensemble
      * @param stepBytesMax the largest step that the member takes
@@ -54,7 +54,7 @@ public final class TenantCalls implements AutoCloseable {
             Transit.Phase phase = exists ? Transit.Phase.valueOf(answer.getPhase()) : Transit.Phase.NONE;
             return new Standing(
                     exists,
-                    new Transit(phase, answer.getMark(), answer.getDestination(), 0),
+                    new Transit(phase, answer.getMark(), answer.getDestination(), answer.getLeaseMs()),
                     answer.getSessionsList(),
                     answer.getEnsemble(),
                     answer.getStepBytesMax());

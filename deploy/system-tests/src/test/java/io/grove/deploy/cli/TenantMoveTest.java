@@ -279,6 +279,7 @@ class TenantMoveTest {
             assertThat(destination.grove(1, "tenant", "unfreeze", "often")).contains("incomplete");
             assertThat(destination.grove(1, "tenant", "remove", "often")).contains("incomplete");
             assertThat(source.grove(1, "tenant", "unfreeze", "often")).contains("--force");
+            assertThat(source.grove(1, "tenant", "discard", "often")).contains("its only copy");
             assertThatThrownBy(() ->
                             source.change(new AccessEdit.SetTenant(new Tenant("often", "/teams/often", LIMITS, false))))
                     .hasMessageContaining("has left");
@@ -296,6 +297,7 @@ class TenantMoveTest {
             await().atMost(TestEnsemble.LONG).until(() -> !there.blocking().exists("/teams/often/lock"));
         }
         assertThat(destination.grove(1, "tenant", "discard", "often")).contains("is served here");
+        assertThat(source.grove(1, "tenant", "unfreeze", "often", "--force")).contains("served by another");
         source.grove(0, "tenant", "discard", "often");
         new TenantMover("often", step -> {}).move(destination.config(), source.config());
         assertThat(source.tree().get("/teams/often/last").data()).hasSize(3);
@@ -346,15 +348,35 @@ class TenantMoveTest {
         assertThat(destination.grove(1, "tenant", "restore", "filed", cut.toString()))
                 .contains("can't be read");
         // Not into the other ensemble, whose zxids the other tests need to be low.
-        source.grove(0, "tenant", "discard", "filed");
+
+        source.grove(0, "tenant", "discard", "filed", "--force");
         assertThat(source.tree().exists("/teams/filed")).isFalse();
         assertThat(source.grove(0, "tenant", "restore", "filed", file.toString()))
                 .contains("with 2 znodes");
         assertThat(source.grove(0, "tenant", "restore", "filed", file.toString()))
                 .contains("already");
         assertThat(source.tree().set("/teams/filed/a", null).stat().mzxid()).isBetween(last << 20, 1L << 52);
-        source.grove(0, "tenant", "freeze", "filed");
-        source.grove(0, "tenant", "unfreeze", "filed");
+        try (GroveClient holder = source.connect("filed")) {
+            new DistributedLock(holder, "/teams/filed/lock").acquire(TestEnsemble.LONG);
+            source.grove(0, "tenant", "freeze", "filed");
+        }
+        assertThat(source.grove(0, "tenant", "unfreeze", "filed")).contains("Waiting 4000 ms");
         source.tree().set("/teams/filed/a", null);
+    }
+
+    @Test
+    void anOutdatedSourceIsNotMovedAgain() throws Exception {
+        source.add("stale");
+        move("stale", "never");
+        // As if it had moved on to a third ensemble.
+        destination.grove(0, "tenant", "freeze", "stale");
+        destination.grove(0, "tenant", "discard", "stale", "--force");
+
+        assertThatThrownBy(() -> move("stale", "never")).hasMessageContaining("served by another");
+
+        assertThat(destination.admin().policy().join().tenants()).doesNotContainKey("stale");
+        String file = folder.resolve("stale").toString();
+        source.grove(0, "backup", file);
+        assertThat(program("export", file)).contains("the export has its znodes at /teams/stale");
     }
 }

@@ -85,7 +85,10 @@ final class MoveGrpcService extends MoveServiceGrpc.MoveServiceImplBase {
         Tenant tenant = state.access().tenants().get(name);
         if (tenant != null) {
             Transit transit = tenant.transit();
-            answer.setPhase(transit.phase().name()).setMark(transit.mark()).setDestination(transit.destination());
+            answer.setPhase(transit.phase().name())
+                    .setMark(transit.mark())
+                    .setDestination(transit.destination())
+                    .setLeaseMs(transit.leaseMs());
             if (transit.phase() == Transit.Phase.LEFT) {
                 TenantCopy.sessionsOf(state, tenant).stream()
                         .limit(SESSIONS_MAX)
