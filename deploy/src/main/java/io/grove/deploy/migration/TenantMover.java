@@ -181,6 +181,9 @@ public final class TenantMover implements TenantMoves {
         } catch (IllegalArgumentException e) {
             throw refused("in this backup, " + e.getMessage());
         }
+        if (copy.tenant().transit().phase() == Phase.ARRIVING) {
+            throw refused("this backup has only an incomplete copy of the tenant " + name);
+        }
         if (!copy.tenant().transit().hasLeft()) {
             omissions.add("The tenant was not frozen for this backup: it lacks later writes,"
                     + " and its source may still serve it.");

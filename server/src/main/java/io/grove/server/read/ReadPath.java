@@ -79,7 +79,9 @@ public final class ReadPath {
         long oldest = roots.oldestZxid();
         return new Reply.Refusal(
                 RefusalReason.COMPACTED,
-                "the state at zxid " + zxid + " is no longer kept, the oldest one is that at " + oldest,
+                zxid > oldest && roots.at(zxid) == null
+                        ? "there is no state at zxid " + zxid + ", which a move to this ensemble has skipped"
+                        : "the state at zxid " + zxid + " is no longer kept, the oldest one is that at " + oldest,
                 Map.of("oldest_zxid", Long.toString(oldest)),
                 -1);
     }

@@ -278,6 +278,9 @@ class TenantMoveTest {
                     .hasMessageContaining("has left");
             assertThat(destination.grove(1, "tenant", "unfreeze", "often")).contains("incomplete");
             assertThat(destination.grove(1, "tenant", "remove", "often")).contains("incomplete");
+            String half = folder.resolve("half").toString();
+            destination.grove(0, "backup", half);
+            assertThat(source.grove(1, "tenant", "restore", "often", half)).contains("this backup has only");
             assertThat(source.grove(1, "tenant", "unfreeze", "often")).contains("--force");
             assertThat(source.grove(1, "tenant", "discard", "often")).contains("its only copy");
             assertThatThrownBy(() ->
@@ -356,6 +359,8 @@ class TenantMoveTest {
         assertThat(source.grove(0, "tenant", "restore", "filed", file.toString()))
                 .contains("already");
         assertThat(source.tree().set("/teams/filed/a", null).stat().mzxid()).isBetween(last << 20, 1L << 52);
+        assertThat(source.grove(1, "get", "/teams/filed/a", "--at-zxid=" + (last << 20)))
+                .contains("has skipped");
         try (GroveClient holder = source.connect("filed")) {
             new DistributedLock(holder, "/teams/filed/lock").acquire(TestEnsemble.LONG);
             source.grove(0, "tenant", "freeze", "filed");
