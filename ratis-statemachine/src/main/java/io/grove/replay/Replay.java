@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 public final class Replay implements HistorySink {
     private final Listener listener;
     private final Progress progress;
-    private final long bytesMax;
+    private final LongSupplier room;
+    private final boolean isRewindable;
     private MachineState state = MachineState.EMPTY;
     private MachineState provenState = MachineState.EMPTY;
     private @Nullable Mark proven;
@@ -66,12 +68,22 @@ public final class Replay implements HistorySink {
 
     /** A replay that waits for a snapshot. */
     public Replay(Listener listener, Progress progress) {
-        this(listener, progress, Long.MAX_VALUE);
+        this(listener, progress, () -> Long.MAX_VALUE, true);
     }
 
-    /** The same, which fails with {@link HeapTooSmallException} for a state of a larger footprint. */
-    public Replay(Listener listener, Progress progress, long bytesMax) {
-        this.bytesMax = bytesMax;
+    /**
+     * The same within a running member. It holds one state only, so it cannot be rewound.
+     *
+     * @param room the largest footprint of that state now; beyond it, the replay fails with
+     *     {@link HeapTooSmallException}
+     */
+    public Replay(Listener listener, Progress progress, LongSupplier room) {
+        this(listener, progress, room, false);
+    }
+
+    private Replay(Listener listener, Progress progress, LongSupplier room, boolean isRewindable) {
+        this.room = room;
+        this.isRewindable = isRewindable;
         this.listener = listener;
         this.progress = progress;
     }
@@ -95,7 +107,7 @@ public final class Replay implements HistorySink {
         proven = null;
         listener.begun(state);
         progress.reached(base.zxid(), base.timeMs());
-        state = SnapshotReader.read(snapshot, FeatureLevel.KNOWN, bytesMax);
+        state = SnapshotReader.read(snapshot, FeatureLevel.KNOWN, room.getAsLong());
         require(base);
         listener.begun(state);
     }
@@ -120,6 +132,7 @@ public final class Replay implements HistorySink {
             listener.applied(state, applied);
             state = applied.next();
         }
+        long bytesMax = room.getAsLong();
         if (state.footprint().bytes() > bytesMax) {
             throw new HeapTooSmallException(
                     "the state has more than " + bytesMax + " bytes",
@@ -142,7 +155,7 @@ public final class Replay implements HistorySink {
         // A mark that the listener has failed to take is rewound.
         boolean isWanted = listener.proven(mark, state);
         proven = mark;
-        provenState = state;
+        provenState = isRewindable ? state : MachineState.EMPTY;
         return isWanted;
     }
 

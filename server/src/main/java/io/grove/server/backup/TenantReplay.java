@@ -23,6 +23,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -73,10 +74,10 @@ public final class TenantReplay implements Replay.Listener {
      * Replays and writes.
      *
      * @param progress may end the replay by throwing
-     * @param bytesMax the largest footprint of the replayed state
+     * @param room the largest footprint that the replayed state may have now
      */
-    public void run(KeptHistory history, Replay.Progress progress, long bytesMax) throws IOException {
-        Replay replay = new Replay(this, progress, bytesMax);
+    public void run(KeptHistory history, Replay.Progress progress, LongSupplier room) throws IOException {
+        Replay replay = new Replay(this, progress, room);
         try {
             try {
                 read(history, replay);

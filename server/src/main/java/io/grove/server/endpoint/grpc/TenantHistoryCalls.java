@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -111,7 +112,7 @@ final class TenantHistoryCalls {
                 throw overloaded("the member has replayed its history for " + TURN_S + " s, and gives others a turn");
             }
         };
-        long room = services.core().stateLimit().bytesMax()
+        LongSupplier room = () -> services.core().stateLimit().bytesMax()
                 - services.core().state().footprint().bytes();
         try {
             check.run();
