@@ -56,8 +56,8 @@ public final class QueryCost {
         if (query instanceof Query.ListQuotas) {
             return SINGLE + state.quotas().quotas().size();
         }
-        if (query instanceof Query.ListSessions) {
-            return SINGLE + Math.min(state.sessions().clientCount(), SessionsReader.SESSIONS_MAX);
+        if (query instanceof Query.ListSessions list) {
+            return ofSessions(kept, list, viewer);
         }
         return query instanceof Query.Batch batch ? ofBatch(kept, batch, viewer) : SINGLE;
     }
@@ -76,6 +76,16 @@ public final class QueryCost {
         }
         int most = list.selection().filter() == ChildFilter.ALL ? list.page().limit() : PageBudget.Effort.ENTRIES_MAX;
         return SINGLE + Math.min(znode.children().size(), most);
+    }
+
+    /** The list of a tenant passes the sessions of all others, and for an owner it looks at the ephemerals, too. */
+    private static long ofSessions(KeptState kept, Query.ListSessions list, Viewer viewer) {
+        MachineState state = kept.state();
+        int sessions = state.sessions().clientCount();
+        if (!Sight.of(kept.now(), viewer.caller()).tenants().isEmpty()) {
+            return SINGLE + sessions + Math.min(state.tree().znodeCount(), PageBudget.Effort.ENTRIES_MAX);
+        }
+        return SINGLE + (list.tenant().isEmpty() ? Math.min(sessions, SessionsReader.SESSIONS_MAX) : sessions);
     }
 
     private static long ofEphemerals(MachineState state, SessionId session) {

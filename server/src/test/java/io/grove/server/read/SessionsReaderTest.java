@@ -13,6 +13,7 @@ import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
 import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -61,6 +62,18 @@ class SessionsReaderTest {
         assertThat(first.sessions()).hasSize(1_000);
         assertThat(second.sessions()).hasSize(1);
         assertThat(second.nextPageToken()).isEmpty();
+    }
+
+    @Test
+    void theListOfATenantCostsTheSessionsThatItPasses() {
+        Command[] openings = new Command[1_500];
+        Arrays.fill(openings, new Command.OpenSession(10_000, new byte[] {1}, "", false));
+        MachineState state = States.after(MachineState.EMPTY, openings);
+
+        assertThat(QueryCost.of(state, new Query.ListSessions(Page.FIRST, "a"), VIEWER))
+                .isGreaterThan(1_500);
+        assertThat(QueryCost.of(state, new Query.ListSessions(Page.FIRST, ""), VIEWER))
+                .isEqualTo(1_001);
     }
 
     @Test
