@@ -4,6 +4,7 @@ import io.grove.cli.DataFolders.RefusedException;
 import io.grove.cli.time.PastTime;
 import io.grove.client.AuditOptions;
 import io.grove.client.AuditRecord;
+import io.grove.client.Root;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -123,6 +124,7 @@ final class AuditCommand extends ConnectedCommand {
 
     private int ofEnsemble(AuditOptions wanted) throws InterruptedException {
         try (AuditSurvey survey = new AuditSurvey(connection().configWithoutSession(), wanted, hasOutcome())) {
+            remarkOnRoot();
             print(survey.newest(limit));
             boolean isComplete = survey.isComplete();
             Set<String> remarks = survey.remarks();
@@ -131,6 +133,15 @@ final class AuditCommand extends ConnectedCommand {
                 follow(survey, remarks);
             }
             return isComplete ? 0 : GroveCli.DEGRADED;
+        }
+    }
+
+    /** A path that is meant to be relative would seem to have no records. */
+    private void remarkOnRoot() {
+        Root root = connection().root();
+        if (path.length() > 1 && root.relative(path).isEmpty()) {
+            output().remark("The audit has whole paths, and " + path + " is outside of the root: did you mean " + root
+                    + path + "?");
         }
     }
 

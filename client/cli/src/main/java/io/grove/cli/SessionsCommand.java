@@ -9,6 +9,8 @@ import io.grove.client.GroveReader;
 import io.grove.client.Page;
 import io.grove.client.SessionDescription;
 import io.grove.client.SessionsOptions;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -62,8 +64,7 @@ final class SessionsCommand {
 
         @Override
         int run(GroveAdmin admin) {
-            Listing listing =
-                    output().listing("SESSION", "TIMEOUT", "EPHEMERALS", "EPOCH", "TENANT", "CLIENT", "LABELS");
+            List<SessionDescription> sessions = new ArrayList<>();
             SessionsOptions options = SessionsOptions.first().ofTenant(tenant);
             Page<SessionDescription> page;
             do {
@@ -71,16 +72,32 @@ final class SessionsCommand {
                 // Members of earlier versions ignore the tenant.
                 page.items().stream()
                         .filter(session -> tenant.isEmpty() || tenant.equals(session.tenant()))
-                        .forEach(session -> add(listing, session));
+                        .forEach(sessions::add);
                 options = options.after(page.nextPageToken());
             } while (page.hasNextPage());
+            boolean hasTenants =
+                    sessions.stream().anyMatch(session -> !session.tenant().isEmpty());
+            Listing listing = hasTenants
+                    ? output().listing("SESSION", "TIMEOUT", "EPHEMERALS", "EPOCH", "CLIENT", "LABELS", "TENANT")
+                    : output().listing("SESSION", "TIMEOUT", "EPHEMERALS", "EPOCH", "CLIENT", "LABELS");
+            sessions.forEach(session -> add(listing, session, hasTenants));
             listing.end();
             return 0;
         }
 
-        private static void add(Listing listing, SessionDescription session) {
+        private static void add(Listing listing, SessionDescription session, boolean hasColumn) {
             JsonLine labels = new JsonLine();
             new TreeMap<>(session.labels()).forEach(labels::put);
+            List<Object> cells = new ArrayList<>(List.of(
+                    session.id(),
+                    session.timeout().toMillis() + "ms",
+                    session.ephemerals(),
+                    session.attachEpoch(),
+                    session.clientName(),
+                    session.labels().isEmpty() ? "-" : new TreeMap<>(session.labels())));
+            if (hasColumn) {
+                cells.add(session.tenant().isEmpty() ? "-" : session.tenant());
+            }
             listing.add(
                     new JsonLine()
                             .put("session", session.id())
@@ -92,13 +109,7 @@ final class SessionsCommand {
                             .put("connected_here", session.isConnectedHere())
                             .put("tenant", session.tenant()),
                     session.id(),
-                    session.id(),
-                    session.timeout().toMillis() + "ms",
-                    session.ephemerals(),
-                    session.attachEpoch(),
-                    session.tenant().isEmpty() ? "-" : session.tenant(),
-                    session.clientName(),
-                    session.labels().isEmpty() ? "-" : new TreeMap<>(session.labels()));
+                    cells.toArray());
         }
     }
 
@@ -117,6 +128,17 @@ final class SessionsCommand {
 
         @Override
         int run(GroveReader reader) throws Exception {
+            if (reader.root().isNone()) {
+                return print(reader);
+            }
+            // The session may have ephemerals outside of the root.
+            try (GroveReader whole =
+                    Grove.reader(connection().configWithoutSession().withRoot("/"))) {
+                return print(whole);
+            }
+        }
+
+        private int print(GroveReader reader) throws InterruptedException {
             EphemeralsOptions options = EphemeralsOptions.of(session);
             Page<String> page;
             do {

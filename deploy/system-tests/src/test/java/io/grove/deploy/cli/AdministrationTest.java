@@ -161,7 +161,9 @@ class AdministrationTest {
             client.blocking().create("/billing", null, CreateOptions.ephemeral());
             String id = Long.toString(client.session().orElseThrow().id());
 
-            assertThat(ok("sessions", "list")).contains("SESSION", "billing", "{zone=b}");
+            assertThat(ok("sessions", "list"))
+                    .contains("SESSION", "billing", "{zone=b}")
+                    .doesNotContain("TENANT");
             assertThat(ok("sessions", "list", "--json"))
                     .contains("{\"session\":" + id + ",\"client_name\":\"billing\",\"labels\":{\"zone\":\"b\"},"
                             + "\"timeout_ms\":10000,\"ephemerals\":1,\"attach_epoch\":1,"

@@ -2,6 +2,10 @@ package io.grove.deploy.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grove.Grove;
+import io.grove.client.ClientConfig;
+import io.grove.client.CreateOptions;
+import io.grove.client.GroveClient;
 import io.grove.deploy.cli.Commands.Outcome;
 import io.grove.server.testing.TestEnsemble;
 import java.nio.file.Files;
@@ -75,6 +79,20 @@ class RootedCommandsTest {
         assertThat(locks.exitCode()).isOne();
         assertThat(locks.err()).contains("1 child of / (/closed)");
         assertThat(may.out()).startsWith("no").contains(" /closed").doesNotContain("/gaps");
+    }
+
+    @Test
+    void sessionsAndTheAuditHaveWholePaths() throws Exception {
+        whole.ok("create", "/team");
+        try (GroveClient client = Grove.connect(ClientConfig.of("127.0.0.1:" + ensemble.clientPort("m1")))) {
+            client.blocking().create("/team/in", null, CreateOptions.ephemeral());
+            client.blocking().create("/out", null, CreateOptions.ephemeral());
+            String id = Long.toString(client.session().orElseThrow().id());
+
+            assertThat(at("/team").ok("sessions", "ephemerals", id).lines()).containsExactly("/out", "/team/in");
+        }
+        assertThat(at("/team").run("audit", "/in").err()).contains("did you mean /team/in?");
+        assertThat(at("/team").run("audit", "/team/in").err()).doesNotContain("did you mean");
     }
 
     @Test
