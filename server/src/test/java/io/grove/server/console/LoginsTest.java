@@ -51,4 +51,17 @@ class LoginsTest {
 
         assertThat(logins.find(ann.id(), ann.token())).isEqualTo(ann);
     }
+
+    @Test
+    void aTenantWithManyAddressesEndsNoLoginOfAnother() {
+        Login first = logins.begin("quiet", "a", "ann", "", Proof.NONE);
+        Login second = logins.begin("quiet", "a", "ann", "", Proof.NONE);
+
+        for (int i = 0; i < Logins.MAX + 10; i++) {
+            logins.begin("loud", "address " + i, "ben", "", Proof.NONE);
+        }
+
+        assertThat(logins.find(first.id(), first.token())).isEqualTo(first);
+        assertThat(logins.find(second.id(), second.token())).isEqualTo(second);
+    }
 }

@@ -146,6 +146,7 @@ class OwnersViewTest {
             await().until(() -> admin.ok("sessions", "list", "--tenant=shop").split("ann-client", -1).length == 3);
             await().until(() -> admin.ok("sessions", "list", "--tenant=" + MARK).contains(MARK + "-client"));
 
+            assertThat(ann.ok("sessions", "list")).containsPattern("LABELS +TENANT");
             assertThat(ann.ok("sessions", "list", "-o", "json"))
                     .contains("\"ephemerals\":1", "\"tenant\":\"shop\"")
                     .doesNotContain(MARK, "\"ephemerals\":2");
@@ -293,6 +294,34 @@ class OwnersViewTest {
             history.read(Moment.LATEST, replay);
         }
         assertThat(events).containsExactly("begun", "/shop/steps/a", "/shop/steps/b");
+    }
+
+    @Test
+    void aTenantThatFillsTheQueueForTheHistoryLosesAPlaceToAnother() throws Exception {
+        try (GroveClient client = Grove.connect(config(MARK));
+                HistoryCalls loud = new HistoryCalls(config(MARK), MemberAddress.parse(address));
+                HistoryCalls quiet = new HistoryCalls(config("ann"), MemberAddress.parse(address))) {
+            client.blocking().create("/shop2/large", null, CreateOptions.ephemeral());
+            Moment from = Moment.ofZxid(client.lastZxidSeen());
+            // More than the connection takes from a member while nothing is read.
+            for (int i = 0; i < 40; i++) {
+                client.blocking().set("/shop2/large", new byte[500_000]);
+            }
+            List<HistoryCalls.Answer> unread = new ArrayList<>();
+            for (int i = 0; i < 20; i++) {
+                unread.add(loud.read(from, Optional.empty(), true, changesOf("/shop2/large")));
+            }
+
+            try (HistoryCalls.Answer answer = quiet.read(from, Optional.empty(), true, changesOf("/shop"))) {
+                unread.forEach(HistoryCalls.Answer::close);
+
+                assertThat(new String(answer.readAllBytes(), ISO_8859_1)).contains("adopted");
+            }
+        }
+    }
+
+    private static HistoryCalls.Interest changesOf(String path) {
+        return new HistoryCalls.Interest(List.of(new ZnodePath(path)), false);
     }
 
     @Test
