@@ -139,7 +139,7 @@ final class AuditCommand extends ConnectedCommand {
     /** A path that is meant to be relative would seem to have no records. */
     private void remarkOnRoot() {
         Root root = connection().root();
-        if (path.length() > 1 && root.relative(path).isEmpty()) {
+        if (path.matches("/.+") && root.relative(path).isEmpty()) {
             output().remark("The audit has whole paths, and " + path + " is outside of the root: did you mean " + root
                     + path + "?");
         }
