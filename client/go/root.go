@@ -129,7 +129,8 @@ func (r root) removeFromText(text string, known []string) string {
 	var result strings.Builder
 	for start, end := 0, 0; start < len(text); start = end {
 		end = start + 1
-		if text[start] != '/' || (start > 0 && !strings.ContainsRune(" '(", rune(text[start-1]))) {
+		isCharacter := start > 0 && strings.HasPrefix(text[start-1:], "'/'")
+		if text[start] != '/' || isCharacter || (start > 0 && !strings.ContainsRune(" '(", rune(text[start-1]))) {
 			result.WriteByte(text[start])
 			continue
 		}

@@ -68,6 +68,8 @@ func TestNoPathLeavesTheRoot(t *testing.T) {
 	}
 	_, err = client.Get(ctx, "/a//b")
 	says(t, fails(t, err, grove.ErrBadArguments), "path '/a//b' has an empty name at place 3")
+	_, err = client.Get(ctx, "/a/")
+	says(t, fails(t, err, grove.ErrBadArguments), "path '/a/' ends with '/'")
 	_, err = client.Commit(ctx, grove.OpCheck("/"), grove.OpDeleteTree("/"))
 	equal(t, fmt.Sprint(fails(t, err, grove.ErrBadArguments).Metadata), "map[failed_operation:1 path:/]")
 	equal(t, fmt.Sprint(must(whole.Children(ctx, "/wall"))(t)), "[in]")

@@ -51,6 +51,8 @@ async def test_no_path_leaves_the_root(ensemble: Ensemble) -> None:
                     await client.request(request)
         with pytest.raises(grove.BadArgumentsError, match="path '/a//b' has an empty name at place 3"):
             await client.get("/a//b")
+        with pytest.raises(grove.BadArgumentsError, match="path '/a/' ends with '/'"):
+            await client.get("/a/")
         with pytest.raises(grove.BadArgumentsError, match="can't be deleted") as refusal:
             await client.commit(op.check("/"), op.delete_tree("/"))
         assert refusal.value.metadata == {"path": "/", "failed_operation": "1"}

@@ -61,11 +61,11 @@ export function withoutRoot<T>(root: string, item: T): T {
 
 function relativeRefusal(root: string, { reason, message, metadata }: Refusal): Message {
   const paths = Object.values(metadata).filter((value) => value.startsWith("/"));
-  // A name may have spaces, so the known paths are matched first.
+  // A name may have spaces, so the known paths are matched first. A '/' in quotes is only that character.
   const known = [...paths, root, "/"]
     .sort((a, b) => b.length - a.length)
     .map((path) => path.replace(/[$()*+.?[\\\]^{|}]/g, "\\$&"));
-  const anyPath = new RegExp(`(?<![^ '(])(?:${known.join("|")})[^ ',:;)]*`, "g");
+  const anyPath = new RegExp(`(?<![^ '(])(?!(?<=')/')(?:${known.join("|")})[^ ',:;)]*`, "g");
   let sentence = message.replace(anyPath, (path) => relative(root, path));
   if (reason === ErrorReason.ERROR_REASON_BAD_ARGUMENTS && paths.length > 0) {
     sentence = sentence.replace(/(?<= at place )\d+$/, (place) => String(Number(place) - root.length));

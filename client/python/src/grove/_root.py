@@ -70,9 +70,10 @@ def remove(root: str, item: session_pb2.Item) -> None:
 def _remove_from_error(root: str, error: common_pb2.Error) -> None:
     paths = {name: value for name, value in error.metadata.items() if value.startswith("/")}
     error.metadata.update({name: _relative(root, path) for name, path in paths.items()})
-    # A name may have spaces, so the known paths are matched first.
+    # A name may have spaces, so the known paths are matched first. A '/' in quotes is only that character.
     known = "|".join(map(re.escape, sorted({*paths.values(), root, "/"}, key=len, reverse=True)))
-    text = re.sub(rf"(?<![^ '(])(?:{known})[^ ',:;)]*", lambda path: _relative(root, path[0]), error.message)
+    any_path = rf"(?<![^ '(])(?!(?<=')/')(?:{known})[^ ',:;)]*"
+    text = re.sub(any_path, lambda path: _relative(root, path[0]), error.message)
     if error.reason == common_pb2.ERROR_REASON_BAD_ARGUMENTS and paths:
         text = re.sub(r"(?<= at place )[0-9]+\Z", lambda place: str(int(place[0]) - len(root)), text)
     error.message = text

@@ -138,7 +138,8 @@ public final class RootMapping {
                 .sorted(Comparator.comparingInt(String::length).reversed())
                 .map(Pattern::quote)
                 .collect(Collectors.joining("|"));
-        return Pattern.compile("(?<![^\\s'\"(])(?:" + exact + "|/)" + REST)
+        // A '/' in quotes is only that character.
+        return Pattern.compile("(?<![^\\s'\"(])(?!(?<=')/')(?:" + exact + "|/)" + REST)
                 .matcher(text)
                 .replaceAll(found -> Matcher.quoteReplacement(shown(root, found.group())));
     }

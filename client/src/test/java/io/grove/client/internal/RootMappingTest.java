@@ -50,5 +50,7 @@ class RootMappingTest {
                 .isEqualTo("/b/x, '/' and (above the root) /b2: (above the root) / has 5 a/b.");
         assertThat(RootMapping.text(new Root("/a $1"), "no /a $1/x /y in /a $1.", List.of("/a $1/x /y")))
                 .isEqualTo("no /x /y in /.");
+        assertThat(RootMapping.text(new Root("/b"), "'/b/x/' ends with '/'", List.of()))
+                .isEqualTo("'/x/' ends with '/'");
     }
 }
