@@ -10,7 +10,6 @@ import io.grove.machine.MachineState;
 import io.grove.snapshot.HeapTooSmallException;
 import io.grove.testing.States;
 import java.io.IOException;
-import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -50,6 +49,5 @@ class ReplayRoomTest {
             System.gc();
             return proven.get(0).get() == null;
         });
-        Reference.reachabilityFence(replay);
     }
 }
