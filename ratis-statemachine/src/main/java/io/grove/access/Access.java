@@ -122,6 +122,11 @@ public final class Access {
         return names;
     }
 
+    /** Callers with equal keys have the same roles. It takes no longer with many roles. */
+    public List<?> rolesKey() {
+        return roles;
+    }
+
     /** The tenants that the caller owns, by name. */
     public List<Tenant> ownedTenants() {
         List<Tenant> owned = new ArrayList<>();

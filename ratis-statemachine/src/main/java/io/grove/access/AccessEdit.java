@@ -10,6 +10,11 @@ public sealed interface AccessEdit {
     /** The edit as a line. It contains every name of the edit, and no hash. */
     String text();
 
+    /** The role that it changes; empty if it is no edit of a role. */
+    default String role() {
+        return "";
+    }
+
     /** Adds a user without a secret. */
     record AddUser(String user) implements AccessEdit {
         /** Checks the name. */

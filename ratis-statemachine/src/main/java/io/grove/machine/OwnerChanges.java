@@ -34,7 +34,7 @@ final class OwnerChanges {
         Set<String> checked = new TreeSet<>();
         for (int i = 0; i < edits.size(); i++) {
             AccessEdit edit = edits.get(i);
-            String role = roleOf(edit);
+            String role = edit instanceof AccessEdit.SetDuties ? "" : edit.role();
             Tenant tenant = owned.stream()
                     .filter(own -> role.startsWith(own.rolePrefix()))
                     .findFirst()
@@ -54,23 +54,6 @@ final class OwnerChanges {
             }
         }
         return null;
-    }
-
-    /** The role of an edit that an owner may make; empty for all other edits. */
-    private static String roleOf(AccessEdit edit) {
-        if (edit instanceof AccessEdit.AddRole add) {
-            return add.role();
-        }
-        if (edit instanceof AccessEdit.RemoveRole remove) {
-            return remove.role();
-        }
-        if (edit instanceof AccessEdit.SetGrant grant) {
-            return grant.role();
-        }
-        if (edit instanceof AccessEdit.Bind bind) {
-            return bind.role();
-        }
-        return edit instanceof AccessEdit.Unbind unbind ? unbind.role() : "";
     }
 
     /** Why the changed policy is too large for an owner's change; null if it is not, or has not grown. */

@@ -270,7 +270,7 @@ public final class RequestPipeline {
     /** Changes the access policy: answers {@link Reply.Written}. Completes as above. */
     public CompletableFuture<Answer> changeAccess(Command.ChangeAccess change, Caller caller, long timeoutMs) {
         Reply.Refusal refusal = credentials.refusalOfLockout(caller, change.edits());
-        refusal = refusal == null ? tenantCalls.refusalOfPolicyChange(caller) : refusal;
+        refusal = refusal == null ? tenantCalls.refusalOfPolicyChange(caller, change.edits()) : refusal;
         return refusal == null
                 ? unaryCalls.atSecondLevel(change, "the access policy", new UnaryCalls.Client(caller), timeoutMs)
                 : CompletableFuture.completedFuture(Answer.at(state.current().zxid(), refusal));

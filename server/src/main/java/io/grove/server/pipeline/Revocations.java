@@ -12,7 +12,9 @@ import io.grove.server.state.AppliedObserver;
 import io.grove.server.state.LocalState;
 import io.grove.server.watch.Watch;
 import io.grove.server.watch.WatchSink;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -52,26 +54,29 @@ final class Revocations implements AppliedObserver {
         if (before.version() == known.version()) {
             return;
         }
+        // An owner can bind hundreds of roles to every client, so they are not compared for each stream.
+        Map<List<?>, Boolean> losses = new HashMap<>();
         for (SessionConnection connection : registry.connections()) {
-            Reply.Refusal refusal = refusal(before, connection);
+            Reply.Refusal refusal = refusal(before, connection, losses);
             if (refusal != null) {
                 connection.revoked(refusal);
             }
         }
         for (WatchStream stream : watchStreams.get()) {
-            Reply.Refusal refusal = refusal(before, stream);
+            Reply.Refusal refusal = refusal(before, stream, losses);
             if (refusal != null) {
                 stream.end(refusal);
             }
         }
     }
 
-    private Reply.@Nullable Refusal refusal(AccessTable before, WatchSink sink) {
-        return refusal(
-                Access.of(before, sink.caller()),
-                Access.of(known, sink.caller()),
-                sink.owner().tenant(),
-                () -> state.watches().of(sink));
+    private Reply.@Nullable Refusal refusal(AccessTable earlier, WatchSink sink, Map<List<?>, Boolean> losses) {
+        Access before = Access.of(earlier, sink.caller());
+        Access after = Access.of(known, sink.caller());
+        String tenant = sink.owner().tenant();
+        boolean losesRole = losses.computeIfAbsent(
+                List.of(before.rolesKey(), after.rolesKey(), tenant), key -> losesRole(before, after, tenant));
+        return refusal(before, after, losesRole, () -> state.watches().of(sink));
     }
 
     /**
@@ -79,16 +84,25 @@ final class Revocations implements AppliedObserver {
      * tenants do not count, because their owners could bind and unbind any client.
      */
     static Reply.@Nullable Refusal refusal(Access before, Access after, String tenant, Supplier<List<Watch>> watches) {
+        return refusal(before, after, losesRole(before, after, tenant), watches);
+    }
+
+    private static Reply.@Nullable Refusal refusal(
+            Access before, Access after, boolean losesRole, Supplier<List<Watch>> watches) {
         if (after.isRevoked()) {
             return REMOVED;
         }
-        if (!after.roleNames()
-                .containsAll(before.roleNamesWithout(other -> !other.name().equals(tenant)))) {
+        if (losesRole) {
             return REDUCED;
         }
         boolean losesWatch = after.canRefuse()
                 && watches.get().stream()
                         .anyMatch(watch -> watch.denial(after) != null && watch.denial(before) == null);
         return losesWatch ? REDUCED : null;
+    }
+
+    private static boolean losesRole(Access before, Access after, String tenant) {
+        return !after.roleNames()
+                .containsAll(before.roleNamesWithout(other -> !other.name().equals(tenant)));
     }
 }

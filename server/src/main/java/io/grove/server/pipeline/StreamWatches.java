@@ -225,12 +225,15 @@ final class StreamWatches {
 
     private Reply.@Nullable Refusal leaveAgain(
             Watch asked, long seenZxid, List<WatchEvent> missed, List<Watch> forgotten) {
-        if (asked.mode().isOneShot() || isLeft(asked)) {
-            return leave(asked);
+        if (isLeft(asked)) {
+            return null;
         }
         Watch watch = numbered(asked);
-        Reply.Refusal refusal = checkRoom(watch);
-        if (refusal == null) {
+        // At the limit of its tenant, the client would connect again without end, and never release its locks.
+        Reply.Refusal refusal = room.checkMemory(connection, watch);
+        if (refusal == null && watch.mode().isOneShot()) {
+            state.watches().add(connection, watch);
+        } else if (refusal == null) {
             List<WatchEvent> events = missed(watch, seenZxid, REPLAYED_EVENTS_MAX);
             if (events.stream().anyMatch(event -> event.type() == WatchEventType.RESYNC)) {
                 forgotten.add(watch);

@@ -1,6 +1,7 @@
 package io.grove.server.pipeline;
 
 import io.grove.access.Access;
+import io.grove.access.AccessEdit;
 import io.grove.access.Tenant;
 import io.grove.machine.MachineState;
 import io.grove.server.request.Answer;
@@ -85,12 +86,21 @@ record TenantCalls(LocalState state, Tenants tenants, AdmissionController admiss
         return turn;
     }
 
-    /** Counts a change of the policy by an owner of tenants; returns null, or the refusal. */
-    Reply.@Nullable Refusal refusalOfPolicyChange(Caller caller) {
+    /**
+     * Counts a change of the policy by an owner of tenants; returns null, or the refusal. It counts for the tenant
+     * whose role it changes, because the owner of any other tenant can make the caller an owner there.
+     */
+    Reply.@Nullable Refusal refusalOfPolicyChange(Caller caller, List<AccessEdit> edits) {
         MachineState current = state.current();
         Access access = current.accessOf(caller);
         List<Tenant> owned = access.isAdministrator(current.tree()) ? List.of() : access.ownedTenants();
-        return owned.isEmpty() ? null : tenants.throttle().refusalOfPolicyChange(owned.get(0));
+        String role = edits.isEmpty() ? "" : edits.get(0).role();
+        return owned.stream()
+                .filter(tenant -> role.startsWith(tenant.rolePrefix()))
+                .findFirst()
+                .or(() -> owned.stream().findFirst())
+                .map(tenants.throttle()::refusalOfPolicyChange)
+                .orElse(null);
     }
 
     private CompletableFuture<Answer> answered(Reply reply) {

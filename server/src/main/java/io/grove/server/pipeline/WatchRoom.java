@@ -29,6 +29,12 @@ record WatchRoom(LocalState state, Throttle throttle, int bytesMax) {
             return Reply.Refusal.ofTenant(
                     Overload.TENANT_WATCHES, tenant.name(), limit, "watches at this member", RETRY_AFTER_MS);
         }
+        return checkMemory(sink, watch);
+    }
+
+    /** The same without the limit of its tenant. */
+    Reply.@Nullable Refusal checkMemory(WatchSink sink, Watch watch) {
+        WatchTable watches = state.watches();
         long wanted = watches.bytes(sink) + WatchTable.bytes(watch.path());
         return watches.hasRoom(sink, watch.path(), bytesMax)
                 ? null

@@ -1,5 +1,6 @@
 package io.grove.server.pipeline;
 
+import io.grove.machine.MachineState;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
 import io.grove.server.read.ReadGate;
@@ -15,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Admits the watch streams of this member, and knows the open ones. Guarded by the state lock. */
@@ -72,14 +74,25 @@ final class WatchStreams {
     }
 
     private void watch(WatchStream stream, OptionalLong fromZxid, Reply.@Nullable Refusal late) {
-        Reply.Refusal refusal = late == null ? room.check(stream, stream.watch()) : late;
-        if (refusal != null) {
-            stream.end(refusal);
-            closed(stream);
+        if (late != null) {
+            refuse(stream, late);
             return;
         }
+        Consumer<MachineState> begin = root -> {
+            Reply.Refusal noRoom = room.check(stream, stream.watch());
+            if (noRoom == null) {
+                stream.begin(root, fromZxid);
+            } else {
+                refuse(stream, noRoom);
+            }
+        };
         ReadOptions options = new ReadOptions(Consistency.STALE, fromZxid.orElse(0));
-        gate.pass(options, config.get(Settings.REQUEST_TIMEOUT), root -> stream.begin(root, fromZxid), stream::end);
+        gate.pass(options, config.get(Settings.REQUEST_TIMEOUT), begin, stream::end);
+    }
+
+    private void refuse(WatchStream stream, Reply.Refusal refusal) {
+        stream.end(refusal);
+        closed(stream);
     }
 
     void closed(WatchStream stream) {

@@ -6,6 +6,7 @@ import io.grove.command.Command;
 import io.grove.machine.GrantCheck;
 import io.grove.machine.MachineState;
 import io.grove.server.read.QueryCost;
+import io.grove.server.read.ReadGrants;
 import io.grove.server.read.Viewer;
 import io.grove.server.request.Query;
 import io.grove.server.request.Request;
@@ -22,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the bill of one request. Each of its parts is charged to the tenant whose subtree it touches with a grant.
- * A part without a grant, and a request without a path, is charged to the tenant of the session, if there is one.
+ * A part without a grant, wherever it is, and a request without a path, is charged to the tenant of the session, if
+ * there is one.
  */
 public final class Billing {
     /** This many bytes that are written or read count as one more request. */
@@ -73,28 +75,23 @@ public final class Billing {
 
     private Bill ofWrite(Command command) {
         List<? extends Command> parts = command instanceof Command.Multi multi ? multi.operations() : List.of(command);
-        boolean deletes = false;
-        boolean doesMore = false;
-        for (Command part : parts) {
-            addWrite(part);
-            boolean isDeletion = part instanceof Command.Delete || part instanceof Command.DeleteTree;
-            deletes |= isDeletion;
-            doesMore |= !(isDeletion || part instanceof Command.Check || part instanceof Command.CheckNotExists);
-        }
+        parts.forEach(this::addWrite);
         if (parts.isEmpty()) {
             add(own, 1);
         }
-        return bill(deletes && !doesMore ? Bill.Kind.DELETION : Bill.Kind.WRITE);
+        return bill(
+                !charges.isEmpty() && FreeDeletions.succeed(state.tree(), access(), parts)
+                        ? Bill.Kind.DELETION
+                        : Bill.Kind.WRITE);
     }
 
     private void addWrite(Command part) {
         Tenant tenant = state.access().tenantAt(part.target());
-        if (tenant == null) {
-            add(part.target().isEmpty() ? own : null, 1);
+        if (tenant == null && own == null) {
             return;
         }
         long bytes = part.encodedBytesMax();
-        if (GrantCheck.denial(access(), part) != null) {
+        if (!part.target().startsWith("/") || GrantCheck.denial(access(), part) != null) {
             add(own, requests(bytes, 0));
             return;
         }
@@ -116,14 +113,16 @@ public final class Billing {
             batch.queries().forEach(this::addQuery);
             return;
         }
-        Tenant tenant = query instanceof Query.OfPath one
-                ? state.access().tenantAt(one.path().value())
-                : null;
-        if (tenant == null) {
+        if (!(query instanceof Query.OfPath one)) {
+            add(own, 1);
             return;
         }
-        ZnodePath path = ((Query.OfPath) query).path();
-        if (access().unprobed(path) != null) {
+        ZnodePath path = one.path();
+        Tenant tenant = state.access().tenantAt(path.value());
+        if (tenant == null && own == null) {
+            return;
+        }
+        if (access().unprobed(path) != null || ReadGrants.denial(access(), one) != null) {
             add(own, 1);
             return;
         }
@@ -146,7 +145,7 @@ public final class Billing {
 
     private void addWatch(Watch watch, double requests) {
         Tenant tenant = state.access().tenantAt(watch.path().value());
-        if (tenant != null) {
+        if (tenant != null || own != null) {
             add(watch.denial(access()) == null ? tenant : own, requests);
         }
     }

@@ -11,13 +11,15 @@ import io.grove.server.write.InternalSession;
 import io.grove.session.Session;
 import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
+import io.grove.tree.ZnodePath;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Gives each session to the first tenant in whose subtree it makes a request with a grant. The sessions of
- * administrators belong to no tenant, so that they can work in one that has all its sessions.
+ * administrators belong to no tenant, so that they can work in one that has all its sessions. A session that has an
+ * ephemeral there already is served without a place, because it may hold a lock.
  *
  * <p>The request does not wait for the log. If two members fill the last place at the same time, the state machine
  * refuses one of them, and that session's next request is refused. Thread-safe.
@@ -70,7 +72,20 @@ public final class TenantSessions {
         }
         // Clients of ZooKeeper ask often while they wait, so a refusal needs no lock.
         Reply.Refusal refusal = refusal(tenant);
-        return refusal != null ? refusal : state.computeLocked(() -> propose(id, caller, tenant));
+        refusal = refusal != null ? refusal : state.computeLocked(() -> propose(id, caller, tenant));
+        return refusal == null || hasEphemeral(current, id, tenant.root()) ? null : refusal;
+    }
+
+    private static boolean hasEphemeral(MachineState current, SessionId id, ZnodePath root) {
+        // Paths such as /a-b sort between /a and /a/b.
+        for (Map.Entry<ZnodePath, SessionId> next :
+                current.sessions().ephemeralsByPath(id).entriesAfter(root)) {
+            ZnodePath path = next.getKey();
+            if (path.isWithin(root) || !path.value().startsWith(root.value())) {
+                return path.isWithin(root);
+            }
+        }
+        return false;
     }
 
     private Reply.@Nullable Refusal refusal(Tenant tenant) {

@@ -244,7 +244,11 @@ public final class Throttle implements AppliedObserver {
         }
         Tenant changed = state.lastReceivers() == 0
                 ? null
-                : next.access().tenantAt(applied.changes().get(0).path().value());
+                : applied.changes().stream()
+                        .map(change -> next.access().tenantAt(change.path().value()))
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .orElse(null);
         if (changed != null) {
             account(changed).takeAfterwards(state.lastReceivers() / EVENTS_PER_REQUEST, 0);
         }

@@ -3,6 +3,7 @@ package io.grove.server.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.access.AccessEdit;
+import io.grove.access.PathMode;
 import io.grove.access.Tenant.Limits;
 import io.grove.command.Command;
 import io.grove.command.Expected;
@@ -24,6 +25,7 @@ import io.grove.server.watch.WatchEventType;
 import io.grove.server.watch.WatchMode;
 import io.grove.testing.States;
 import io.grove.tree.Caller;
+import io.grove.tree.CreateMode;
 import io.grove.tree.Identity;
 import io.grove.tree.SessionId;
 import io.grove.tree.ZnodePath;
@@ -275,6 +277,107 @@ class TenantLimitsTest {
 
         assertThat(changes).filteredOn(change -> !change.join().isRefused()).hasSize(20);
         assertThat(other.end).isNull();
+    }
+
+    @Test
+    void deletionsThatFailAreLimited() {
+        limit("a", ANN, rate(1, 1));
+        unary(ANN, new Request.Write(States.create("/a/x", null), null));
+        ensemble.time.advance(300);
+        ZnodePath path = new ZnodePath("/a/x");
+        Command.Delete delete = new Command.Delete(path, Expected.ANY);
+
+        assertThat(List.of(
+                        new Command.Delete(path.child("missing"), Expected.ANY),
+                        new Command.Delete(path, Expected.version(7)),
+                        new Command.Delete(path.parent(), Expected.ANY),
+                        new Command.DeleteTree(path.parent(), Expected.ANY, 1),
+                        new Command.Multi(List.of(delete, delete)),
+                        new Command.Multi(List.of(new Command.CheckNotExists(path), delete))))
+                .allMatch(
+                        command -> unary(ANN, new Request.Write(command, null)).isDone(), "refused at once");
+        Command all = new Command.Multi(List.of(delete, new Command.Delete(path.parent(), Expected.ANY)));
+        CompletableFuture<Answer> deletion = unary(ANN, new Request.Write(all, null));
+        ensemble.time.advance(300);
+        assertThat(deletion.join().reply()).isInstanceOf(Reply.Written.class);
+    }
+
+    @Test
+    void whatIsRefusedOutsideOfTenantsIsChargedToThatOfTheSession() {
+        limit("a", ANN, Limits.NONE);
+        tenants.apply(List.of(new AccessEdit.SetMode(new ZnodePath("/closed"), PathMode.CLOSED)));
+        Client client = new Client(0, ANN, ClientKind.GROVE).send(get("/a"));
+        long before = ensemble.cores.get(0).tenantUse("a").requests();
+
+        client.send(set("/closed")).send(get("/closed")).send(watch(1, "/closed", OptionalLong.empty()));
+        client.send(set("/open")).send(get("/open"));
+
+        assertThat(ensemble.cores.get(0).tenantUse("a").requests()).isEqualTo(before + 3);
+    }
+
+    @Test
+    void aSessionWithALockFromBeforeTheTenantNeedsNoPlace() {
+        Client holder = new Client(0, ANN, ClientKind.ZOOKEEPER)
+                .send(new Request.Write(States.create("/a", null), null))
+                .send(new Request.Write(
+                        new Command.Create("/a/lock", null, CreateMode.EPHEMERAL, SessionId.NONE), null));
+        ensemble.time.advance(300);
+        limit("a", ANN, new Limits(0, 0, 1, 0, 0, 0));
+        new Client(0, ANN, ClientKind.GROVE).send(get("/a"));
+
+        holder.send(get("/a/lock"));
+
+        ensemble.time.advance(300);
+        assertThat(holder.replies).last().isInstanceOf(Reply.Node.class);
+    }
+
+    @Test
+    void zooKeepersClientGetsItsWatchesBackBeyondTheLimit() {
+        limit("a", ANN, new Limits(0, 0, 0, 1, 0, 0));
+        List<Watch> watches = List.of(
+                new Watch(0, new ZnodePath("/a"), WatchMode.PERSISTENT),
+                new Watch(0, new ZnodePath("/a"), WatchMode.ONE_SHOT_CHILDREN));
+
+        Client client = new Client(0, ANN, ClientKind.ZOOKEEPER)
+                .send(new Request.RearmWatches(ensemble.oracle.zxid(), watches))
+                .send(watch(0, "/a/new", OptionalLong.empty()));
+
+        ensemble.time.advance(300);
+        assertThat(client.replies).hasExactlyElementsOfTypes(Reply.WatchAdded.class, Reply.Refusal.class);
+    }
+
+    @Test
+    void watchStreamsThatWaitForAZxidKeepTheLimit() {
+        limit("a", ANN, new Limits(0, 0, 0, 2, 0, 0));
+        Watch watch = new Watch(1, new ZnodePath("/a"), WatchMode.PERSISTENT);
+        OptionalLong next = OptionalLong.of(ensemble.oracle.zxid() + 1);
+        for (int i = 0; i < 5; i++) {
+            ensemble.cores.get(0).pipeline().watch(watch, next, ANN, task -> {}, () -> {});
+        }
+
+        unary(ANN, set("/a"));
+        ensemble.time.advance(300);
+
+        assertThat(ensemble.cores.get(0).tenantUse("a").watches()).isEqualTo(2);
+    }
+
+    @Test
+    void anOwnerCannotUseUpTheChangesOfAnotherByMakingItAnOwner() {
+        limit("a", ANN, Limits.NONE);
+        limit("b", BEN, Limits.NONE);
+        RequestPipeline pipeline = ensemble.cores.get(0).pipeline();
+        AccessEdit bind = new AccessEdit.Bind("a.owner", BEN.identities().get(0));
+        IntStream.range(0, 20).forEach(i -> pipeline.changeAccess(change(bind), ANN, 1_000));
+        ensemble.time.advance(300);
+
+        CompletableFuture<Answer> own = pipeline.changeAccess(change(new AccessEdit.AddRole("b.x")), BEN, 1_000);
+
+        ensemble.time.advance(300);
+        assertThat(own.join().isRefused()).isFalse();
+    }
+
+    private static Command.ChangeAccess change(AccessEdit edit) {
+        return new Command.ChangeAccess(List.of(edit), OptionalLong.empty());
     }
 
     /** A session on one stream, with its heartbeats. */

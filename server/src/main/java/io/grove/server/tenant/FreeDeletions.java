@@ -1,0 +1,67 @@
+package io.grove.server.tenant;
+
+import io.grove.access.Access;
+import io.grove.command.Command;
+import io.grove.machine.GrantCheck;
+import io.grove.tree.Permission;
+import io.grove.tree.Znode;
+import io.grove.tree.ZnodePath;
+import io.grove.tree.ZnodeTree;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the writes that no limit holds back. A deletion that succeeds was paid for by a creation; one that fails could
+ * be repeated without end.
+ */
+final class FreeDeletions {
+    private FreeDeletions() {}
+
+    /** Whether these operations only delete and check, and would succeed, judged by their own znodes in this tree. */
+    static boolean succeed(ZnodeTree tree, Access access, List<? extends Command> operations) {
+        Set<ZnodePath> deleted = new HashSet<>();
+        Map<ZnodePath, Integer> deletedChildren = new HashMap<>();
+        for (Command operation : operations) {
+            if (!(operation instanceof Command.OfPath one) || GrantCheck.denial(access, operation) != null) {
+                return false;
+            }
+            ZnodePath path = one.path();
+            Znode znode = deleted.contains(path) ? null : tree.find(path);
+            if (operation instanceof Command.Check || operation instanceof Command.CheckNotExists) {
+                if (!holds(operation, znode, access)) {
+                    return false;
+                }
+                continue;
+            }
+            Znode parent = path.isRoot() ? null : tree.find(path.parent());
+            if (znode == null
+                    || parent == null
+                    || !access.isListed(Permission.DELETE, parent.acl())
+                    || !deletes(operation, znode, deletedChildren.getOrDefault(path, 0))) {
+                return false;
+            }
+            deleted.add(path);
+            deletedChildren.merge(path.parent(), 1, Integer::sum);
+        }
+        return !deleted.isEmpty();
+    }
+
+    private static boolean holds(Command condition, @Nullable Znode znode, Access access) {
+        return condition instanceof Command.Check check
+                ? znode != null && check.expected().isMetBy(znode) && access.isListed(Permission.READ, znode.acl())
+                : znode == null;
+    }
+
+    private static boolean deletes(Command operation, Znode znode, int deletedChildren) {
+        if (operation instanceof Command.Delete delete) {
+            return delete.expected().isMetBy(znode) && znode.children().size() == deletedChildren;
+        }
+        return operation instanceof Command.DeleteTree all
+                && all.expected().isMetBy(znode)
+                && znode.descendants() < all.limit();
+    }
+}
