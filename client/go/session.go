@@ -323,7 +323,9 @@ func (s *session) answered(response *grovev1.Response) *Error {
 			return ofAnswer(refusal) // It concerns the session or the stream. The request is sent again.
 		case grovev1.ErrorReason_ERROR_REASON_OVERLOADED, grovev1.ErrorReason_ERROR_REASON_NO_LEADER,
 			grovev1.ErrorReason_ERROR_REASON_OUTCOME_UNKNOWN:
-			if (p.isWrite || p.isOfStream) && !s.watches.isExcess(p, refusal) {
+			// A write beyond the limit of a tenant has used its number.
+			isRepeated := p.isWrite && refusal.Metadata["tenant"] == ""
+			if (isRepeated || p.isOfStream) && !s.watches.isExcess(p, refusal) {
 				return ofAnswer(refusal)
 			}
 		}

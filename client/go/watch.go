@@ -260,7 +260,8 @@ func (ws *watches) registration(w *Watch, request *grovev1.AddWatchRequest) *pen
 // isExcess says whether a member has no room for a new watch. Only that watch fails: each new stream would end alike.
 func (ws *watches) isExcess(p *pending, refusal *grovev1.Error) bool {
 	w, limit := ws.all[p.request.GetAddWatch().GetWatchId()], refusal.Metadata["limited_by"]
-	return (w == nil || !w.isRegistered) && (limit == "watches" || limit == "watches_bytes")
+	return (w == nil || !w.isRegistered) &&
+		(limit == "watches" || limit == "watches_bytes" || refusal.Metadata["tenant"] != "")
 }
 
 func (ws *watches) completeUpTo(zxid int64) {

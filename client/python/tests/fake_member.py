@@ -29,6 +29,7 @@ class FakeMember:
         self.answers_requests = True
         self.answers_close = True
         self.has_room_for_watches = True
+        self.full_tenant = ""
         self.czxid = CZXID
         self.refusal = ""
         """The reason with which it refuses to open or attach."""
@@ -106,6 +107,8 @@ class FakeMember:
         stat = {"czxid": self.czxid, "mzxid": self.czxid}
         if operation == "add_watch" and not self.has_room_for_watches:
             return {"error": {"reason": common_pb2.ERROR_REASON_OVERLOADED, "metadata": {"limited_by": "watches"}}}
+        if operation in ("add_watch", "set") and self.full_tenant:
+            return {"error": {"reason": common_pb2.ERROR_REASON_OVERLOADED, "metadata": {"tenant": self.full_tenant}}}
         if operation == "create":
             return {"create": {"path": f"{request.create.path}0000000000", "stat": stat}}
         if operation in ("exists", "list_children"):

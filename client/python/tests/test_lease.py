@@ -83,6 +83,16 @@ async def test_a_watch_without_room_fails_alone() -> None:
         assert member.peers.qsize() == 1
 
 
+async def test_the_limit_of_a_tenant_refuses_the_request_and_keeps_the_stream() -> None:
+    async with fake_member() as member, grove.Client(member.address, session_timeout=60) as client:
+        member.full_tenant = "billing"
+        with pytest.raises(grove.OverloadedError):
+            await client.set("/x", b"")
+        with pytest.raises(grove.OverloadedError):
+            await client.watch("/x").__aenter__()
+        assert member.peers.qsize() == 1
+
+
 async def test_a_member_of_an_earlier_version_counts_only_with_contact() -> None:
     async with fake_member() as member:
         member.confirmation_limit = None

@@ -340,7 +340,9 @@ export class Session {
     }
     if (response.result?.$case === "error") {
       const error = refusalOf(response.result.value);
-      const isTriedAgain = (pending.isWrite || pending.isOfStream) && IS_TRIED_AGAIN.has(error.reason);
+      // A write beyond the limit of a tenant has used its number.
+      const isRepeated = pending.isWrite && !("tenant" in error.metadata);
+      const isTriedAgain = (isRepeated || pending.isOfStream) && IS_TRIED_AGAIN.has(error.reason);
       if (ENDS_STREAM.has(error.reason) || (isTriedAgain && !this.watches.isExcess(pending, error))) {
         throw error;
       }

@@ -290,7 +290,7 @@ export class Watches {
   /** Whether a member has no room for a new watch. Only that watch fails: each new stream would end alike. */
   isExcess({ request: { operation } }: Pending, { metadata }: GroveError): boolean {
     const isNew = operation?.$case === "addWatch" && (this.#all.get(operation.value.watchId)?.isNewWatch ?? true);
-    return isNew && ["watches", "watches_bytes"].includes(metadata["limited_by"] ?? "");
+    return isNew && ("tenant" in metadata || ["watches", "watches_bytes"].includes(metadata["limited_by"] ?? ""));
   }
 
   #remove(id: bigint): void {

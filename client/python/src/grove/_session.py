@@ -302,7 +302,9 @@ class Session:
             return
         if response.HasField("error"):
             error = errors.of_answer(response.error)
-            is_tried_again = (pending.is_write or pending.is_of_stream) and error.reason in _IS_TRIED_AGAIN
+            # A write beyond the limit of a tenant has used its number.
+            is_repeated = pending.is_write and "tenant" not in error.metadata
+            is_tried_again = (is_repeated or pending.is_of_stream) and error.reason in _IS_TRIED_AGAIN
             if error.reason in _ENDS_STREAM or (is_tried_again and not self.watches.is_excess(pending, error)):
                 raise error
         self.window.answered(pending)

@@ -203,7 +203,8 @@ class Watches:
         """Whether a member has no room for a new watch. Only that watch fails: each new stream would end alike."""
         watch = self._all.get(pending.request.add_watch.watch_id)
         is_new = not (watch and watch._registered and watch._registered.done())
-        return is_new and refusal.metadata.get("limited_by") in ("watches", "watches_bytes")
+        is_full = refusal.metadata.get("limited_by") in ("watches", "watches_bytes")
+        return is_new and (is_full or "tenant" in refusal.metadata)
 
     def remove(self, watch: Watch) -> None:
         """Remove a watch without waiting for the answer."""

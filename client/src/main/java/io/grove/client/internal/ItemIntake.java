@@ -4,7 +4,6 @@ import io.grove.api.v1.Item;
 import io.grove.api.v1.Items;
 import io.grove.api.v1.Response;
 import io.grove.client.GroveException;
-import io.grove.client.GroveException.Reason;
 import io.grove.client.Root;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -72,8 +71,7 @@ final class ItemIntake {
             }
             return null; // Otherwise the request was abandoned.
         }
-        if (response.hasError()
-                && endsStream(request, ErrorMapping.reason(response.getError().getReason()))) {
+        if (response.hasError() && endsStream(request, response)) {
             return ErrorMapping.exception(response.getError(), response.getZxid());
         }
         window.answered(request);
@@ -103,11 +101,13 @@ final class ItemIntake {
      * Whether an answer concerns the session or the stream, not the request. The request is then sent again on the next
      * stream; a write keeps its number, so that it does not block later ones.
      */
-    private static boolean endsStream(PendingRequest<?> request, Reason reason) {
-        return switch (reason) {
+    private static boolean endsStream(PendingRequest<?> request, Response response) {
+        // A write beyond the limit of a tenant has used its number.
+        boolean isRepeated = request.isWrite() && !response.getError().containsMetadata("tenant");
+        return switch (ErrorMapping.reason(response.getError().getReason())) {
             case SESSION_EXPIRED -> !request.template().hasListEphemerals(); // The request may name another one.
             case SESSION_MOVED, WRITE_OUT_OF_ORDER -> true;
-            case OVERLOADED, NO_LEADER, OUTCOME_UNKNOWN -> request.isWrite() || request.isOfStream();
+            case OVERLOADED, NO_LEADER, OUTCOME_UNKNOWN -> isRepeated || request.isOfStream();
             case NO_AUTH -> request.isOfStream() && request.watch() == null; // A watch that has lost its grant ends.
             default -> request.isOfStream();
         };

@@ -39,6 +39,9 @@ final class StreamRequests {
     /** Guarded by the state lock. */
     private boolean isCloseRequested;
 
+    /** Whether the session was attached again, and its client has so far only resumed its watches. */
+    private boolean isResuming;
+
     StreamRequests(
             LocalState state,
             SessionConnection connection,
@@ -57,6 +60,7 @@ final class StreamRequests {
         this.writes = writes;
         this.reads = reads;
         this.watches = watches;
+        this.isResuming = connection.attachEpoch() > 1;
     }
 
     SessionConnection connection() {
@@ -84,7 +88,12 @@ final class StreamRequests {
         if (isWrite && refusal == null && !(request instanceof Request.Write)) {
             refusal = Reply.Refusal.badArguments("only writes have a write_number");
         }
-        Bill bill = tenant.bill(isWrite && refusal != null ? StreamWrites.REFUSED : request);
+        isResuming &= request instanceof Request.AddWatch add
+                ? add.fromZxid().isPresent()
+                : request.target().isEmpty() && !isWrite;
+        Bill bill = isResuming && request instanceof Request.AddWatch add
+                ? tenant.billOfResumed(add.watch())
+                : tenant.bill(isWrite && refusal != null ? StreamWrites.REFUSED : request);
         Reply.Refusal noPlace = refusal == null ? tenant.join(bill) : null;
         if (noPlace != null && !connection.kind().repeatsRequests()) {
             return noPlace;
@@ -143,7 +152,8 @@ final class StreamRequests {
         } else if (request instanceof Request.AddWatch add) {
             ReadOptions options =
                     new ReadOptions(Consistency.STALE, add.fromZxid().orElse(0));
-            order.answer(admitted, options, root -> watches.add(root, add));
+            boolean isResumed = isResuming;
+            order.answer(admitted, options, root -> watches.add(root, add, isResumed));
         } else if (request instanceof Request.RearmWatches rearm) {
             ReadOptions options = new ReadOptions(Consistency.STALE, rearm.seenZxid());
             order.answer(admitted, options, root -> watches.rearm(root, rearm));

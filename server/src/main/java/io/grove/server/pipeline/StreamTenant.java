@@ -9,7 +9,9 @@ import io.grove.server.tenant.Bill;
 import io.grove.server.tenant.Billing;
 import io.grove.server.tenant.Tenants;
 import io.grove.server.tenant.Ticket;
+import io.grove.server.watch.Watch;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -60,6 +62,14 @@ final class StreamTenant {
     /** What a request costs. Needs no lock. */
     Bill bill(Request request) {
         return Billing.of(state.current(), connection.caller(), follow(), request);
+    }
+
+    /**
+     * What a watch costs that its client resumes on a new stream. It is never refused, because the client would attach
+     * again without end. Needs no lock.
+     */
+    Bill billOfResumed(Watch watch) {
+        return new Bill(bill(new Request.RearmWatches(0, List.of(watch))).charges(), Bill.Kind.FREE);
     }
 
     /** Gives the session to the tenant of a request, unless it has one; returns null, or the refusal. Needs no lock. */

@@ -167,8 +167,12 @@ final class StreamWatches {
                 && access.may(Permission.READ, path.parent(), parent.acl());
     }
 
-    /** Registers a watch; the events that it has missed are added to the outbox before the answer. */
-    Answer add(MachineState current, Request.AddWatch add) {
+    /**
+     * Registers a watch; the events that it has missed are added to the outbox before the answer.
+     *
+     * @param isResumed whether the session had it on its last stream, so that the limit of its tenant does not apply
+     */
+    Answer add(MachineState current, Request.AddWatch add, boolean isResumed) {
         Denial denial = add.watch().denial(current.accessOf(connection.caller()));
         if (denial != null) {
             return Answer.at(
@@ -176,7 +180,7 @@ final class StreamWatches {
         }
         Reply.Refusal refusal;
         if (add.fromZxid().isPresent()) {
-            refusal = checkRoom(add.watch());
+            refusal = checkRoom(add.watch(), isResumed);
             if (refusal == null) {
                 resume(add.watch(), add.fromZxid().getAsLong());
             }
@@ -229,8 +233,7 @@ final class StreamWatches {
             return null;
         }
         Watch watch = numbered(asked);
-        // At the limit of its tenant, the client would connect again without end, and never release its locks.
-        Reply.Refusal refusal = room.checkMemory(connection, watch);
+        Reply.Refusal refusal = checkRoom(watch, true);
         if (refusal == null && watch.mode().isOneShot()) {
             state.watches().add(connection, watch);
         } else if (refusal == null) {
@@ -317,6 +320,11 @@ final class StreamWatches {
     }
 
     private Reply.@Nullable Refusal checkRoom(Watch watch) {
+        return checkRoom(watch, false);
+    }
+
+    /** If the limit of a tenant refused a resumed watch, its client would attach without end, and keep its locks. */
+    private Reply.@Nullable Refusal checkRoom(Watch watch, boolean isResumed) {
         if (state.watches().has(connection, watch.id())) {
             return Reply.Refusal.badArguments("watch_id " + watch.id() + " is in use");
         }
@@ -325,6 +333,6 @@ final class StreamWatches {
                         Overload.WATCHES,
                         "the stream has " + watchesMax + " watches, as many as it may",
                         RETRY_AFTER_MS)
-                : room.check(connection, watch);
+                : isResumed ? room.checkMemory(connection, watch) : room.check(connection, watch);
     }
 }

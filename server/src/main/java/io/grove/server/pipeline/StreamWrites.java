@@ -5,7 +5,6 @@ import io.grove.command.Result;
 import io.grove.machine.Applied;
 import io.grove.server.request.Answer;
 import io.grove.server.request.CheckedRequest;
-import io.grove.server.request.Overload;
 import io.grove.server.request.RefusalReason;
 import io.grove.server.request.Reply;
 import io.grove.server.request.Request;
@@ -15,6 +14,7 @@ import io.grove.server.tenant.Bill;
 import io.grove.server.write.SessionLane;
 import io.grove.server.write.WritePath;
 import io.grove.tree.Caller;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -143,18 +143,27 @@ final class StreamWrites {
                         xid,
                         watches.await(turn, applied.next(), new Answer(zxid, applied.writeZxid(), Reply.of(applied))));
             } else {
-                connection.answer(xid, Answer.at(zxid, refusal == null ? refusedBefore(bill) : refusal));
+                boolean isRepeated = applied.envelope().writeNumber() <= lastWriteNumber;
+                Reply.Refusal now =
+                        isRepeated && refusal != null && refusal.reason() == RefusalReason.OVERLOADED ? null : refusal;
+                connection.answer(xid, Answer.at(zxid, now == null ? refusedBefore(bill) : now));
             }
         }
     }
 
-    /** A barrier is in the place of the write: a member with stricter limits has refused it, or that of a tenant. */
+    /**
+     * A barrier is in the place of the write: a member with stricter limits has refused it, or that of a tenant. The
+     * reason is not OVERLOADED, after which earlier libraries send a write again, and would do so without end.
+     */
     private static Reply.Refusal refusedBefore(Bill bill) {
         String text = "the write was refused when it was sent the first time";
         return bill.charges().isEmpty()
                 ? Reply.Refusal.badArguments(text)
-                : Reply.Refusal.overloaded(
-                        Overload.TENANT_REQUESTS, text + ", by a limit of the tenant " + bill.tenant(), 0);
+                : new Reply.Refusal(
+                        RefusalReason.QUOTA_EXCEEDED,
+                        text + ", by a limit of the tenant " + bill.tenant(),
+                        Map.of("tenant", bill.tenant()),
+                        -1);
     }
 
     /**

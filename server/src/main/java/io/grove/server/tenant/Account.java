@@ -80,7 +80,7 @@ final class Account {
         fill();
         boolean isBehindOthers =
                 !waitingReads.isEmpty() || (!waitingWrites.isEmpty() && (kind != Bill.Kind.READ || writes.hasToken()));
-        return kind == Bill.Kind.DELETION || (!isBehindOthers && hasTokens(kind == Bill.Kind.WRITE));
+        return kind == Bill.Kind.FREE || (!isBehindOthers && hasTokens(kind == Bill.Kind.WRITE));
     }
 
     private boolean hasTokens(boolean isWrite) {
@@ -89,7 +89,7 @@ final class Account {
 
     /** Counts a request that passes. */
     synchronized void take(Bill.Kind kind, double cost) {
-        if (kind == Bill.Kind.DELETION) {
+        if (kind == Bill.Kind.FREE) {
             here.takeAfterwards(cost);
             writes.takeAfterwards(cost);
         } else {

@@ -22,8 +22,8 @@ public record Bill(List<Charge> charges, Kind kind) {
         READ,
         /** It counts at this member and in the ensemble. */
         WRITE,
-        /** It counts as a write, but never waits and is never refused. */
-        DELETION
+        /** It counts as a write, but never waits and is never refused: a deletion, or a watch that resumes. */
+        FREE
     }
 
     /** Copies the list. */

@@ -81,7 +81,7 @@ public final class Billing {
         }
         return bill(
                 !charges.isEmpty() && FreeDeletions.succeed(state.tree(), access(), parts)
-                        ? Bill.Kind.DELETION
+                        ? Bill.Kind.FREE
                         : Bill.Kind.WRITE);
     }
 

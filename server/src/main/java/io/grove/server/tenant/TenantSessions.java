@@ -61,7 +61,7 @@ public final class TenantSessions {
     /** Gives a session to the first tenant of a bill, unless it has one; returns null, or the refusal. */
     public Reply.@Nullable Refusal join(SessionId id, Caller caller, Bill bill) {
         if (bill.charges().isEmpty()
-                || bill.kind() == Bill.Kind.DELETION
+                || bill.kind() == Bill.Kind.FREE
                 || !tenantOf(id).isEmpty()) {
             return null;
         }

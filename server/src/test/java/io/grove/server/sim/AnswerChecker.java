@@ -127,7 +127,15 @@ final class AnswerChecker {
         if (answer.writeZxid() == 0) {
             assertThat(((Reply.Refusal) answer.reply()).reason())
                     .as("%s", answer)
-                    .isIn(RefusalReason.TOO_LARGE, RefusalReason.OVERLOADED);
+                    // A repeated refusal is BAD_ARGUMENTS if its tenant was removed in between.
+                    .isIn(
+                            sent.isResent
+                                    ? List.of(
+                                            RefusalReason.TOO_LARGE,
+                                            RefusalReason.OVERLOADED,
+                                            RefusalReason.QUOTA_EXCEEDED,
+                                            RefusalReason.BAD_ARGUMENTS)
+                                    : List.of(RefusalReason.TOO_LARGE, RefusalReason.OVERLOADED));
             for (long zxid = 1; zxid <= answer.zxid(); zxid++) {
                 Applied applied = ensemble.oracle.at(zxid);
                 assertThat(applied.envelope().writeNumber() == sent.writeNumber

@@ -12,6 +12,7 @@ import io.grove.server.pipeline.SessionStream;
 import io.grove.server.request.Answer;
 import io.grove.server.request.ClientKind;
 import io.grove.server.request.Consistency;
+import io.grove.server.request.Credential;
 import io.grove.server.request.OpenSessionParams;
 import io.grove.server.request.Query;
 import io.grove.server.request.ReadOptions;
@@ -282,7 +283,7 @@ class TenantLimitsTest {
     @Test
     void deletionsThatFailAreLimited() {
         limit("a", ANN, rate(1, 1));
-        unary(ANN, new Request.Write(States.create("/a/x", null), null));
+        var unused = unary(ANN, new Request.Write(States.create("/a/x", null), null));
         ensemble.time.advance(300);
         ZnodePath path = new ZnodePath("/a/x");
         Command.Delete delete = new Command.Delete(path, Expected.ANY);
@@ -355,7 +356,7 @@ class TenantLimitsTest {
             ensemble.cores.get(0).pipeline().watch(watch, next, ANN, task -> {}, () -> {});
         }
 
-        unary(ANN, set("/a"));
+        var unused = unary(ANN, set("/a"));
         ensemble.time.advance(300);
 
         assertThat(ensemble.cores.get(0).tenantUse("a").watches()).isEqualTo(2);
@@ -367,13 +368,39 @@ class TenantLimitsTest {
         limit("b", BEN, Limits.NONE);
         RequestPipeline pipeline = ensemble.cores.get(0).pipeline();
         AccessEdit bind = new AccessEdit.Bind("a.owner", BEN.identities().get(0));
-        IntStream.range(0, 20).forEach(i -> pipeline.changeAccess(change(bind), ANN, 1_000));
+        for (int i = 0; i < 20; i++) {
+            var unused = pipeline.changeAccess(change(bind), ANN, 1_000);
+        }
         ensemble.time.advance(300);
 
         CompletableFuture<Answer> own = pipeline.changeAccess(change(new AccessEdit.AddRole("b.x")), BEN, 1_000);
 
         ensemble.time.advance(300);
         assertThat(own.join().isRefused()).isFalse();
+    }
+
+    @Test
+    void aSessionThatAttachesAgainGetsItsWatchesBackAndAFinalRefusal() {
+        limit("a", ANN, rate(1, 1));
+        Client first = new Client(0, ANN, ClientKind.GROVE).send(set("/a"));
+        IntStream.range(0, 9).forEach(i -> first.send(set("/a")));
+        ensemble.time.advance(3_500);
+        assertThat(((Reply.Refusal) first.replies.get(9)).reason()).isEqualTo(RefusalReason.OVERLOADED);
+        limit("a", ANN, new Limits(0, 0, 0, 2, 1, 1));
+
+        Client again = new Client(1, ANN, ClientKind.GROVE, first.credential);
+        OptionalLong seen = OptionalLong.of(ensemble.oracle.zxid());
+        IntStream.range(1, 21).forEach(i -> again.send(watch(i, "/a", seen)));
+        ensemble.time.advance(300);
+        assertThat(again.replies).hasSize(20).allMatch(Reply.WatchAdded.class::isInstance);
+
+        again.writeNumber = 9;
+        again.send(set("/a")).send(watch(21, "/a", seen));
+        ensemble.time.advance(3_500);
+        assertThat(((Reply.Refusal) again.replies.get(20)).reason())
+                .as("after OVERLOADED, released libraries would send it again without end")
+                .isEqualTo(RefusalReason.QUOTA_EXCEEDED);
+        assertThat(again.replies.get(21)).isInstanceOf(Reply.Refusal.class);
     }
 
     private static Command.ChangeAccess change(AccessEdit edit) {
@@ -391,12 +418,22 @@ class TenantLimitsTest {
         private Reply.Refusal end;
         private Request repeated;
 
+        private Credential credential;
+
         Client(int member, Caller caller, ClientKind kind) {
+            this(member, caller, kind, null);
+        }
+
+        Client(int member, Caller caller, ClientKind kind, Credential resumed) {
             SimNode node = ensemble.nodes().get(member);
             stream = kind == ClientKind.GROVE
                     ? node.core().pipeline().connect(caller, node.clock(), this::drain, AnswerEncoder.NONE)
                     : node.core().pipeline().connectUnnumbered(caller, node.clock(), this::drain, AnswerEncoder.NONE);
-            stream.open(new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "client"));
+            if (resumed == null) {
+                stream.open(new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "client"));
+            } else {
+                stream.attach(resumed, 0);
+            }
             ensemble.time.advance(100);
             node.clock().repeat(stream::heartbeat, 1_000);
         }
@@ -419,6 +456,7 @@ class TenantLimitsTest {
                     frame = stream.outbox().poll()) {
                 if (frame instanceof OutboundFrame.Opened opened) {
                     session = opened.sessionId();
+                    credential = new Credential(session, opened.secret());
                 } else if (frame instanceof OutboundFrame.Ended ended) {
                     end = ended.refusal();
                 } else if (frame instanceof OutboundFrame.Events received) {

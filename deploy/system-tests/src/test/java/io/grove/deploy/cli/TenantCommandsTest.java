@@ -1,12 +1,15 @@
 package io.grove.deploy.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grove.Grove;
 import io.grove.client.AccessEdit;
 import io.grove.client.ClientConfig;
 import io.grove.client.Credential;
 import io.grove.client.GroveAdmin;
+import io.grove.client.GroveClient;
+import io.grove.client.GroveException;
 import io.grove.client.Tenant;
 import io.grove.deploy.cli.Commands.Outcome;
 import io.grove.server.testing.TestEnsemble;
@@ -90,6 +93,25 @@ class TenantCommandsTest {
         URI uri = URI.create("http://127.0.0.1:" + ensemble.server("m1").adminPort() + "/metrics");
         try (InputStream in = uri.toURL().openStream()) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    @Test
+    void aWriteWithoutAPlaceFailsAndItsSessionContinues() throws Exception {
+        root.ok(words("tenant add full --sessions 1 --owner world:anyone"));
+        ClientConfig config = ClientConfig.of(ensemble.channel("m1").authority());
+        try (GroveClient first = Grove.connect(config);
+                GroveClient second = Grove.connect(config)) {
+            first.set("/full", new byte[1]).join();
+
+            assertThatThrownBy(() -> second.set("/full", new byte[2]).join())
+                    .cause()
+                    .isInstanceOfSatisfying(GroveException.class, refusal -> {
+                        assertThat(refusal.reason()).isEqualTo(GroveException.Reason.OVERLOADED);
+                        assertThat(refusal.metadata()).containsEntry("limited_by", "tenant_sessions");
+                    });
+            root.ok(words("tenant set full --sessions 2"));
+            second.set("/full", new byte[2]).join();
         }
     }
 
