@@ -1,6 +1,7 @@
 package io.grove.server.endpoint;
 
 import io.grove.server.metrics.ServerMeters;
+import io.grove.server.request.RefusalReason;
 import io.grove.server.request.Reply.Refusal;
 
 /** Counts refusals by the limit that was reached, once each, when they leave the member. */
@@ -10,7 +11,7 @@ public final class Overloads {
     /** Counts a refusal that is sent to its client now, if its reason is an overload. */
     public static void count(ServerMeters meters, Refusal refusal) {
         String limit = refusal.metadata().get(Refusal.LIMITED_BY);
-        if (limit != null) {
+        if (limit != null && refusal.reason() == RefusalReason.OVERLOADED) {
             meters.overloaded(limit);
         }
     }

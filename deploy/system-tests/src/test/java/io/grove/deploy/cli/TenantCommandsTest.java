@@ -97,6 +97,14 @@ class TenantCommandsTest {
     }
 
     @Test
+    void aWriteBeyondBytesOrZnodesGetsItsRefusal() {
+        Commands small = add("small", "--znodes 1 --bytes 100");
+
+        refused(small.run("create", "/small/a"), 1, "the tenant small may have 1 znodes");
+        refused(small.run("set", "/small", "x".repeat(200)), 1, "the tenant small may have 100 bytes");
+    }
+
+    @Test
     void aWriteWithoutAPlaceFailsAndItsSessionContinues() throws Exception {
         root.ok(words("tenant add full --sessions 1 --owner world:anyone"));
         ClientConfig config = ClientConfig.of(ensemble.channel("m1").authority());
