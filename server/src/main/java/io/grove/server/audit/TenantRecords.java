@@ -61,7 +61,7 @@ public final class TenantRecords {
         if (edit instanceof AccessEdit.RemoveTenant remove) {
             return List.of(remove.tenant());
         }
-        String role = role(edit);
+        String role = edit instanceof AccessEdit.SetDuties ? "" : edit.role();
         Tenant tenant = edit instanceof AccessEdit.SetMode set
                 ? after.tenantAt(set.path().value())
                 : after.tenantOfRole(role);
@@ -69,22 +69,6 @@ public final class TenantRecords {
                 || (before.roles().containsKey(role) && before.tenantOfRole(role) == null)
                 || (edit instanceof AccessEdit.SetGrant grant && !grant.path().isWithin(tenant.root()));
         return tenant == null || isForeign ? List.of() : List.of(tenant.name());
-    }
-
-    private static String role(AccessEdit edit) {
-        if (edit instanceof AccessEdit.AddRole add) {
-            return add.role();
-        }
-        if (edit instanceof AccessEdit.RemoveRole remove) {
-            return remove.role();
-        }
-        if (edit instanceof AccessEdit.SetGrant grant) {
-            return grant.role();
-        }
-        if (edit instanceof AccessEdit.Bind bind) {
-            return bind.role();
-        }
-        return edit instanceof AccessEdit.Unbind unbind ? unbind.role() : "";
     }
 
     /** The part of a record that is in a sight; null if there is none. */

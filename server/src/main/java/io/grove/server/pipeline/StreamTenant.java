@@ -28,10 +28,25 @@ final class StreamTenant {
     private final Set<Ticket> tickets = new LinkedHashSet<>(0);
 
     /** A request that has to wait. */
-    @FunctionalInterface
-    interface Wait {
+    final class Wait {
+        private final Ticket ticket;
+
+        private Wait(Ticket ticket) {
+            this.ticket = ticket;
+        }
+
+        /** See {@link Ticket#isHopeless}. */
+        boolean isHopeless() {
+            return ticket.isHopeless();
+        }
+
         /** Sets what follows, under the state lock: it receives null if the request passes, or the refusal. */
-        void then(Consumer<Reply.@Nullable Refusal> step);
+        void then(Consumer<Reply.@Nullable Refusal> step) {
+            ticket.then(refusal -> {
+                tickets.remove(ticket);
+                step.accept(refusal);
+            });
+        }
     }
 
     /** Guarded by the state lock. */
@@ -104,10 +119,7 @@ final class StreamTenant {
             return null;
         }
         tickets.add(ticket);
-        return step -> ticket.then(refusal -> {
-            tickets.remove(ticket);
-            step.accept(refusal);
-        });
+        return new Wait(ticket);
     }
 
     /** The stream is gone. Guarded by the state lock. */

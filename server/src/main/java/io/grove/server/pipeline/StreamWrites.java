@@ -110,8 +110,13 @@ final class StreamWrites {
         }
         nextWriteNumber = writeNumber + 1;
         Outcome outcome = new Outcome(xid, write.turn(), refusal);
-        awaitTurn(bill, writeNumber, outcome);
-        Command sent = RequestRules.owned(write.command(), connection.sessionId());
+        StreamTenant.Wait turn = tenant.pass(bill);
+        if (turn != null) {
+            await(turn, writeNumber, outcome);
+        }
+        Command sent = turn != null && turn.isHopeless()
+                ? REFUSED.command()
+                : RequestRules.owned(write.command(), connection.sessionId());
         Caller caller = state.current().access().withoutUnnamedGroups(connection.caller());
         lane.write(state.current(), writeNumber, caller, sent, applied -> {
             share.release(bytes);
@@ -169,18 +174,15 @@ final class StreamWrites {
     /**
      * Holds back the write that follows, and all later requests, until the limit of its tenant passes or refuses it.
      */
-    private void awaitTurn(Bill bill, long writeNumber, Outcome outcome) {
-        StreamTenant.Wait turn = tenant.pass(bill);
-        if (turn != null) {
-            SessionLane.ReadStep hold = lane.waitingRead(root -> {}, null);
-            turn.then(late -> {
-                if (late != null && outcome.refusal == null) {
-                    outcome.refusal = late;
-                    lane.replace(writeNumber, REFUSED.command());
-                }
-                lane.ready(hold, state.current());
-            });
-        }
+    private void await(StreamTenant.Wait turn, long writeNumber, Outcome outcome) {
+        SessionLane.ReadStep hold = lane.waitingRead(root -> {}, null);
+        turn.then(late -> {
+            if (late != null && outcome.refusal == null) {
+                outcome.refusal = late;
+                lane.replace(writeNumber, REFUSED.command());
+            }
+            lane.ready(hold, state.current());
+        });
     }
 
     private long ownNumber() {

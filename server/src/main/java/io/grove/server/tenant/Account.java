@@ -1,8 +1,11 @@
 package io.grove.server.tenant;
 
 import io.grove.access.Tenant;
+import io.grove.server.shares.Owner;
 import io.grove.server.shares.OwnerQueue;
 import io.grove.server.time.Ticker;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -13,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Account {
     /** Waiting requests pass in steps of this time, so that they share entries of the log. */
-    static final long STEP_MS = 5;
+    static final long STEP_MS = 20;
 
-    /** While requests wait, the buckets hold the tokens of this time, even with a smaller burst. */
+    /** The buckets hold the tokens of this time even with a smaller burst, so that none is lost between two steps. */
     private static final double STEP_SECONDS_MAX = 0.05;
 
     /** Each change of the policy takes time on all members, in proportion to the whole policy. */
@@ -29,6 +32,7 @@ final class Account {
     private final Bucket policyChanges;
     private final OwnerQueue<Ticket> waitingReads = new OwnerQueue<>();
     private final OwnerQueue<Ticket> waitingWrites = new OwnerQueue<>();
+    private final Map<Owner, Integer> largeWriters = new HashMap<>();
     private Tenant tenant;
     private boolean isTurnOfWrites;
 
@@ -60,7 +64,7 @@ final class Account {
     private void fill() {
         long now = ticker.nanos();
         double rate = tenant.limits().requestsPerSecond();
-        double burst = Math.max((double) tenant.limits().effectiveBurst(), hasWaiting() ? rate * STEP_SECONDS_MAX : 0);
+        double burst = Math.max((double) tenant.limits().effectiveBurst(), rate * STEP_SECONDS_MAX);
         here.fill(now, rate, burst);
         writes.fill(now, rate, burst);
         long nowSecond = TimeUnit.NANOSECONDS.toSeconds(now);
@@ -120,10 +124,23 @@ final class Account {
     synchronized void add(Ticket ticket) {
         queueOf(ticket).add(ticket.owner(), ticket);
         delayed++;
+        countWriter(ticket, 1);
     }
 
     synchronized void remove(Ticket ticket) {
         queueOf(ticket).remove(ticket.owner(), ticket);
+        countWriter(ticket, -1);
+    }
+
+    private void countWriter(Ticket ticket, int more) {
+        if (ticket.kind() == Bill.Kind.WRITE && ticket.isLarge()) {
+            largeWriters.merge(ticket.owner(), more, (own, change) -> own + change == 0 ? null : own + change);
+        }
+    }
+
+    /** Whether one large write of each client that waits with some would take more than this time, at this cost. */
+    synchronized boolean isBookedFor(long ms, double cost) {
+        return largeWriters.size() * cost > tenant.limits().requestsPerSecond() * (ms / 1_000.0);
     }
 
     private OwnerQueue<Ticket> queueOf(Ticket ticket) {
@@ -138,6 +155,7 @@ final class Account {
                 ? waitingWrites.poll()
                 : hasTokens(false) ? waitingReads.poll() : null;
         if (next != null) {
+            countWriter(next, -1);
             isTurnOfWrites = next.kind() == Bill.Kind.READ;
             take(next.kind(), next.charge().requests());
         }

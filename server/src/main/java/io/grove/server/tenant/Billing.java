@@ -27,8 +27,11 @@ import org.jspecify.annotations.Nullable;
  * there is one.
  */
 public final class Billing {
-    /** This many bytes that are written or read count as one more request. */
+    /** This many bytes that are read count as one more request. */
     private static final int BYTES_PER_REQUEST = 4 << 10;
+
+    /** A written byte costs more: every member stores it on disk, and keeps it in memory for a while. */
+    private static final int WRITTEN_BYTE_WEIGHT = 4;
 
     /** The same for znodes that a read looks at, and for watches that are registered again. */
     private static final int ZNODES_PER_REQUEST = 100;
@@ -90,7 +93,7 @@ public final class Billing {
         if (tenant == null && own == null) {
             return;
         }
-        long bytes = part.encodedBytesMax();
+        long bytes = WRITTEN_BYTE_WEIGHT * part.encodedBytesMax();
         if (!part.target().startsWith("/") || GrantCheck.denial(access(), part) != null) {
             add(own, requests(bytes, 0));
             return;

@@ -51,7 +51,7 @@ public final class Throttle implements AppliedObserver {
     /** The waiting requests, with the accounts in whose queues they are. */
     private final Map<Ticket, Account> waiting = new HashMap<>();
 
-    /** Those among them that are refused when they have waited too long, oldest first. */
+    /** The requests that are refused when they have waited too long, oldest first. */
     private final Set<Ticket> impatient = new LinkedHashSet<>();
 
     private final Set<Account> backlogged = new LinkedHashSet<>();
@@ -129,7 +129,15 @@ public final class Throttle implements AppliedObserver {
             return null;
         }
         Ticket ticket = new Ticket(bill, owner, ticker.nanos());
-        if (advances(ticket)) {
+        Account first = account(ticket.charge().tenant());
+        if (!isPatient
+                && bill.kind() == Bill.Kind.WRITE
+                && ticket.isLarge()
+                && first.isBookedFor(PATIENCE_MS, ticket.charge().requests())) {
+            // It waits outside of the queue: an early refusal would only make its client send the data more often.
+            ticket.giveUp();
+            scheduleStep();
+        } else if (advances(ticket)) {
             return null;
         }
         if (!isPatient) {
@@ -184,7 +192,7 @@ public final class Throttle implements AppliedObserver {
         }
         refuseLate();
         backlogged.removeIf(account -> !account.hasWaiting());
-        if (!backlogged.isEmpty()) {
+        if (!backlogged.isEmpty() || !impatient.isEmpty()) {
             scheduleStep();
         }
     }
@@ -196,7 +204,7 @@ public final class Throttle implements AppliedObserver {
             if (oldest.sinceNanos() - lateNanos > 0) {
                 return;
             }
-            Account account = Objects.requireNonNull(waiting.get(oldest));
+            Account account = account(oldest.charge().tenant());
             withdraw(oldest);
             oldest.finish(refusal(account, account.waitMs(oldest.kind())));
         }

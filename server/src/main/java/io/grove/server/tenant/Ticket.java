@@ -7,10 +7,13 @@ import org.jspecify.annotations.Nullable;
 
 /** A request that waits for its turn, with one tenant of its bill after the other. Guarded by the state lock. */
 public final class Ticket {
+    private static final int LARGE_REQUESTS = 16;
+
     private final Bill bill;
     private final Owner owner;
     private final long sinceNanos;
     private int paid;
+    private boolean isHopeless;
     private Consumer<Reply.@Nullable Refusal> then = refusal -> {};
 
     Ticket(Bill bill, Owner owner, long sinceNanos) {
@@ -26,6 +29,19 @@ public final class Ticket {
 
     void finish(Reply.@Nullable Refusal refusal) {
         then.accept(refusal);
+    }
+
+    /** Whether it will be refused at the end of its wait. Its data need not be kept until then. */
+    public boolean isHopeless() {
+        return isHopeless;
+    }
+
+    void giveUp() {
+        isHopeless = true;
+    }
+
+    boolean isLarge() {
+        return charge().requests() >= LARGE_REQUESTS;
     }
 
     Owner owner() {

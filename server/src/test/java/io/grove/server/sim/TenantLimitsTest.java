@@ -31,6 +31,7 @@ import io.grove.tree.Identity;
 import io.grove.tree.SessionId;
 import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -202,6 +203,32 @@ class TenantLimitsTest {
                                 .count());
         assertThat(old.replies).hasSize(15).noneMatch(Reply.Refusal.class::isInstance);
         assertThat(ensemble.cores).allMatch(core -> core.counts().requestsInFlight() == 0);
+    }
+
+    @Test
+    void aLargeWriteWithoutAChanceIsRefusedAsLateAsAnyOther() {
+        limit("a", ANN, rate(10, 1));
+        Command.Operation set = new Command.SetData(new ZnodePath("/a"), null, Expected.ANY);
+        Request large = new Request.Write(new Command.Multi(Collections.nCopies(20, set)), null);
+        List<Client> clients = IntStream.range(0, 6)
+                .mapToObj(i -> new Client(0, ANN, ClientKind.GROVE))
+                .toList();
+
+        clients.forEach(client -> client.send(large));
+        ensemble.time.advance(2_500);
+        assertThat(clients).flatMap(client -> client.replies).noneMatch(Reply.Refusal.class::isInstance);
+        assertThat(ensemble.cores.get(0).tenantUse("a").delayed())
+                .as("only these keep their data")
+                .isEqualTo(2);
+        ensemble.time.advance(1_000);
+
+        assertThat(clients)
+                .flatMap(client -> client.replies)
+                .hasSize(6)
+                .filteredOn(Reply.Written.class::isInstance)
+                .hasSize(1);
+        assertThat(ensemble.oracle.state().tree().find(new ZnodePath("/a")).version())
+                .isEqualTo(20);
     }
 
     @Test
