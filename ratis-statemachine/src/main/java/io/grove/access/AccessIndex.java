@@ -97,14 +97,12 @@ final class AccessIndex {
         }
 
         /** The roles with a grant at this path, with their permissions. */
-        @Nullable
-        Numbers grants() {
+        @Nullable Numbers grants() {
             return grants;
         }
 
         /** The roles with a grant somewhere below this path. */
-        @Nullable
-        Numbers grantsBelow() {
+        @Nullable Numbers grantsBelow() {
             return grantsBelow;
         }
 
@@ -118,8 +116,7 @@ final class AccessIndex {
         }
 
         /** The next node on the way to a path that is at or below this one; null if there is none. */
-        @Nullable
-        Node towards(String path) {
+        @Nullable Node towards(String path) {
             return children == null || length == path.length() ? null : children.get(nextName(path));
         }
 
@@ -175,8 +172,7 @@ final class AccessIndex {
         }
     }
 
-    @Nullable
-    Tenant tenantAt(String path) {
+    @Nullable Tenant tenantAt(String path) {
         Node node = root;
         while (node != null && node.tenant == null) {
             node = node.towards(path);
@@ -243,8 +239,7 @@ final class AccessIndex {
         return roles.get(role);
     }
 
-    @Nullable
-    Numbers rolesOf(Identity member) {
+    @Nullable Numbers rolesOf(Identity member) {
         return rolesByMember.get(member);
     }
 

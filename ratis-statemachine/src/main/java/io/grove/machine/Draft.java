@@ -166,8 +166,7 @@ final class Draft {
         return changes;
     }
 
-    @Nullable
-    Znode find(ZnodePath path) {
+    @Nullable Znode find(ZnodePath path) {
         return tree.find(path);
     }
 

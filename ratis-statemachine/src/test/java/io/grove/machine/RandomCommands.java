@@ -1,5 +1,8 @@
 package io.grove.machine;
 
+import io.grove.access.Tenant;
+import io.grove.access.AccessEdit;
+import io.grove.access.PathMode;
 import io.grove.command.Command;
 import io.grove.command.Command.CreateParents;
 import io.grove.command.Command.IfExists;
@@ -63,10 +66,22 @@ final class RandomCommands {
 
     /** As {@link #next}, but some envelopes change the policy. */
     CommandEnvelope nextWithPolicy(MachineState state) {
-        return random.nextInt(20) > 0
-                ? next(state)
-                : CommandEnvelope.ofEnsemble(
+        int choice = random.nextInt(40);
+        if (choice < 2) {
+            return CommandEnvelope.ofEnsemble(choice == 0 ? ofTenant() : new Command.JoinTenant(session(state), "a"));
+        }
+        return choice > 3 ? next(state) : CommandEnvelope.ofEnsemble(
                         any(CALLERS), new Command.ChangeAccess(List.of(any(Samples.edits())), OptionalLong.empty()));
+    }
+
+    /** Its root only reports, so that all callers meet its limits. */
+    private Command ofTenant() {
+        Tenant.Limits limits = new Tenant.Limits(random.nextInt(200), random.nextInt(20), random.nextInt(3), 0, 0, 0);
+        Tenant tenant = new Tenant("a", new ZnodePath("/a"), limits, false);
+        List<AccessEdit> edits = random.nextInt(4) == 0
+                ? List.of(new AccessEdit.RemoveTenant(tenant.name()))
+                : List.of(new AccessEdit.AddRole(tenant.ownerRole()), new AccessEdit.SetMode(tenant.root(), PathMode.REPORT), new AccessEdit.SetTenant(tenant));
+        return new Command.ChangeAccess(edits, OptionalLong.empty());
     }
 
     private Command command(MachineState state) {

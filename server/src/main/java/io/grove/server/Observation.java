@@ -66,8 +66,7 @@ final class Observation implements AutoCloseable {
         return audit;
     }
 
-    @Nullable
-    Spans spans() {
+    @Nullable Spans spans() {
         return spans;
     }
 

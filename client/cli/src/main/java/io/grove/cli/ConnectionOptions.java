@@ -260,8 +260,7 @@ public final class ConnectionOptions {
     }
 
     /** The given limit of waiting, null without one. */
-    @Nullable
-    Duration waitingLimit() {
+    @Nullable Duration waitingLimit() {
         return waiting;
     }
 

@@ -41,8 +41,7 @@ final class ItemIntake {
      * @param calls receives the callbacks
      * @return null, or the answer that ends the stream; neither it nor the items after it are processed
      */
-    @Nullable
-    GroveException take(Items items, List<Runnable> calls) {
+    @Nullable GroveException take(Items items, List<Runnable> calls) {
         for (Item item : RootMapping.relative(root, items).getItemsList()) {
             switch (item.getItemCase()) {
                 case RESPONSE -> {

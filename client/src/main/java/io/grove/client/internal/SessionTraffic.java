@@ -106,14 +106,12 @@ final class SessionTraffic {
     }
 
     /** As {@link StreamTokens#obstacle}. */
-    @Nullable
-    GroveException obstacle() {
+    @Nullable GroveException obstacle() {
         return tokens == null ? null : tokens.obstacle();
     }
 
     /** As {@link StreamTokens#refusal}. */
-    @Nullable
-    GroveException refusal() {
+    @Nullable GroveException refusal() {
         return tokens == null ? null : tokens.refusal();
     }
 
@@ -123,8 +121,7 @@ final class SessionTraffic {
     }
 
     /** As {@link ItemIntake#take}. */
-    @Nullable
-    GroveException take(Items items, List<Runnable> calls) {
+    @Nullable GroveException take(Items items, List<Runnable> calls) {
         return intake.take(items, calls);
     }
 

@@ -5,7 +5,7 @@ import io.grove.cli.TenantMoves;
 import io.grove.cli.past.Histories;
 import io.grove.client.AuditOptions;
 import io.grove.client.AuditRecord;
-import io.grove.deploy.migration.TenantMover;
+import io.grove.deploy.tenant.TenantMover;
 import io.grove.deploy.past.ReplayedHistories;
 import io.grove.ratis.StoppedMember;
 import io.grove.ratis.folder.FolderRefusedException;

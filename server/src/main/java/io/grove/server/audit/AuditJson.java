@@ -115,8 +115,7 @@ final class AuditJson {
         private String detail = "";
         private List<String> tenants = List.of();
 
-        @Nullable
-        AuditRecord read(JsonReader json) throws IOException {
+        @Nullable AuditRecord read(JsonReader json) throws IOException {
             json.beginObject();
             while (json.hasNext()) {
                 field(json.nextName(), json);

@@ -58,8 +58,7 @@ record Reading(KeptState kept, Viewer viewer, Access access, PageBudget.Effort e
                 : Sight.owned(kept.now(), viewer.caller()).at(state().zxid());
     }
 
-    @Nullable
-    Znode find(ZnodePath path) {
+    @Nullable Znode find(ZnodePath path) {
         return state().tree().find(path);
     }
 

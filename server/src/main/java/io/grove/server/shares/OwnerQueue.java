@@ -25,8 +25,7 @@ public final class OwnerQueue<T> {
             return parts.isEmpty() && items.isEmpty();
         }
 
-        @Nullable
-        T poll() {
+        @Nullable T poll() {
             if (parts.isEmpty()) {
                 return items.pollFirst();
             }

@@ -48,15 +48,13 @@ final class SessionTurns<T> {
     }
 
     /** The next item; null when the queue is empty. */
-    @Nullable
-    T peek() {
+    @Nullable T peek() {
         Group<T> next = turns.peekFirst();
         return next == null ? null : next.items().peek();
     }
 
     /** Removes the next item; null when the queue is empty. */
-    @Nullable
-    T poll() {
+    @Nullable T poll() {
         Group<T> group = turns.pollFirst();
         T item = group == null ? null : group.items().poll();
         if (group != null && item != null && !isEmptyWithout(group, sessionOf.apply(item))) {
@@ -66,8 +64,7 @@ final class SessionTurns<T> {
     }
 
     /** The last item of a session; null if it has none. */
-    @Nullable
-    T last(SessionId session) {
+    @Nullable T last(SessionId session) {
         Group<T> group = bySession.get(session);
         return group == null ? null : group.items().last(session);
     }

@@ -28,7 +28,7 @@ import io.grove.client.WatchEvent;
 import io.grove.client.WatchMode;
 import io.grove.client.recipe.DistributedLock;
 import io.grove.deploy.GroveMain;
-import io.grove.deploy.migration.TenantMover;
+import io.grove.deploy.tenant.TenantMover;
 import io.grove.deploy.snapshot.ServerFolders;
 import io.grove.deploy.snapshot.SnapshotCommand;
 import io.grove.machine.Invariants;

@@ -1,4 +1,4 @@
-package io.grove.deploy.migration;
+package io.grove.deploy.tenant;
 
 import io.grove.Grove;
 import io.grove.access.Tenant;
