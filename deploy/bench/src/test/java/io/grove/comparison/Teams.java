@@ -29,7 +29,7 @@ record Teams(String system, List<String> addresses) {
     static final String NOISY = "noisy";
 
     boolean isGrove() {
-        return system.startsWith("grove");
+        return system.equals("grove");
     }
 
     /** A client of a team, at the member whose turn it is by a number. */
@@ -48,8 +48,8 @@ record Teams(String system, List<String> addresses) {
         return ClientConfig.of(address).withCredentials(List.of(Credential.digest(user, user)));
     }
 
-    /** Makes the root of each team; in Grove, the noisy one gets this limit on requests a second, unless it is 0. */
-    void create(long requests) throws IOException {
+    /** Makes the root of each team; in Grove, a tenant without limits. */
+    void create() throws IOException {
         if (!isGrove()) {
             try (LoadClient client = client(QUIET, 0)) {
                 List.of(QUIET, NOISY)
@@ -62,6 +62,13 @@ record Teams(String system, List<String> addresses) {
                 GroveAdmin admin = Grove.admin(administrator)) {
             client.setAcl("/zookeeper", Acl.callerOnly(), AclOptions.any()).join();
             admin.changePolicy(tenant(QUIET, 0)).join();
+            admin.changePolicy(tenant(NOISY, 0)).join();
+        }
+    }
+
+    /** Gives the noisy tenant of Grove a limit on requests a second. */
+    void limit(long requests) {
+        try (GroveAdmin admin = Grove.admin(config(addresses.get(0), "admin"))) {
             admin.changePolicy(tenant(NOISY, requests)).join();
         }
     }

@@ -29,7 +29,6 @@ import picocli.CommandLine.Option;
 @Command(name = "compare --tenants")
 final class TenantComparison implements Callable<Integer> {
     private static final String ALONE = "none";
-    private static final String UNLIMITED = "grove-unlimited";
     private static final JvmTerms TERMS = new JvmTerms("2g", 100_000);
 
     @Option(names = "--grove", required = true)
@@ -42,7 +41,7 @@ final class TenantComparison implements Callable<Integer> {
     private boolean isPrintOnly;
 
     @Option(names = "--systems", split = ",")
-    private List<String> systems = List.of("grove", UNLIMITED, "zookeeper", "etcd");
+    private List<String> systems = List.of("grove", "zookeeper", "etcd");
 
     @Option(names = "--floods", split = ",")
     private List<String> floods = Flood.KINDS;
@@ -50,8 +49,8 @@ final class TenantComparison implements Callable<Integer> {
     @Option(names = "--sessions")
     private int sessions = 1_000;
 
-    @Option(names = "--requests")
-    private int requests = 2_000;
+    @Option(names = "--requests", split = ",")
+    private List<Integer> requests = List.of(2_000, 500);
 
     @Option(names = "--rounds")
     private int rounds = 2;
@@ -83,23 +82,20 @@ final class TenantComparison implements Callable<Integer> {
                 + " quiet p50, ms | p99, ms | times alone | failed writes, lost sessions, RESYNC |\n"
                 + "|---|---|---:|---:|---:|---:|---:|---:|\n");
         for (String name : systems) {
-            try (ComparedSystem system = ComparedSystem.named(
-                    name.replace(UNLIMITED, "grove"), folder.resolve(name), new Launcher(launcher), TERMS)) {
+            try (ComparedSystem system =
+                    ComparedSystem.named(name, folder.resolve(name), new Launcher(launcher), TERMS)) {
                 Runtime.getRuntime().addShutdownHook(new Thread(system::close));
                 system.start();
                 system.awaitReady(Deadline.after(Duration.ofMinutes(2)));
                 EqualTerms.require(system);
-                String rows = rows(system.name() + (name.equals(UNLIMITED) ? ", no limit" : ""), measure(name, system));
-                System.err.print(rows);
-                table.append(rows);
+                table.append(measure(name, system));
             }
         }
-        String result = "%d cores, JDK %s; %,d sessions, a limit of %,d requests a second, %d rounds of %d s.\n%s\n\n%s"
+        String result = "%d cores, JDK %s; %,d sessions,  %d rounds of %d s.\n%s\n\n%s"
                 .formatted(
                         Runtime.getRuntime().availableProcessors(),
                         System.getProperty("java.version"),
                         sessions,
-                        requests,
                         rounds,
                         seconds,
                         StolenTime.now().since(before),
@@ -111,28 +107,37 @@ final class TenantComparison implements Callable<Integer> {
         return 0;
     }
 
-    private Map<String, Sum> measure(String name, ComparedSystem system) throws Exception {
+    /** Returns the rows of a system: without a limit, and for Grove then with each limit. */
+    private String measure(String name, ComparedSystem system) throws Exception {
         Teams teams = new Teams(
                 name, ComparedSystem.members().stream().map(system::address).toList());
-        teams.create(name.equals(UNLIMITED) ? 0 : requests);
+        teams.create();
+        Process flood = start(teams);
+        try (QuietTeam quiet = new QuietTeam(teams)) {
+            rounds(system, quiet, flood, 1);
+            StringBuilder rows = new StringBuilder(rows(system.name(), rounds(system, quiet, flood, rounds)));
+            for (int limit : teams.isGrove() ? requests : List.<Integer>of()) {
+                teams.limit(limit);
+                rows.append(rows("%s, %,d/s".formatted(system.name(), limit), rounds(system, quiet, flood, rounds)));
+            }
+            System.err.print(rows);
+            return rows.toString();
+        } finally {
+            flood.destroyForcibly().waitFor();
+        }
+    }
+
+    private Map<String, Sum> rounds(ComparedSystem system, QuietTeam quiet, Process flood, int count) throws Exception {
         Map<String, Sum> sums = new LinkedHashMap<>();
         List<String> kinds = new ArrayList<>(floods);
         kinds.add(0, ALONE);
-        Process flood = start(teams);
-        try (QuietTeam quiet = new QuietTeam(teams)) {
-            for (int round = 0; round <= rounds; round++) {
-                for (String kind : kinds) {
-                    Sum sum = turn(system, quiet, kind.equals(ALONE) ? null : flood, kind);
-                    System.err.printf(
-                            "%s, round %d, %s: p99 %.1f ms%n",
-                            name, round, kind, sum.seen().percentile(0.99));
-                    if (round > 0) {
-                        sums.merge(kind, sum, Sum::plus);
-                    }
-                }
+        for (int round = 0; round < count; round++) {
+            for (String kind : kinds) {
+                Sum sum = turn(system, quiet, kind.equals(ALONE) ? null : flood, kind);
+                System.err.printf(
+                        "%s, %s: p99 %.1f ms%n", system.name(), kind, sum.seen().percentile(0.99));
+                sums.merge(kind, sum, Sum::plus);
             }
-        } finally {
-            flood.destroyForcibly().waitFor();
         }
         return sums;
     }

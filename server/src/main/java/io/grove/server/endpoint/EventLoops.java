@@ -52,9 +52,11 @@ public final class EventLoops implements AutoCloseable {
 
     /** One of the threads. A scheduled task runs after the thread has read its connections again. */
     private static final class Loop extends SingleThreadIoEventLoop {
-        private final Executor turns = new TenantTurns(unlessEnded(this), unlessEnded(task -> {
-            Future<?> unused = schedule(task, 0, TimeUnit.NANOSECONDS);
-        }));
+        private final Executor turns = new TenantTurns(
+                task -> unlessEnded(() -> execute(task)),
+                (turn, nanos) -> unlessEnded(() -> {
+                    Future<?> unused = schedule(turn, nanos, TimeUnit.NANOSECONDS);
+                }));
 
         Loop(IoEventLoopGroup group, Executor executor, IoHandlerFactory factory) {
             super(group, executor, factory, Integer.MAX_VALUE, RejectedExecutionHandlers.reject(), TASKS_MS);
@@ -62,14 +64,12 @@ public final class EventLoops implements AutoCloseable {
     }
 
     /** After the end, tasks are dropped instead of refused: the caller may hold a lock, and must get no exception. */
-    private static Executor unlessEnded(Executor loop) {
-        return task -> {
-            try {
-                loop.execute(task);
-            } catch (RejectedExecutionException ended) {
-                // The connection is gone, too.
-            }
-        };
+    private static void unlessEnded(Runnable submit) {
+        try {
+            submit.run();
+        } catch (RejectedExecutionException ended) {
+            // The connection is gone, too.
+        }
     }
 
     /** The thread of a connection, on which {@linkplain TenantTurns tenants take turns}. */

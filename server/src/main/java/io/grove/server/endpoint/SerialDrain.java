@@ -1,9 +1,13 @@
 package io.grove.server.endpoint;
 
+import io.grove.access.Tenant;
+import io.grove.machine.MachineState;
+import io.grove.server.session.SessionOutbox;
 import io.grove.server.shares.TenantTurns;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,7 +18,7 @@ public final class SerialDrain {
     private final AtomicInteger requests = new AtomicInteger();
     private final Executor executor;
     private final Runnable drain;
-    private volatile Supplier<String> tenant = () -> "";
+    private volatile Supplier<@Nullable Tenant> tenant = () -> null;
 
     /** Runs this task on this executor, for the tenant that was last {@linkplain #follow named}. */
     public SerialDrain(Executor executor, Runnable drain) {
@@ -22,9 +26,9 @@ public final class SerialDrain {
         this.drain = drain;
     }
 
-    /** The runs are work of the tenant that this names; see {@link TenantTurns}. */
-    public void follow(Supplier<String> name) {
-        tenant = name;
+    /** The runs are work of the tenant of this outbox; see {@link TenantTurns}. */
+    public void follow(Supplier<MachineState> state, SessionOutbox outbox) {
+        tenant = () -> state.get().access().tenants().get(outbox.tenant());
     }
 
     /** Requests a run. Thread-safe. */

@@ -2,6 +2,8 @@ package io.grove.server.shares;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grove.access.Tenant;
+import io.grove.tree.ZnodePath;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,11 +12,20 @@ import org.junit.jupiter.api.Test;
 
 class TenantTurnsTest {
     private final ArrayDeque<Runnable> thread = new ArrayDeque<>();
-    private final TenantTurns turns = new TenantTurns(thread::addLast, thread::addLast);
+    private final List<Long> pauses = new ArrayList<>();
+    private final TenantTurns turns = new TenantTurns(thread::addLast, (turn, nanos) -> {
+        pauses.add(nanos);
+        thread.addLast(turn);
+    });
     private final List<String> done = new ArrayList<>();
 
     private void submit(String tenant, String name) {
-        turns.execute(new TenantTurns.Task(tenant, () -> done.add(name)));
+        turns.execute(new TenantTurns.Task(
+                tenant.isEmpty()
+                        ? null
+                        : new Tenant(
+                                tenant, ZnodePath.ROOT.child(tenant), new Tenant.Limits(0, 0, 0, 0, 4_000, 0), false),
+                () -> done.add(name)));
     }
 
     private void runAll() {
@@ -36,5 +47,6 @@ class TenantTurnsTest {
 
         assertThat(done.subList(0, 10)).contains("quiet", "other");
         assertThat(done).hasSize(1_003).containsSubsequence(many).endsWith("later");
+        assertThat(pauses).as("16,000 tasks a second").hasSize(125).containsOnly(500_000L);
     }
 }

@@ -54,7 +54,7 @@ final class SessionConnection implements StreamObserver<ConnectRequest> {
                 .pipeline()
                 .connect(Callers.current(), Runnable::run, serial::request, SessionDrain::encode);
         drain.connectTo(stream);
-        serial.follow(stream.outbox()::tenant);
+        serial.follow(services.core()::state, stream.outbox());
         if (Callers.proof().expiresAtMs() != Proof.NEVER) {
             stream.expireWith(Callers.proof());
         }

@@ -17,6 +17,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.OptionalLong;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Watches of clients without a session stream. */
@@ -29,7 +30,10 @@ final class WatchGrpcService extends WatchServiceGrpc.WatchServiceImplBase {
     WatchGrpcService(EndpointServices services, Headers headers, Executor executor) {
         this.services = services;
         this.headers = headers;
-        this.executor = new TenantTurns(executor, executor);
+        this.executor = new TenantTurns(
+                executor,
+                (turn, nanos) -> services.scheduler()
+                        .schedule(() -> executor.execute(turn), TimeUnit.NANOSECONDS.toMillis(nanos)));
     }
 
     /** Number of open streams. */
@@ -61,7 +65,7 @@ final class WatchGrpcService extends WatchServiceGrpc.WatchServiceImplBase {
         streamCount.incrementAndGet();
         WatchStream stream =
                 services.core().pipeline().watch(watch, fromZxid, Callers.current(), Runnable::run, serial::request);
-        serial.follow(stream.outbox()::tenant);
+        serial.follow(services.core()::state, stream.outbox());
         stream.expireWith(Callers.proof(), services.core().credentials());
         drain.start(stream, mark -> services.scheduler().repeat(mark, markEveryMs));
         serial.request();

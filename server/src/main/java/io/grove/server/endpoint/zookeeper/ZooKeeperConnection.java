@@ -82,7 +82,7 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
         times = new StreamTimes(services.meters(), services.ticker(), services.audit(), caller);
         drain = new SerialDrain(EventLoops.inTurns(channel.eventLoop()), this::drain);
         stream = services.core().pipeline().connectUnnumbered(caller, Runnable::run, drain::request, this::encode);
-        drain.follow(stream.outbox()::tenant);
+        drain.follow(services.core()::state, stream.outbox());
         RecordWriter writer =
                 new RecordWriter(channel, traffic, endpoint.transit().answersOf(channel));
         SaslExchange sasl = new SaslExchange(endpoint, writer, this::afterDecoding);
