@@ -1,8 +1,8 @@
 package io.grove.machine;
 
-import io.grove.access.Tenant;
 import io.grove.access.AccessEdit;
 import io.grove.access.PathMode;
+import io.grove.access.Tenant;
 import io.grove.command.Command;
 import io.grove.command.Command.CreateParents;
 import io.grove.command.Command.IfExists;
@@ -70,7 +70,9 @@ final class RandomCommands {
         if (choice < 2) {
             return CommandEnvelope.ofEnsemble(choice == 0 ? ofTenant() : new Command.JoinTenant(session(state), "a"));
         }
-        return choice > 3 ? next(state) : CommandEnvelope.ofEnsemble(
+        return choice > 3
+                ? next(state)
+                : CommandEnvelope.ofEnsemble(
                         any(CALLERS), new Command.ChangeAccess(List.of(any(Samples.edits())), OptionalLong.empty()));
     }
 
@@ -80,7 +82,10 @@ final class RandomCommands {
         Tenant tenant = new Tenant("a", new ZnodePath("/a"), limits, false);
         List<AccessEdit> edits = random.nextInt(4) == 0
                 ? List.of(new AccessEdit.RemoveTenant(tenant.name()))
-                : List.of(new AccessEdit.AddRole(tenant.ownerRole()), new AccessEdit.SetMode(tenant.root(), PathMode.REPORT), new AccessEdit.SetTenant(tenant));
+                : List.of(
+                        new AccessEdit.AddRole(tenant.ownerRole()),
+                        new AccessEdit.SetMode(tenant.root(), PathMode.REPORT),
+                        new AccessEdit.SetTenant(tenant));
         return new Command.ChangeAccess(edits, OptionalLong.empty());
     }
 

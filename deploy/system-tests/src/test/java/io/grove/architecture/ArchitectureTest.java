@@ -94,7 +94,7 @@ class ArchitectureTest {
             server("members", "audit", "tracing", "backup"),
             server("pipeline"),
             server("tenant"),
-server("read"),
+            server("read"),
             server("write", "leader", "digest"),
             server("state"),
             server("session", "metrics"),
