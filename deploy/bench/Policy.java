@@ -49,7 +49,7 @@ import java.util.stream.Stream;
 
 /**
  * Measures what the access policy costs, with three members on loopback. Arguments: launcher, empty folder, and one of
- * "rates ROUNDS", "tenants ROUNDS" and "reconnect CLIENTS anonymous|secrets|tokens WARMUP".
+ * "rates ROUNDS", "tenants ROUNDS outside|within" and "reconnect CLIENTS anonymous|secrets|tokens WARMUP".
  * docs/reference/performance.md has the method.
  */
 public final class Policy {
@@ -109,7 +109,7 @@ public final class Policy {
             int number = Integer.parseInt(arguments[3]);
             switch (arguments[2]) {
                 case "rates" -> trial.rates(number);
-                case "tenants" -> trial.tenants(number);
+                case "tenants" -> trial.tenants(number, arguments[4].equals("within"));
                 case "reconnect" ->
                     trial.reconnect(
                             trial.callers(number + 1, arguments[4], new RSASSASigner(key)),
@@ -164,8 +164,8 @@ public final class Policy {
         compare(new Side(anonymous, opening()), new Side(user, closing(List.of(new Identity("user", "load")))), rounds);
     }
 
-    /** The load works below a closed path on both sides. On one, that is a tenant with all limits, among idle ones. */
-    private void tenants(int rounds) throws InterruptedException {
+    /** The load works below a closed path on both sides. One has idle tenants, and that path may be one more. */
+    private void tenants(int rounds, boolean isWithin) throws InterruptedException {
         List<AccessEdit> edits = new ArrayList<>();
         ClientConfig user = withUser("load", edits);
         List<AccessEdit> adding = new ArrayList<>();
@@ -177,8 +177,10 @@ public final class Policy {
             edits.add(new AccessEdit.AddRole(tenant.ownerRole()));
             edits.add(new AccessEdit.SetGrant(tenant.ownerRole(), tenant.root(), EnumSet.allOf(Permission.class)));
             edits.add(new AccessEdit.SetMode(tenant.root(), PathMode.CLOSED));
-            adding.add(new AccessEdit.SetTenant(tenant));
-            removing.add(new AccessEdit.RemoveTenant(tenant.name()));
+            if (i > 0 || isWithin) {
+                adding.add(new AccessEdit.SetTenant(tenant));
+                removing.add(new AccessEdit.RemoveTenant(tenant.name()));
+            }
         }
         edits.add(new AccessEdit.Bind("team0.owner", new Identity("user", "load")));
         change(edits);

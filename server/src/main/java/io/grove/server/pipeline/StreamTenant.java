@@ -27,6 +27,9 @@ final class StreamTenant {
     /** Guarded by the state lock. */
     private final Set<Ticket> tickets = new LinkedHashSet<>(0);
 
+    /** The session keeps its tenant while the policy has this version, unless it joins one; -1 while it does. */
+    private volatile long settledVersion = -1;
+
     /** A request that has to wait. */
     final class Wait {
         private final Ticket ticket;
@@ -63,6 +66,11 @@ final class StreamTenant {
 
     /** Moves what the stream holds to the present tenant of its session, and returns the name of that tenant. */
     private String follow() {
+        long version = state.current().access().version();
+        if (version == settledVersion) {
+            return connection.owner().tenant();
+        }
+        boolean isJoining = tenants.sessions().isJoining(connection.sessionId());
         String tenant = tenants.sessions().tenantOf(connection.sessionId());
         if (!tenant.equals(connection.owner().tenant())) {
             state.locked(() -> {
@@ -71,6 +79,7 @@ final class StreamTenant {
                 state.watches().ownerChanged(connection);
             });
         }
+        settledVersion = isJoining ? -1 : version;
         return tenant;
     }
 
@@ -94,6 +103,7 @@ final class StreamTenant {
         }
         Reply.Refusal refusal = tenants.sessions().join(connection.sessionId(), connection.caller(), bill);
         if (refusal == null) {
+            settledVersion = -1;
             follow();
         } else if (connection.kind().repeatsRequests()) {
             tenants.throttle().countRefusal(bill.charges().get(0).tenant());
@@ -111,7 +121,8 @@ final class StreamTenant {
     }
 
     /** Counts an admitted request; null if it need not wait. Guarded by the state lock. */
-    @Nullable Wait pass(Bill bill) {
+    @Nullable
+    Wait pass(Bill bill) {
         Ticket ticket = tenants.throttle()
                 .pass(bill, connection.owner(), !connection.kind().repeatsRequests());
         if (ticket == null) {

@@ -14,7 +14,11 @@ public record Bill(List<Charge> charges, Kind kind) {
     public static final Bill NONE = new Bill(List.of(), Kind.READ);
 
     /** The cost for one tenant, in requests. */
-    public record Charge(Tenant tenant, double requests) {}
+    public record Charge(Tenant tenant, double requests) {
+        Charge plus(Charge other) {
+            return new Charge(tenant, requests + other.requests);
+        }
+    }
 
     /** How a request is limited. */
     public enum Kind {

@@ -12,13 +12,14 @@ import io.grove.server.request.Query;
 import io.grove.server.request.Request;
 import io.grove.server.watch.Watch;
 import io.grove.tree.Caller;
+import io.grove.tree.Permission;
 import io.grove.tree.SessionId;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +43,11 @@ public final class Billing {
     private final MachineState state;
     private final Caller caller;
     private final @Nullable Tenant own;
-    private final Map<String, Bill.Charge> charges = new LinkedHashMap<>(2);
+
+    /** Nearly every request concerns one tenant, or none. */
+    private Bill.@Nullable Charge first;
+
+    private @Nullable Map<String, Bill.Charge> others;
     private @Nullable Access access;
 
     private Billing(MachineState state, Caller caller, String ownTenant) {
@@ -83,7 +88,7 @@ public final class Billing {
             add(own, 1);
         }
         return bill(
-                !charges.isEmpty() && FreeDeletions.succeed(state.tree(), access(), parts)
+                first != null && FreeDeletions.succeed(state.tree(), access(), parts)
                         ? Bill.Kind.FREE
                         : Bill.Kind.WRITE);
     }
@@ -125,7 +130,8 @@ public final class Billing {
         if (tenant == null && own == null) {
             return;
         }
-        if (access().unprobed(path) != null || ReadGrants.denial(access(), one) != null) {
+        if (!access().isGranted(Permission.READ, path)
+                && (access().unprobed(path) != null || ReadGrants.denial(access(), one) != null)) {
             add(own, 1);
             return;
         }
@@ -158,9 +164,15 @@ public final class Billing {
     }
 
     private void add(@Nullable Tenant tenant, double requests) {
-        if (tenant != null) {
-            Bill.Charge before = charges.get(tenant.name());
-            charges.put(tenant.name(), new Bill.Charge(tenant, requests + (before == null ? 0 : before.requests())));
+        if (tenant == null) {
+            return;
+        }
+        Bill.Charge charge = new Bill.Charge(tenant, requests);
+        if (first == null || first.tenant().name().equals(tenant.name())) {
+            first = first == null ? charge : first.plus(charge);
+        } else {
+            others = others == null ? new LinkedHashMap<>() : others;
+            others.merge(tenant.name(), charge, Bill.Charge::plus);
         }
     }
 
@@ -171,6 +183,14 @@ public final class Billing {
     }
 
     private Bill bill(Bill.Kind kind) {
-        return charges.isEmpty() ? Bill.NONE : new Bill(new ArrayList<>(charges.values()), kind);
+        if (first == null) {
+            return Bill.NONE;
+        }
+        return new Bill(
+                others == null
+                        ? List.of(first)
+                        : Stream.concat(Stream.of(first), others.values().stream())
+                                .toList(),
+                kind);
     }
 }

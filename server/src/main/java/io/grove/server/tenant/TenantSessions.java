@@ -58,6 +58,11 @@ public final class TenantSessions {
         return session == null || session.tenant().isEmpty() ? joined : session.tenant();
     }
 
+    /** Whether the log has yet to decide on the tenant of a session. */
+    public boolean isJoining(SessionId id) {
+        return joining.containsKey(id);
+    }
+
     /** Gives a session to the first tenant of a bill, unless it has one; returns null, or the refusal. */
     public Reply.@Nullable Refusal join(SessionId id, Caller caller, Bill bill) {
         if (bill.charges().isEmpty()
