@@ -121,8 +121,7 @@ final class StreamTenant {
     }
 
     /** Counts an admitted request; null if it need not wait. Guarded by the state lock. */
-    @Nullable
-    Wait pass(Bill bill) {
+    @Nullable Wait pass(Bill bill) {
         Ticket ticket = tenants.throttle()
                 .pass(bill, connection.owner(), !connection.kind().repeatsRequests());
         if (ticket == null) {
