@@ -61,6 +61,7 @@ public final class Policy {
     private static final int OPENING = 64;
     private static final int WARMUP_ROUNDS = 20;
     private static final long TURN_MS = 500;
+    private static final long SETTLE_MS = 200;
     private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(30);
     private static final String ISSUER = "https://issuer.example.com";
     private static final String READ_BY_ALL = "/apps/team0/service0";
@@ -207,6 +208,8 @@ public final class Policy {
         for (int turn = 0; turn < 2 * (WARMUP_ROUNDS + rounds); turn++) {
             if (turn % 2 == 1) {
                 change((turn % 4 == 1 ? with : without).edits());
+                // The members still write the records of that change.
+                Thread.sleep(SETTLE_MS);
             }
             boolean isClosed = turn % 4 == 1 || turn % 4 == 2;
             Turn result = load(isClosed ? users : strangers, request);

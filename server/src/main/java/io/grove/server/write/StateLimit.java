@@ -64,7 +64,6 @@ public final class StateLimit {
                 && (after.sessions() <= before.sessions() || hasRoom(after, after.sessions(), 3));
     }
 
-    /** Even in exchange for data: each such znode can keep a table of children alive, which is not lasting itself. */
     /** Whether {@link #allows} may refuse a write to a state that has this size at most afterwards. */
     boolean mayRefuse(MachineState state, long bytes) {
         return bytes > bytesMax() - (state.access().tenants().isEmpty() ? 0 : bytesMax() / (TENANT_TIMES_FREE_MAX + 1));
@@ -82,6 +81,7 @@ public final class StateLimit {
                 .allMatch(tenant -> HeapBytes.ofTenantMin(tenant, next.tree()) / TENANT_TIMES_FREE_MAX <= free);
     }
 
+    /** Even in exchange for data: each such znode can keep a table of children alive, which is not lasting itself. */
     private static boolean createsLasting(Applied trial) {
         return trial.changes().stream()
                 .filter(Change.NodeCreated.class::isInstance)
