@@ -27,6 +27,7 @@ final class LeaderSteps {
     private static final long COMMIT_MS = 10_000;
 
     private static final long TRANSFER_MS = 5_000;
+    private static final long ANSWER_MS = 5_000;
     private static final long PAUSE_MS = 50;
     /** While there are writes, followers always lag a little. */
     private static final long LAG_MAX = 200;
@@ -140,35 +141,49 @@ final class LeaderSteps {
                 .findFirst();
     }
 
-    /** Refuses a membership whose running voters would be no majority. */
+    /**
+     * Refuses a membership whose running voters would be no majority. It waits for their answers first: a voter may
+     * have stalled for a moment, and a new leader has not heard from each one yet.
+     */
     void requireQuorum(Membership wanted, boolean isForced) throws ChangeRefusedException {
         if (wanted.voters().isEmpty()) {
             throw new ChangeRefusedException(
                     RefusalReason.QUORUM_AT_RISK, "it is the last voter: without it there is no ensemble");
         }
+        if (isForced || waited(ANSWER_MS, () -> Quorum.risk(wanted, living()).isEmpty())) {
+            return;
+        }
         Optional<String> risk = Quorum.risk(wanted, living());
-        if (risk.isPresent() && !isForced) {
+        if (risk.isPresent()) {
             throw new ChangeRefusedException(
                     RefusalReason.QUORUM_AT_RISK,
                     "refused, unless forced: " + risk.get() + ", and nothing could be written any more");
         }
     }
 
-    /** This member, and those that have answered it recently. */
+    /**
+     * This member, and those that have answered it recently. Ratis gives a follower that has never answered this leader
+     * a silence of one election timeout, which is half of {@code silenceMsMax}.
+     */
     Set<MemberId> living() {
         Set<MemberId> living = new HashSet<>();
         living.add(self);
         members.progress().stream()
-                .filter(progress -> progress.silenceMs() <= silenceMsMax)
+                .filter(progress -> progress.silenceMs() < silenceMsMax / 2)
                 .forEach(progress -> living.add(progress.member()));
         return living;
     }
 
-    /** The running voter that follows best, if there is one. */
+    /** The running voter that follows best, if one answers within a short time. */
     Optional<MemberId> bestHeir() {
+        return waited(ANSWER_MS, () -> presentHeir().isPresent()) ? presentHeir() : Optional.empty();
+    }
+
+    private Optional<MemberId> presentHeir() {
+        Set<MemberId> living = living();
         Membership now = members.membership();
         return members.progress().stream()
-                .filter(progress -> progress.silenceMs() <= silenceMsMax && now.hasVoter(progress.member()))
+                .filter(progress -> living.contains(progress.member()) && now.hasVoter(progress.member()))
                 .min(Comparator.comparingLong(Progress::lag))
                 .map(Progress::member);
     }

@@ -15,6 +15,8 @@ import io.grove.replication.Progress;
 import io.grove.server.request.RefusalReason;
 import io.grove.server.sim.SimTime;
 import io.grove.server.testing.SilentLog;
+import io.grove.server.time.ScheduledTask;
+import io.grove.server.time.Scheduler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,6 +35,7 @@ class LeaderChangesTest {
     private static final long SILENCE_MS_MAX = 1_000;
     private static final MemberId LEADER = new MemberId("A");
 
+    private final SimTime time = new SimTime();
     private final List<String> logged = new ArrayList<>();
 
     @ParameterizedTest(name = "{0}, {1} silent, {2} unreachable: {3}")
@@ -67,10 +71,44 @@ class LeaderChangesTest {
         assertThat(logged).isEmpty();
     }
 
-    private static void replace(Played ensemble) throws ChangeRefusedException {
-        SimTime time = new SimTime();
+    @Test
+    void aVoterThatHasStalledForAMomentDoesNotPreventAChange() throws Exception {
+        Played ensemble = new Played("ANX/", "N", "");
+        time.schedule(() -> ensemble.silent = "", 2 * SILENCE_MS_MAX);
+
+        replace(ensemble);
+
+        assertThat(logged).containsExactly("AN/");
+    }
+
+    @Test
+    void aVoterThatHasNeverAnsweredANewLeaderDoesNotCountForAMajority() {
+        Played ensemble = new Played("ANX/", "N", "N");
+        ensemble.silenceMs = SILENCE_MS_MAX / 2;
+
+        assertThatThrownBy(() -> replace(ensemble)).hasMessageContaining("1 answers, which is no majority");
+
+        assertThat(logged).isEmpty();
+    }
+
+    /** Time passes whenever the leader waits. */
+    private final class Impatient implements Scheduler {
+        @Override
+        public ScheduledTask schedule(Runnable task, long delayMs) {
+            ScheduledTask scheduled = time.schedule(task, delayMs);
+            time.advance(delayMs);
+            return scheduled;
+        }
+
+        @Override
+        public ScheduledTask repeat(Runnable task, long periodMs) {
+            throw new UnsupportedOperationException();
+        }
+    }
+
+    private void replace(Played ensemble) throws ChangeRefusedException {
         SilentLog log = new SilentLog(new Leadership(1, Optional.of(LEADER), true));
-        LeaderSteps steps = new LeaderSteps(LEADER, log, ensemble, time, time, SILENCE_MS_MAX);
+        LeaderSteps steps = new LeaderSteps(LEADER, log, ensemble, time, new Impatient(), SILENCE_MS_MAX);
         MemberChange change =
                 new MemberChange.Replace(new MemberId("X"), new MemberChange.Applicant("", "", "N:2", ""));
 
@@ -92,7 +130,8 @@ class LeaderChangesTest {
 
     /** Commits each list at once. */
     private final class Played implements MembershipLog, MemberCalls {
-        private final String silent;
+        private String silent;
+        private long silenceMs = 2 * SILENCE_MS_MAX;
         private final String unreachable;
         private Membership list;
 
@@ -133,7 +172,7 @@ class LeaderChangesTest {
             return list.all()
                     .map(Member::id)
                     .filter(id -> !id.equals(LEADER))
-                    .map(id -> new Progress(id, 0, silent.contains(id.value()) ? 2 * SILENCE_MS_MAX : 0))
+                    .map(id -> new Progress(id, 0, silent.contains(id.value()) ? silenceMs : 0))
                     .toList();
         }
 
