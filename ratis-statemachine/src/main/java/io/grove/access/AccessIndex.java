@@ -76,7 +76,7 @@ final class AccessIndex {
         private final String text;
         private final int length;
 
-        private @Nullable Map<String, Node> children;
+        private @Nullable Map<Name, Node> children;
         private @Nullable Numbers grants;
         private @Nullable Numbers grantsBelow;
         private PathMode mode = PathMode.OPEN;
@@ -125,10 +125,38 @@ final class AccessIndex {
             return length == path.length();
         }
 
-        private String nextName(String path) {
-            int start = length == 1 ? 1 : length + 1;
-            int slash = path.indexOf('/', start);
-            return path.substring(start, slash < 0 ? path.length() : slash);
+        private Name nextName(String path) {
+            return Name.at(path, length == 1 ? 1 : length + 1);
+        }
+    }
+
+    /** One name of a path. Every request looks several up, so it is not copied. */
+    private record Name(String path, int start, int end, int hash) implements Comparable<Name> {
+        static Name at(String path, int start) {
+            int end = start;
+            int hash = 0;
+            while (end < path.length() && path.charAt(end) != '/') {
+                hash = 31 * hash + path.charAt(end++);
+            }
+            return new Name(path, start, end, hash);
+        }
+
+        @Override
+        public int hashCode() {
+            return hash;
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Name name
+                    && end - start == name.end - name.start
+                    && path.regionMatches(start, name.path, name.start, end - start);
+        }
+
+        /** A hash map orders the names whose hashes collide, so that these stay fast. */
+        @Override
+        public int compareTo(Name other) {
+            return path.substring(start, end).compareTo(other.path.substring(other.start, other.end));
         }
     }
 
@@ -216,10 +244,9 @@ final class AccessIndex {
 
     private Node next(Node node, String path) {
         entries++;
-        String name = node.nextName(path);
+        Name name = node.nextName(path);
         node.children = node.children == null ? new LinkedHashMap<>(2) : node.children;
-        int length = (node.length == 1 ? 1 : node.length + 1) + name.length();
-        return node.children.computeIfAbsent(name, first -> new Node(path, length));
+        return node.children.computeIfAbsent(name, first -> new Node(path, name.end()));
     }
 
     private void count(String text) {

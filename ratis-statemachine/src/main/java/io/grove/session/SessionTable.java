@@ -95,7 +95,8 @@ public final class SessionTable implements Iterable<Session> {
         return countOf(left) == 1 ? counts.minus(left) : counts.plus(left, countOf(left) - 1);
     }
 
-    private String tenantOf(SessionId id) {
+    /** The tenant of a session; empty if it has none, or is not open. */
+    public String tenantOf(SessionId id) {
         Session session = byTenant.isEmpty() ? null : find(id);
         return session == null ? "" : session.tenant();
     }

@@ -43,14 +43,14 @@ public record ChangeRecords(String member) {
         if (before.access().tenants().isEmpty() || (isDone && command instanceof Command.ChangeAccess)) {
             return records;
         }
-        return records.stream()
-                .map(record -> TenantRecords.marked(
-                        record,
-                        before,
-                        command instanceof Command.CloseSession close && isDone
-                                ? close.sessionId()
-                                : record.client().session()))
-                .toList();
+        List<AuditRecord> marked = new ArrayList<>(records.size());
+        for (AuditRecord record : records) {
+            SessionId session = command instanceof Command.CloseSession close && isDone
+                    ? close.sessionId()
+                    : record.client().session();
+            marked.add(TenantRecords.marked(record, before, session));
+        }
+        return marked;
     }
 
     private List<AuditRecord> unmarked(MachineState before, Applied applied) {

@@ -6,7 +6,6 @@ import io.grove.access.Tenant;
 import io.grove.machine.MachineState;
 import io.grove.server.read.Sight;
 import io.grove.server.request.Operation;
-import io.grove.session.Session;
 import io.grove.tree.SessionId;
 import io.grove.tree.ZnodePath;
 import java.util.List;
@@ -29,9 +28,9 @@ public final class TenantRecords {
             return record;
         }
         Set<String> names = new TreeSet<>();
-        Session known = state.sessions().find(session);
-        if (known != null && !known.tenant().isEmpty()) {
-            names.add(known.tenant());
+        String own = state.sessions().tenantOf(session);
+        if (!own.isEmpty()) {
+            names.add(own);
         }
         for (String path : record.paths()) {
             Tenant tenant = policy.tenantAt(path);
@@ -45,7 +44,7 @@ public final class TenantRecords {
                 });
             }
         }
-        return record.of(List.copyOf(names));
+        return names.isEmpty() ? record : record.of(List.copyOf(names));
     }
 
     private static boolean isDeletedTree(AuditRecord record) {

@@ -6,7 +6,6 @@ import io.grove.access.Tenant;
 import io.grove.machine.MachineState;
 import io.grove.server.request.Operation;
 import io.grove.server.shares.Owner;
-import io.grove.session.Session;
 import io.grove.tree.Caller;
 import io.grove.tree.Permission;
 import io.grove.tree.SessionId;
@@ -154,9 +153,12 @@ public final class Load {
         if (policy.tenants().isEmpty()) {
             return;
         }
-        Session session = client instanceof SessionId id ? now.sessions().find(id) : null;
-        Tenant own = session == null ? null : policy.tenants().get(session.tenant());
+        String ownName = client instanceof SessionId id ? now.sessions().tenantOf(id) : "";
+        Tenant own = ownName.isEmpty() ? null : policy.tenants().get(ownName);
         Tenant touched = policy.tenantAt(path);
+        if (own == null && touched == null) {
+            return;
+        }
         boolean isOwnPath = own != null && own.equals(touched);
         int namesMax = Math.max(
                 NAMES_MIN,

@@ -8,7 +8,6 @@ import io.grove.server.request.Reply;
 import io.grove.server.shares.Owner;
 import io.grove.server.state.LocalState;
 import io.grove.server.write.InternalSession;
-import io.grove.session.Session;
 import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
 import io.grove.tree.ZnodePath;
@@ -54,8 +53,8 @@ public final class TenantSessions {
         }
         // In this order: the state has the tenant before the entry is removed.
         String joined = joining.getOrDefault(id, "");
-        Session session = state.current().sessions().find(id);
-        return session == null || session.tenant().isEmpty() ? joined : session.tenant();
+        String logged = state.current().sessions().tenantOf(id);
+        return logged.isEmpty() ? joined : logged;
     }
 
     /** Whether the log has yet to decide on the tenant of a session. */

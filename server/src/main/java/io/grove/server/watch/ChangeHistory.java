@@ -107,12 +107,17 @@ public final class ChangeHistory {
         recorded += changes.size();
         lastChanges.record(zxid, changes);
         while (size > limits.changesMax() || bytes > limits.bytesMax()) {
-            if (largest.size() == 0 || ++drops % DROPS_PER_SEARCH == 0) {
+            if (largest.size() == 0 || (++drops % DROPS_PER_SEARCH == 0 && !holdsMost(largest))) {
                 largest = rest;
                 ofTenants.values().forEach(this::compare);
             }
             dropOldest(largest);
         }
+    }
+
+    /** Such a part is the largest without a search. */
+    private boolean holdsMost(RecentChanges part) {
+        return 2L * part.size() > size && 2 * part.bytes() > bytes;
     }
 
     private RecentChanges partAt(ZnodePath path) {

@@ -63,10 +63,7 @@ public final class StateGate {
 
     /** The tenant of a session in the current state; empty if it has none. */
     String tenantOf(SessionId id) {
-        MachineState state = current.get();
-        Session session =
-                state.access().tenants().isEmpty() ? null : state.sessions().find(id);
-        return session == null ? "" : session.tenant();
+        return current.get().sessions().tenantOf(id);
     }
 
     /** Proposes what may pass of a batch. The future of the log completes when the entry is applied or has failed. */
