@@ -76,7 +76,7 @@ public final class GroupMembership {
      */
     public CompletableFuture<Watch> watch(Consumer<List<String>> listener) {
         GroveClient patient = client.patient();
-        MemberWatch watch = new MemberWatch(
+        ChildrenWatch<List<String>> watch = new ChildrenWatch<>(
                 changes -> patient.addWatch(path, WatchMode.PERSISTENT, changes), () -> members(patient), listener);
         return ensureGroup(patient).thenCompose(done -> watch.begin());
     }

@@ -4,8 +4,14 @@ import io.grove.client.GroveClient;
 import io.grove.client.GroveException.Reason;
 import io.grove.client.Operation;
 import io.grove.client.ReadOptions;
+import io.grove.client.Watch;
+import io.grove.client.WatchMode;
+import io.grove.client.Znode;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /**
  * One of several candidates leads; when it resigns or its session ends, the one that has waited longest becomes the
@@ -55,18 +61,43 @@ public final class LeaderElection {
 
     /** The name of the current leader, as far as this client's member knows; empty when there is no candidate. */
     public CompletableFuture<Optional<byte[]>> leader() {
-        return new Contenders(client, path, claim)
-                .first()
-                .exceptionally(failure -> Failures.without(Reason.NO_NODE, failure, Optional.empty()))
-                .thenCompose(first ->
-                        first.map(this::nameOf).orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())));
+        return leader(client).thenApply(leader -> leader.map(Znode::data));
     }
 
-    private CompletableFuture<Optional<byte[]>> nameOf(String candidate) {
-        return client.get(path + "/" + candidate, ReadOptions.session())
-                .thenApply(znode -> Optional.ofNullable(znode.data()))
+    /**
+     * Passes the name of the current leader to the listener, and again after each change of the leader; empty when
+     * there is none. The caller does not become a candidate. Several quick changes may lead to one call; the last call
+     * always has the latest state. Ends with the session, or when the watch is removed; see
+     * {@link LastingClient#onSession} for the next session. Exceptions of the listener are logged.
+     */
+    public CompletableFuture<Watch> watch(Consumer<Optional<byte[]>> listener) {
+        GroveClient patient = client.patient();
+        AtomicLong reported = new AtomicLong(-1);
+        Consumer<Optional<Znode>> ifNew = leader -> {
+            long since = leader.map(znode -> znode.stat().czxid()).orElse(0L);
+            if (reported.getAndSet(since) != since) {
+                listener.accept(leader.map(znode -> Objects.requireNonNullElseGet(znode.data(), () -> new byte[0])));
+            }
+        };
+        return new ChildrenWatch<>(
+                        changes -> patient.addWatch(path, WatchMode.PERSISTENT, changes), () -> leader(patient), ifNew)
+                .begin();
+    }
+
+    /** The znode of the first candidate. If it still exists at the second read, it is still the first. */
+    private CompletableFuture<Optional<Znode>> leader(GroveClient reader) {
+        return new Contenders(reader, path, claim)
+                .first()
+                .exceptionally(failure -> Failures.without(Reason.NO_NODE, failure, Optional.empty()))
+                .thenCompose(first -> first.map(candidate -> read(reader, candidate))
+                        .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())));
+    }
+
+    private CompletableFuture<Optional<Znode>> read(GroveClient reader, String candidate) {
+        return reader.get(path + "/" + candidate, ReadOptions.session())
+                .thenApply(Optional::of)
                 .exceptionallyCompose(failure -> Failures.is(failure, Reason.NO_NODE)
-                        ? leader() // The leader has resigned between the two reads.
+                        ? leader(reader) // The leader has resigned between the two reads.
                         : CompletableFuture.failedFuture(failure));
     }
 

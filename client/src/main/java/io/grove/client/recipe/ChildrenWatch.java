@@ -6,7 +6,6 @@ import io.grove.client.Watch;
 import io.grove.client.WatchEvent;
 import io.grove.client.WatchListener;
 import io.grove.client.WatchMode;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -18,27 +17,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the members of a group after each change, one read at a time, and passes them to the listener. A read that
- * fails is repeated until it succeeds, the session has ended or the watch is removed, so that the listener does not
- * keep an old list. A watch that has lost its grant is added again in the same way.
+ * Reads a value after each change of a znode's children, one read at a time, and passes it to the listener. A read
+ * that fails is repeated until it succeeds, the session has ended or the watch is removed, so that the listener does
+ * not keep an old value. A watch that has lost its grant is added again in the same way.
+ *
+ * @param <T> the value, such as the members of a group
  */
-final class MemberWatch implements WatchListener {
-    private static final Logger LOG = LoggerFactory.getLogger(MemberWatch.class);
+final class ChildrenWatch<T> implements WatchListener {
+    private static final Logger LOG = LoggerFactory.getLogger(ChildrenWatch.class);
 
-    private final Supplier<CompletableFuture<List<String>>> members;
-    private final Consumer<List<String>> listener;
+    private final Supplier<CompletableFuture<T>> reading;
+    private final Consumer<T> listener;
     private final AtomicBoolean isReading = new AtomicBoolean();
     private final Retries retries = new Retries();
     private final Function<WatchListener, CompletableFuture<Watch>> add;
     private final AtomicReference<Watch> present = new AtomicReference<>();
     private volatile boolean removed;
 
-    MemberWatch(
+    ChildrenWatch(
             Function<WatchListener, CompletableFuture<Watch>> add,
-            Supplier<CompletableFuture<List<String>>> members,
-            Consumer<List<String>> listener) {
+            Supplier<CompletableFuture<T>> reading,
+            Consumer<T> listener) {
         this.add = add;
-        this.members = members;
+        this.reading = reading;
         this.listener = listener;
     }
 
@@ -54,7 +55,7 @@ final class MemberWatch implements WatchListener {
     @Override
     public void ended(GroveException why) {
         if (why.reason() == Reason.NO_AUTH) {
-            LOG.warn("event=members_not_read reason=\"{}\"", why.getMessage());
+            LOG.warn("event=children_not_read reason=\"{}\"", why.getMessage());
             retries.later(this::addAgain);
         }
     }
@@ -87,23 +88,23 @@ final class MemberWatch implements WatchListener {
     }
 
     private void read() {
-        var unused = members.get().whenComplete((names, failure) -> {
+        var unused = reading.get().whenComplete((value, failure) -> {
             if (failure == null) {
                 isReading.set(false);
                 retries.succeeded();
-                pass(names);
+                pass(value);
             } else if (!removed && !Failures.isSessionOver(failure)) {
                 if (!Failures.isTemporary(failure)) {
-                    LOG.warn("event=members_not_read reason=\"{}\"", failure.getMessage());
+                    LOG.warn("event=children_not_read reason=\"{}\"", failure.getMessage());
                 }
                 retries.later(this::read);
             }
         });
     }
 
-    private void pass(List<String> names) {
+    private void pass(T value) {
         if (!removed) {
-            ProgramCode.run(() -> listener.accept(names));
+            ProgramCode.run(() -> listener.accept(value));
         }
     }
 
