@@ -344,9 +344,9 @@ type Request struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Chosen by the client, and returned in the answer.
 	Xid int64 `protobuf:"varint,1,opt,name=xid,proto3" json:"xid,omitempty"`
-	// On writes (create, delete, delete_tree, set, set_acl, set_quota, commit): 1 for the first write of the session, 2
-	// for the next, and so on. After attaching again, send every write without an answer again with the same number: it
-	// is applied once, and the answer is its first result. 0 on all other requests.
+	// On writes (create, delete, delete_tree, set, add, set_acl, set_quota, commit): 1 for the first write of the
+	// session, 2 for the next, and so on. After attaching again, send every write without an answer again with the same
+	// number: it is applied once, and the answer is its first result. 0 on all other requests.
 	WriteNumber int64 `protobuf:"varint,2,opt,name=write_number,json=writeNumber,proto3" json:"write_number,omitempty"`
 	// The requested operation.
 	//
@@ -374,6 +374,7 @@ type Request struct {
 	//	*Request_ListQuotas
 	//	*Request_WhoAmI
 	//	*Request_Authenticate
+	//	*Request_Add
 	Operation isRequest_Operation `protobuf_oneof:"operation"`
 	// The trace of which this request is a part, as in the header `traceparent` of W3C Trace Context. Empty: none. A
 	// value that is not valid is ignored.
@@ -633,6 +634,15 @@ func (x *Request) GetAuthenticate() *AuthenticateRequest {
 	return nil
 }
 
+func (x *Request) GetAdd() *AddRequest {
+	if x != nil {
+		if x, ok := x.Operation.(*Request_Add); ok {
+			return x.Add
+		}
+	}
+	return nil
+}
+
 func (x *Request) GetTraceparent() string {
 	if x != nil {
 		return x.Traceparent
@@ -761,6 +771,11 @@ type Request_Authenticate struct {
 	Authenticate *AuthenticateRequest `protobuf:"bytes,24,opt,name=authenticate,proto3,oneof"`
 }
 
+type Request_Add struct {
+	// See `TreeService.Add`.
+	Add *AddRequest `protobuf:"bytes,27,opt,name=add,proto3,oneof"`
+}
+
 func (*Request_Create) isRequest_Operation() {}
 
 func (*Request_Delete) isRequest_Operation() {}
@@ -804,6 +819,8 @@ func (*Request_ListQuotas) isRequest_Operation() {}
 func (*Request_WhoAmI) isRequest_Operation() {}
 
 func (*Request_Authenticate) isRequest_Operation() {}
+
+func (*Request_Add) isRequest_Operation() {}
 
 // Proves an identity. If it is refused, the stream ends with AUTH_FAILED.
 //
@@ -1548,6 +1565,7 @@ type Response struct {
 	//	*Response_ListQuotas
 	//	*Response_WhoAmI
 	//	*Response_Authenticate
+	//	*Response_Add
 	Result        isResponse_Result `protobuf_oneof:"result"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1818,6 +1836,15 @@ func (x *Response) GetAuthenticate() *AuthenticateResponse {
 	return nil
 }
 
+func (x *Response) GetAdd() *AddResponse {
+	if x != nil {
+		if x, ok := x.Result.(*Response_Add); ok {
+			return x.Add
+		}
+	}
+	return nil
+}
+
 type isResponse_Result interface {
 	isResponse_Result()
 }
@@ -1937,6 +1964,11 @@ type Response_Authenticate struct {
 	Authenticate *AuthenticateResponse `protobuf:"bytes,26,opt,name=authenticate,proto3,oneof"`
 }
 
+type Response_Add struct {
+	// A number was changed.
+	Add *AddResponse `protobuf:"bytes,27,opt,name=add,proto3,oneof"`
+}
+
 func (*Response_Error) isResponse_Result() {}
 
 func (*Response_Create) isResponse_Result() {}
@@ -1982,6 +2014,8 @@ func (*Response_ListQuotas) isResponse_Result() {}
 func (*Response_WhoAmI) isResponse_Result() {}
 
 func (*Response_Authenticate) isResponse_Result() {}
+
+func (*Response_Add) isResponse_Result() {}
 
 // Answer to the oldest heartbeat without one. A leader has renewed the session, and a majority has confirmed that
 // leader afterwards: the session does not expire before its timeout has passed since the client sent that heartbeat.
@@ -2817,8 +2851,7 @@ const file_grove_v1_session_proto_rawDesc = "" +
 	"\x0elast_zxid_seen\x18\x02 \x01(\x03R\flastZxidSeen\"u\n" +
 	"\bRequests\x12-\n" +
 	"\brequests\x18\x01 \x03(\v2\x11.grove.v1.RequestR\brequests\x12:\n" +
-	"\x19acknowledged_write_number\x18\x02 \x01(\x03R\x17acknowledgedWriteNumber\"\xfb\n" +
-	"\n" +
+	"\x19acknowledged_write_number\x18\x02 \x01(\x03R\x17acknowledgedWriteNumber\"\xa5\v\n" +
 	"\aRequest\x12\x10\n" +
 	"\x03xid\x18\x01 \x01(\x03R\x03xid\x12!\n" +
 	"\fwrite_number\x18\x02 \x01(\x03R\vwriteNumber\x121\n" +
@@ -2847,7 +2880,8 @@ const file_grove_v1_session_proto_rawDesc = "" +
 	"\vlist_quotas\x18\x16 \x01(\v2\x1b.grove.v1.ListQuotasRequestH\x00R\n" +
 	"listQuotas\x123\n" +
 	"\bwho_am_i\x18\x17 \x01(\v2\x17.grove.v1.WhoAmIRequestH\x00R\x06whoAmI\x12C\n" +
-	"\fauthenticate\x18\x18 \x01(\v2\x1d.grove.v1.AuthenticateRequestH\x00R\fauthenticate\x12 \n" +
+	"\fauthenticate\x18\x18 \x01(\v2\x1d.grove.v1.AuthenticateRequestH\x00R\fauthenticate\x12(\n" +
+	"\x03add\x18\x1b \x01(\v2\x14.grove.v1.AddRequestH\x00R\x03add\x12 \n" +
 	"\vtraceparent\x18\x19 \x01(\tR\vtraceparent\x12\x1e\n" +
 	"\n" +
 	"tracestate\x18\x1a \x01(\tR\n" +
@@ -2898,7 +2932,7 @@ const file_grove_v1_session_proto_rawDesc = "" +
 	"\x04Item\x120\n" +
 	"\bresponse\x18\x01 \x01(\v2\x12.grove.v1.ResponseH\x00R\bresponse\x12,\n" +
 	"\x05event\x18\x02 \x01(\v2\x14.grove.v1.WatchEventH\x00R\x05eventB\x06\n" +
-	"\x04item\"\x86\v\n" +
+	"\x04item\"\xb1\v\n" +
 	"\bResponse\x12\x10\n" +
 	"\x03xid\x18\x01 \x01(\x03R\x03xid\x12\x12\n" +
 	"\x04zxid\x18\x02 \x01(\x03R\x04zxid\x12\x1d\n" +
@@ -2930,7 +2964,8 @@ const file_grove_v1_session_proto_rawDesc = "" +
 	"\vlist_quotas\x18\x18 \x01(\v2\x1c.grove.v1.ListQuotasResponseH\x00R\n" +
 	"listQuotas\x124\n" +
 	"\bwho_am_i\x18\x19 \x01(\v2\x18.grove.v1.WhoAmIResponseH\x00R\x06whoAmI\x12D\n" +
-	"\fauthenticate\x18\x1a \x01(\v2\x1e.grove.v1.AuthenticateResponseH\x00R\fauthenticateB\b\n" +
+	"\fauthenticate\x18\x1a \x01(\v2\x1e.grove.v1.AuthenticateResponseH\x00R\fauthenticate\x12)\n" +
+	"\x03add\x18\x1b \x01(\v2\x15.grove.v1.AddResponseH\x00R\x03addB\b\n" +
 	"\x06result\"<\n" +
 	"\fHeartbeatAck\x12\x12\n" +
 	"\x04zxid\x18\x01 \x01(\x03R\x04zxid\x12\x18\n" +
@@ -3072,31 +3107,33 @@ var file_grove_v1_session_proto_goTypes = []any{
 	(*BatchReadRequest)(nil),         // 52: grove.v1.BatchReadRequest
 	(*GetQuotaRequest)(nil),          // 53: grove.v1.GetQuotaRequest
 	(*ListQuotasRequest)(nil),        // 54: grove.v1.ListQuotasRequest
-	(*Identity)(nil),                 // 55: grove.v1.Identity
-	(*ResponseHeader)(nil),           // 56: grove.v1.ResponseHeader
-	(*WatchEvent)(nil),               // 57: grove.v1.WatchEvent
-	(*Error)(nil),                    // 58: grove.v1.Error
-	(*CreateResponse)(nil),           // 59: grove.v1.CreateResponse
-	(*DeleteResponse)(nil),           // 60: grove.v1.DeleteResponse
-	(*SetResponse)(nil),              // 61: grove.v1.SetResponse
-	(*CommitResponse)(nil),           // 62: grove.v1.CommitResponse
-	(*ExistsResponse)(nil),           // 63: grove.v1.ExistsResponse
-	(*GetResponse)(nil),              // 64: grove.v1.GetResponse
-	(*ListChildrenResponse)(nil),     // 65: grove.v1.ListChildrenResponse
-	(*SyncResponse)(nil),             // 66: grove.v1.SyncResponse
-	(*AddWatchResponse)(nil),         // 67: grove.v1.AddWatchResponse
-	(*RemoveWatchResponse)(nil),      // 68: grove.v1.RemoveWatchResponse
-	(*DeleteTreeResponse)(nil),       // 69: grove.v1.DeleteTreeResponse
-	(*SetAclResponse)(nil),           // 70: grove.v1.SetAclResponse
-	(*SetQuotaResponse)(nil),         // 71: grove.v1.SetQuotaResponse
-	(*GetAclResponse)(nil),           // 72: grove.v1.GetAclResponse
-	(*ScanResponse)(nil),             // 73: grove.v1.ScanResponse
-	(*CountDescendantsResponse)(nil), // 74: grove.v1.CountDescendantsResponse
-	(*ListEphemeralsResponse)(nil),   // 75: grove.v1.ListEphemeralsResponse
-	(*BatchReadResponse)(nil),        // 76: grove.v1.BatchReadResponse
-	(*GetQuotaResponse)(nil),         // 77: grove.v1.GetQuotaResponse
-	(*ListQuotasResponse)(nil),       // 78: grove.v1.ListQuotasResponse
-	(*ReadOptions)(nil),              // 79: grove.v1.ReadOptions
+	(*AddRequest)(nil),               // 55: grove.v1.AddRequest
+	(*Identity)(nil),                 // 56: grove.v1.Identity
+	(*ResponseHeader)(nil),           // 57: grove.v1.ResponseHeader
+	(*WatchEvent)(nil),               // 58: grove.v1.WatchEvent
+	(*Error)(nil),                    // 59: grove.v1.Error
+	(*CreateResponse)(nil),           // 60: grove.v1.CreateResponse
+	(*DeleteResponse)(nil),           // 61: grove.v1.DeleteResponse
+	(*SetResponse)(nil),              // 62: grove.v1.SetResponse
+	(*CommitResponse)(nil),           // 63: grove.v1.CommitResponse
+	(*ExistsResponse)(nil),           // 64: grove.v1.ExistsResponse
+	(*GetResponse)(nil),              // 65: grove.v1.GetResponse
+	(*ListChildrenResponse)(nil),     // 66: grove.v1.ListChildrenResponse
+	(*SyncResponse)(nil),             // 67: grove.v1.SyncResponse
+	(*AddWatchResponse)(nil),         // 68: grove.v1.AddWatchResponse
+	(*RemoveWatchResponse)(nil),      // 69: grove.v1.RemoveWatchResponse
+	(*DeleteTreeResponse)(nil),       // 70: grove.v1.DeleteTreeResponse
+	(*SetAclResponse)(nil),           // 71: grove.v1.SetAclResponse
+	(*SetQuotaResponse)(nil),         // 72: grove.v1.SetQuotaResponse
+	(*GetAclResponse)(nil),           // 73: grove.v1.GetAclResponse
+	(*ScanResponse)(nil),             // 74: grove.v1.ScanResponse
+	(*CountDescendantsResponse)(nil), // 75: grove.v1.CountDescendantsResponse
+	(*ListEphemeralsResponse)(nil),   // 76: grove.v1.ListEphemeralsResponse
+	(*BatchReadResponse)(nil),        // 77: grove.v1.BatchReadResponse
+	(*GetQuotaResponse)(nil),         // 78: grove.v1.GetQuotaResponse
+	(*ListQuotasResponse)(nil),       // 79: grove.v1.ListQuotasResponse
+	(*AddResponse)(nil),              // 80: grove.v1.AddResponse
+	(*ReadOptions)(nil),              // 81: grove.v1.ReadOptions
 }
 var file_grove_v1_session_proto_depIdxs = []int32{
 	1,  // 0: grove.v1.ConnectRequest.open:type_name -> grove.v1.Open
@@ -3130,79 +3167,81 @@ var file_grove_v1_session_proto_depIdxs = []int32{
 	54, // 28: grove.v1.Request.list_quotas:type_name -> grove.v1.ListQuotasRequest
 	7,  // 29: grove.v1.Request.who_am_i:type_name -> grove.v1.WhoAmIRequest
 	5,  // 30: grove.v1.Request.authenticate:type_name -> grove.v1.AuthenticateRequest
-	55, // 31: grove.v1.AuthenticateResponse.identities:type_name -> grove.v1.Identity
-	56, // 32: grove.v1.WhoAmIResponse.header:type_name -> grove.v1.ResponseHeader
-	55, // 33: grove.v1.WhoAmIResponse.identities:type_name -> grove.v1.Identity
-	33, // 34: grove.v1.Close.linger:type_name -> google.protobuf.Duration
-	12, // 35: grove.v1.ConnectResponse.opened:type_name -> grove.v1.Opened
-	13, // 36: grove.v1.ConnectResponse.items:type_name -> grove.v1.Items
-	16, // 37: grove.v1.ConnectResponse.heartbeat_ack:type_name -> grove.v1.HeartbeatAck
-	17, // 38: grove.v1.ConnectResponse.contact_changed:type_name -> grove.v1.ContactChanged
-	18, // 39: grove.v1.ConnectResponse.closed:type_name -> grove.v1.Closed
-	34, // 40: grove.v1.Opened.session:type_name -> grove.v1.SessionCredential
-	33, // 41: grove.v1.Opened.timeout:type_name -> google.protobuf.Duration
-	56, // 42: grove.v1.Opened.header:type_name -> grove.v1.ResponseHeader
-	33, // 43: grove.v1.Opened.confirmation_limit:type_name -> google.protobuf.Duration
-	14, // 44: grove.v1.Items.items:type_name -> grove.v1.Item
-	15, // 45: grove.v1.Item.response:type_name -> grove.v1.Response
-	57, // 46: grove.v1.Item.event:type_name -> grove.v1.WatchEvent
-	58, // 47: grove.v1.Response.error:type_name -> grove.v1.Error
-	59, // 48: grove.v1.Response.create:type_name -> grove.v1.CreateResponse
-	60, // 49: grove.v1.Response.delete:type_name -> grove.v1.DeleteResponse
-	61, // 50: grove.v1.Response.set:type_name -> grove.v1.SetResponse
-	62, // 51: grove.v1.Response.commit:type_name -> grove.v1.CommitResponse
-	63, // 52: grove.v1.Response.exists:type_name -> grove.v1.ExistsResponse
-	64, // 53: grove.v1.Response.get:type_name -> grove.v1.GetResponse
-	65, // 54: grove.v1.Response.list_children:type_name -> grove.v1.ListChildrenResponse
-	66, // 55: grove.v1.Response.sync:type_name -> grove.v1.SyncResponse
-	67, // 56: grove.v1.Response.add_watch:type_name -> grove.v1.AddWatchResponse
-	68, // 57: grove.v1.Response.remove_watch:type_name -> grove.v1.RemoveWatchResponse
-	69, // 58: grove.v1.Response.delete_tree:type_name -> grove.v1.DeleteTreeResponse
-	70, // 59: grove.v1.Response.set_acl:type_name -> grove.v1.SetAclResponse
-	71, // 60: grove.v1.Response.set_quota:type_name -> grove.v1.SetQuotaResponse
-	72, // 61: grove.v1.Response.get_acl:type_name -> grove.v1.GetAclResponse
-	73, // 62: grove.v1.Response.scan:type_name -> grove.v1.ScanResponse
-	74, // 63: grove.v1.Response.count_descendants:type_name -> grove.v1.CountDescendantsResponse
-	75, // 64: grove.v1.Response.list_ephemerals:type_name -> grove.v1.ListEphemeralsResponse
-	76, // 65: grove.v1.Response.batch_read:type_name -> grove.v1.BatchReadResponse
-	77, // 66: grove.v1.Response.get_quota:type_name -> grove.v1.GetQuotaResponse
-	78, // 67: grove.v1.Response.list_quotas:type_name -> grove.v1.ListQuotasResponse
-	8,  // 68: grove.v1.Response.who_am_i:type_name -> grove.v1.WhoAmIResponse
-	6,  // 69: grove.v1.Response.authenticate:type_name -> grove.v1.AuthenticateResponse
-	33, // 70: grove.v1.OpenSessionRequest.timeout:type_name -> google.protobuf.Duration
-	31, // 71: grove.v1.OpenSessionRequest.labels:type_name -> grove.v1.OpenSessionRequest.LabelsEntry
-	56, // 72: grove.v1.OpenSessionResponse.header:type_name -> grove.v1.ResponseHeader
-	34, // 73: grove.v1.OpenSessionResponse.session:type_name -> grove.v1.SessionCredential
-	33, // 74: grove.v1.OpenSessionResponse.timeout:type_name -> google.protobuf.Duration
-	34, // 75: grove.v1.KeepAliveRequest.session:type_name -> grove.v1.SessionCredential
-	56, // 76: grove.v1.KeepAliveResponse.header:type_name -> grove.v1.ResponseHeader
-	34, // 77: grove.v1.CloseSessionRequest.session:type_name -> grove.v1.SessionCredential
-	56, // 78: grove.v1.CloseSessionResponse.header:type_name -> grove.v1.ResponseHeader
-	79, // 79: grove.v1.ListSessionsRequest.read:type_name -> grove.v1.ReadOptions
-	32, // 80: grove.v1.SessionDescription.labels:type_name -> grove.v1.SessionDescription.LabelsEntry
-	33, // 81: grove.v1.SessionDescription.timeout:type_name -> google.protobuf.Duration
-	56, // 82: grove.v1.ListSessionsResponse.header:type_name -> grove.v1.ResponseHeader
-	26, // 83: grove.v1.ListSessionsResponse.sessions:type_name -> grove.v1.SessionDescription
-	56, // 84: grove.v1.KillSessionResponse.header:type_name -> grove.v1.ResponseHeader
-	0,  // 85: grove.v1.SessionService.Connect:input_type -> grove.v1.ConnectRequest
-	19, // 86: grove.v1.SessionService.OpenSession:input_type -> grove.v1.OpenSessionRequest
-	21, // 87: grove.v1.SessionService.KeepAlive:input_type -> grove.v1.KeepAliveRequest
-	23, // 88: grove.v1.SessionService.CloseSession:input_type -> grove.v1.CloseSessionRequest
-	7,  // 89: grove.v1.SessionService.WhoAmI:input_type -> grove.v1.WhoAmIRequest
-	25, // 90: grove.v1.SessionService.ListSessions:input_type -> grove.v1.ListSessionsRequest
-	28, // 91: grove.v1.SessionService.KillSession:input_type -> grove.v1.KillSessionRequest
-	11, // 92: grove.v1.SessionService.Connect:output_type -> grove.v1.ConnectResponse
-	20, // 93: grove.v1.SessionService.OpenSession:output_type -> grove.v1.OpenSessionResponse
-	22, // 94: grove.v1.SessionService.KeepAlive:output_type -> grove.v1.KeepAliveResponse
-	24, // 95: grove.v1.SessionService.CloseSession:output_type -> grove.v1.CloseSessionResponse
-	8,  // 96: grove.v1.SessionService.WhoAmI:output_type -> grove.v1.WhoAmIResponse
-	27, // 97: grove.v1.SessionService.ListSessions:output_type -> grove.v1.ListSessionsResponse
-	29, // 98: grove.v1.SessionService.KillSession:output_type -> grove.v1.KillSessionResponse
-	92, // [92:99] is the sub-list for method output_type
-	85, // [85:92] is the sub-list for method input_type
-	85, // [85:85] is the sub-list for extension type_name
-	85, // [85:85] is the sub-list for extension extendee
-	0,  // [0:85] is the sub-list for field type_name
+	55, // 31: grove.v1.Request.add:type_name -> grove.v1.AddRequest
+	56, // 32: grove.v1.AuthenticateResponse.identities:type_name -> grove.v1.Identity
+	57, // 33: grove.v1.WhoAmIResponse.header:type_name -> grove.v1.ResponseHeader
+	56, // 34: grove.v1.WhoAmIResponse.identities:type_name -> grove.v1.Identity
+	33, // 35: grove.v1.Close.linger:type_name -> google.protobuf.Duration
+	12, // 36: grove.v1.ConnectResponse.opened:type_name -> grove.v1.Opened
+	13, // 37: grove.v1.ConnectResponse.items:type_name -> grove.v1.Items
+	16, // 38: grove.v1.ConnectResponse.heartbeat_ack:type_name -> grove.v1.HeartbeatAck
+	17, // 39: grove.v1.ConnectResponse.contact_changed:type_name -> grove.v1.ContactChanged
+	18, // 40: grove.v1.ConnectResponse.closed:type_name -> grove.v1.Closed
+	34, // 41: grove.v1.Opened.session:type_name -> grove.v1.SessionCredential
+	33, // 42: grove.v1.Opened.timeout:type_name -> google.protobuf.Duration
+	57, // 43: grove.v1.Opened.header:type_name -> grove.v1.ResponseHeader
+	33, // 44: grove.v1.Opened.confirmation_limit:type_name -> google.protobuf.Duration
+	14, // 45: grove.v1.Items.items:type_name -> grove.v1.Item
+	15, // 46: grove.v1.Item.response:type_name -> grove.v1.Response
+	58, // 47: grove.v1.Item.event:type_name -> grove.v1.WatchEvent
+	59, // 48: grove.v1.Response.error:type_name -> grove.v1.Error
+	60, // 49: grove.v1.Response.create:type_name -> grove.v1.CreateResponse
+	61, // 50: grove.v1.Response.delete:type_name -> grove.v1.DeleteResponse
+	62, // 51: grove.v1.Response.set:type_name -> grove.v1.SetResponse
+	63, // 52: grove.v1.Response.commit:type_name -> grove.v1.CommitResponse
+	64, // 53: grove.v1.Response.exists:type_name -> grove.v1.ExistsResponse
+	65, // 54: grove.v1.Response.get:type_name -> grove.v1.GetResponse
+	66, // 55: grove.v1.Response.list_children:type_name -> grove.v1.ListChildrenResponse
+	67, // 56: grove.v1.Response.sync:type_name -> grove.v1.SyncResponse
+	68, // 57: grove.v1.Response.add_watch:type_name -> grove.v1.AddWatchResponse
+	69, // 58: grove.v1.Response.remove_watch:type_name -> grove.v1.RemoveWatchResponse
+	70, // 59: grove.v1.Response.delete_tree:type_name -> grove.v1.DeleteTreeResponse
+	71, // 60: grove.v1.Response.set_acl:type_name -> grove.v1.SetAclResponse
+	72, // 61: grove.v1.Response.set_quota:type_name -> grove.v1.SetQuotaResponse
+	73, // 62: grove.v1.Response.get_acl:type_name -> grove.v1.GetAclResponse
+	74, // 63: grove.v1.Response.scan:type_name -> grove.v1.ScanResponse
+	75, // 64: grove.v1.Response.count_descendants:type_name -> grove.v1.CountDescendantsResponse
+	76, // 65: grove.v1.Response.list_ephemerals:type_name -> grove.v1.ListEphemeralsResponse
+	77, // 66: grove.v1.Response.batch_read:type_name -> grove.v1.BatchReadResponse
+	78, // 67: grove.v1.Response.get_quota:type_name -> grove.v1.GetQuotaResponse
+	79, // 68: grove.v1.Response.list_quotas:type_name -> grove.v1.ListQuotasResponse
+	8,  // 69: grove.v1.Response.who_am_i:type_name -> grove.v1.WhoAmIResponse
+	6,  // 70: grove.v1.Response.authenticate:type_name -> grove.v1.AuthenticateResponse
+	80, // 71: grove.v1.Response.add:type_name -> grove.v1.AddResponse
+	33, // 72: grove.v1.OpenSessionRequest.timeout:type_name -> google.protobuf.Duration
+	31, // 73: grove.v1.OpenSessionRequest.labels:type_name -> grove.v1.OpenSessionRequest.LabelsEntry
+	57, // 74: grove.v1.OpenSessionResponse.header:type_name -> grove.v1.ResponseHeader
+	34, // 75: grove.v1.OpenSessionResponse.session:type_name -> grove.v1.SessionCredential
+	33, // 76: grove.v1.OpenSessionResponse.timeout:type_name -> google.protobuf.Duration
+	34, // 77: grove.v1.KeepAliveRequest.session:type_name -> grove.v1.SessionCredential
+	57, // 78: grove.v1.KeepAliveResponse.header:type_name -> grove.v1.ResponseHeader
+	34, // 79: grove.v1.CloseSessionRequest.session:type_name -> grove.v1.SessionCredential
+	57, // 80: grove.v1.CloseSessionResponse.header:type_name -> grove.v1.ResponseHeader
+	81, // 81: grove.v1.ListSessionsRequest.read:type_name -> grove.v1.ReadOptions
+	32, // 82: grove.v1.SessionDescription.labels:type_name -> grove.v1.SessionDescription.LabelsEntry
+	33, // 83: grove.v1.SessionDescription.timeout:type_name -> google.protobuf.Duration
+	57, // 84: grove.v1.ListSessionsResponse.header:type_name -> grove.v1.ResponseHeader
+	26, // 85: grove.v1.ListSessionsResponse.sessions:type_name -> grove.v1.SessionDescription
+	57, // 86: grove.v1.KillSessionResponse.header:type_name -> grove.v1.ResponseHeader
+	0,  // 87: grove.v1.SessionService.Connect:input_type -> grove.v1.ConnectRequest
+	19, // 88: grove.v1.SessionService.OpenSession:input_type -> grove.v1.OpenSessionRequest
+	21, // 89: grove.v1.SessionService.KeepAlive:input_type -> grove.v1.KeepAliveRequest
+	23, // 90: grove.v1.SessionService.CloseSession:input_type -> grove.v1.CloseSessionRequest
+	7,  // 91: grove.v1.SessionService.WhoAmI:input_type -> grove.v1.WhoAmIRequest
+	25, // 92: grove.v1.SessionService.ListSessions:input_type -> grove.v1.ListSessionsRequest
+	28, // 93: grove.v1.SessionService.KillSession:input_type -> grove.v1.KillSessionRequest
+	11, // 94: grove.v1.SessionService.Connect:output_type -> grove.v1.ConnectResponse
+	20, // 95: grove.v1.SessionService.OpenSession:output_type -> grove.v1.OpenSessionResponse
+	22, // 96: grove.v1.SessionService.KeepAlive:output_type -> grove.v1.KeepAliveResponse
+	24, // 97: grove.v1.SessionService.CloseSession:output_type -> grove.v1.CloseSessionResponse
+	8,  // 98: grove.v1.SessionService.WhoAmI:output_type -> grove.v1.WhoAmIResponse
+	27, // 99: grove.v1.SessionService.ListSessions:output_type -> grove.v1.ListSessionsResponse
+	29, // 100: grove.v1.SessionService.KillSession:output_type -> grove.v1.KillSessionResponse
+	94, // [94:101] is the sub-list for method output_type
+	87, // [87:94] is the sub-list for method input_type
+	87, // [87:87] is the sub-list for extension type_name
+	87, // [87:87] is the sub-list for extension extendee
+	0,  // [0:87] is the sub-list for field type_name
 }
 
 func init() { file_grove_v1_session_proto_init() }
@@ -3243,6 +3282,7 @@ func file_grove_v1_session_proto_init() {
 		(*Request_ListQuotas)(nil),
 		(*Request_WhoAmI)(nil),
 		(*Request_Authenticate)(nil),
+		(*Request_Add)(nil),
 	}
 	file_grove_v1_session_proto_msgTypes[11].OneofWrappers = []any{
 		(*ConnectResponse_Opened)(nil),
@@ -3279,6 +3319,7 @@ func file_grove_v1_session_proto_init() {
 		(*Response_ListQuotas)(nil),
 		(*Response_WhoAmI)(nil),
 		(*Response_Authenticate)(nil),
+		(*Response_Add)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{

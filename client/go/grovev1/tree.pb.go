@@ -1085,6 +1085,127 @@ func (x *SetResponse) GetStat() *Stat {
 	return nil
 }
 
+// Adds to the number in one znode. The data is a signed number of 64 bits as decimal ASCII text, of at most 64 bytes,
+// which may have white space around it and a byte order mark before it. Data that is absent, empty or only white space
+// counts as 0. The sum is stored in its shortest form, as by `Set`, also when `delta` is 0.
+type AddRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Path of the znode.
+	Path string `protobuf:"bytes,1,opt,name=path,proto3" json:"path,omitempty"`
+	// The number to add, which may be negative.
+	Delta         int64 `protobuf:"varint,2,opt,name=delta,proto3" json:"delta,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AddRequest) Reset() {
+	*x = AddRequest{}
+	mi := &file_grove_v1_tree_proto_msgTypes[9]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AddRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AddRequest) ProtoMessage() {}
+
+func (x *AddRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_grove_v1_tree_proto_msgTypes[9]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AddRequest.ProtoReflect.Descriptor instead.
+func (*AddRequest) Descriptor() ([]byte, []int) {
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{9}
+}
+
+func (x *AddRequest) GetPath() string {
+	if x != nil {
+		return x.Path
+	}
+	return ""
+}
+
+func (x *AddRequest) GetDelta() int64 {
+	if x != nil {
+		return x.Delta
+	}
+	return 0
+}
+
+// The znode after the addition.
+type AddResponse struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Set on unary answers.
+	Header *ResponseHeader `protobuf:"bytes,1,opt,name=header,proto3" json:"header,omitempty"`
+	// Its metadata after the write.
+	Stat *Stat `protobuf:"bytes,2,opt,name=stat,proto3" json:"stat,omitempty"`
+	// The sum.
+	Value         int64 `protobuf:"varint,3,opt,name=value,proto3" json:"value,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AddResponse) Reset() {
+	*x = AddResponse{}
+	mi := &file_grove_v1_tree_proto_msgTypes[10]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AddResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AddResponse) ProtoMessage() {}
+
+func (x *AddResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_grove_v1_tree_proto_msgTypes[10]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AddResponse.ProtoReflect.Descriptor instead.
+func (*AddResponse) Descriptor() ([]byte, []int) {
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{10}
+}
+
+func (x *AddResponse) GetHeader() *ResponseHeader {
+	if x != nil {
+		return x.Header
+	}
+	return nil
+}
+
+func (x *AddResponse) GetStat() *Stat {
+	if x != nil {
+		return x.Stat
+	}
+	return nil
+}
+
+func (x *AddResponse) GetValue() int64 {
+	if x != nil {
+		return x.Value
+	}
+	return 0
+}
+
 // Requests whether a znode exists.
 type ExistsRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -1101,7 +1222,7 @@ type ExistsRequest struct {
 
 func (x *ExistsRequest) Reset() {
 	*x = ExistsRequest{}
-	mi := &file_grove_v1_tree_proto_msgTypes[9]
+	mi := &file_grove_v1_tree_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1113,7 +1234,7 @@ func (x *ExistsRequest) String() string {
 func (*ExistsRequest) ProtoMessage() {}
 
 func (x *ExistsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[9]
+	mi := &file_grove_v1_tree_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1126,7 +1247,7 @@ func (x *ExistsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExistsRequest.ProtoReflect.Descriptor instead.
 func (*ExistsRequest) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{9}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *ExistsRequest) GetPath() string {
@@ -1163,7 +1284,7 @@ type ExistsResponse struct {
 
 func (x *ExistsResponse) Reset() {
 	*x = ExistsResponse{}
-	mi := &file_grove_v1_tree_proto_msgTypes[10]
+	mi := &file_grove_v1_tree_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1175,7 +1296,7 @@ func (x *ExistsResponse) String() string {
 func (*ExistsResponse) ProtoMessage() {}
 
 func (x *ExistsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[10]
+	mi := &file_grove_v1_tree_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1188,7 +1309,7 @@ func (x *ExistsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExistsResponse.ProtoReflect.Descriptor instead.
 func (*ExistsResponse) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{10}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *ExistsResponse) GetHeader() *ResponseHeader {
@@ -1221,7 +1342,7 @@ type GetRequest struct {
 
 func (x *GetRequest) Reset() {
 	*x = GetRequest{}
-	mi := &file_grove_v1_tree_proto_msgTypes[11]
+	mi := &file_grove_v1_tree_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1233,7 +1354,7 @@ func (x *GetRequest) String() string {
 func (*GetRequest) ProtoMessage() {}
 
 func (x *GetRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[11]
+	mi := &file_grove_v1_tree_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1246,7 +1367,7 @@ func (x *GetRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetRequest.ProtoReflect.Descriptor instead.
 func (*GetRequest) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{11}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *GetRequest) GetPath() string {
@@ -1285,7 +1406,7 @@ type GetResponse struct {
 
 func (x *GetResponse) Reset() {
 	*x = GetResponse{}
-	mi := &file_grove_v1_tree_proto_msgTypes[12]
+	mi := &file_grove_v1_tree_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1297,7 +1418,7 @@ func (x *GetResponse) String() string {
 func (*GetResponse) ProtoMessage() {}
 
 func (x *GetResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[12]
+	mi := &file_grove_v1_tree_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1310,7 +1431,7 @@ func (x *GetResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetResponse.ProtoReflect.Descriptor instead.
 func (*GetResponse) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{12}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *GetResponse) GetHeader() *ResponseHeader {
@@ -1369,7 +1490,7 @@ type ListChildrenRequest struct {
 
 func (x *ListChildrenRequest) Reset() {
 	*x = ListChildrenRequest{}
-	mi := &file_grove_v1_tree_proto_msgTypes[13]
+	mi := &file_grove_v1_tree_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1381,7 +1502,7 @@ func (x *ListChildrenRequest) String() string {
 func (*ListChildrenRequest) ProtoMessage() {}
 
 func (x *ListChildrenRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[13]
+	mi := &file_grove_v1_tree_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1394,7 +1515,7 @@ func (x *ListChildrenRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListChildrenRequest.ProtoReflect.Descriptor instead.
 func (*ListChildrenRequest) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{13}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *ListChildrenRequest) GetPath() string {
@@ -1489,7 +1610,7 @@ type Child struct {
 
 func (x *Child) Reset() {
 	*x = Child{}
-	mi := &file_grove_v1_tree_proto_msgTypes[14]
+	mi := &file_grove_v1_tree_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1501,7 +1622,7 @@ func (x *Child) String() string {
 func (*Child) ProtoMessage() {}
 
 func (x *Child) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[14]
+	mi := &file_grove_v1_tree_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1514,7 +1635,7 @@ func (x *Child) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Child.ProtoReflect.Descriptor instead.
 func (*Child) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{14}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *Child) GetName() string {
@@ -1557,7 +1678,7 @@ type ListChildrenResponse struct {
 
 func (x *ListChildrenResponse) Reset() {
 	*x = ListChildrenResponse{}
-	mi := &file_grove_v1_tree_proto_msgTypes[15]
+	mi := &file_grove_v1_tree_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1569,7 +1690,7 @@ func (x *ListChildrenResponse) String() string {
 func (*ListChildrenResponse) ProtoMessage() {}
 
 func (x *ListChildrenResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[15]
+	mi := &file_grove_v1_tree_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1582,7 +1703,7 @@ func (x *ListChildrenResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListChildrenResponse.ProtoReflect.Descriptor instead.
 func (*ListChildrenResponse) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{15}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *ListChildrenResponse) GetHeader() *ResponseHeader {
@@ -1643,7 +1764,7 @@ type ScanRequest struct {
 
 func (x *ScanRequest) Reset() {
 	*x = ScanRequest{}
-	mi := &file_grove_v1_tree_proto_msgTypes[16]
+	mi := &file_grove_v1_tree_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1655,7 +1776,7 @@ func (x *ScanRequest) String() string {
 func (*ScanRequest) ProtoMessage() {}
 
 func (x *ScanRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[16]
+	mi := &file_grove_v1_tree_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1668,7 +1789,7 @@ func (x *ScanRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ScanRequest.ProtoReflect.Descriptor instead.
 func (*ScanRequest) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{16}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *ScanRequest) GetPath() string {
@@ -1728,7 +1849,7 @@ type ScannedNode struct {
 
 func (x *ScannedNode) Reset() {
 	*x = ScannedNode{}
-	mi := &file_grove_v1_tree_proto_msgTypes[17]
+	mi := &file_grove_v1_tree_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1740,7 +1861,7 @@ func (x *ScannedNode) String() string {
 func (*ScannedNode) ProtoMessage() {}
 
 func (x *ScannedNode) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[17]
+	mi := &file_grove_v1_tree_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1753,7 +1874,7 @@ func (x *ScannedNode) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ScannedNode.ProtoReflect.Descriptor instead.
 func (*ScannedNode) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{17}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *ScannedNode) GetPath() string {
@@ -1792,7 +1913,7 @@ type ScanResponse struct {
 
 func (x *ScanResponse) Reset() {
 	*x = ScanResponse{}
-	mi := &file_grove_v1_tree_proto_msgTypes[18]
+	mi := &file_grove_v1_tree_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1804,7 +1925,7 @@ func (x *ScanResponse) String() string {
 func (*ScanResponse) ProtoMessage() {}
 
 func (x *ScanResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[18]
+	mi := &file_grove_v1_tree_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1817,7 +1938,7 @@ func (x *ScanResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ScanResponse.ProtoReflect.Descriptor instead.
 func (*ScanResponse) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{18}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *ScanResponse) GetHeader() *ResponseHeader {
@@ -1854,7 +1975,7 @@ type CountDescendantsRequest struct {
 
 func (x *CountDescendantsRequest) Reset() {
 	*x = CountDescendantsRequest{}
-	mi := &file_grove_v1_tree_proto_msgTypes[19]
+	mi := &file_grove_v1_tree_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1866,7 +1987,7 @@ func (x *CountDescendantsRequest) String() string {
 func (*CountDescendantsRequest) ProtoMessage() {}
 
 func (x *CountDescendantsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[19]
+	mi := &file_grove_v1_tree_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1879,7 +2000,7 @@ func (x *CountDescendantsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CountDescendantsRequest.ProtoReflect.Descriptor instead.
 func (*CountDescendantsRequest) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{19}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *CountDescendantsRequest) GetPath() string {
@@ -1913,7 +2034,7 @@ type CountDescendantsResponse struct {
 
 func (x *CountDescendantsResponse) Reset() {
 	*x = CountDescendantsResponse{}
-	mi := &file_grove_v1_tree_proto_msgTypes[20]
+	mi := &file_grove_v1_tree_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1925,7 +2046,7 @@ func (x *CountDescendantsResponse) String() string {
 func (*CountDescendantsResponse) ProtoMessage() {}
 
 func (x *CountDescendantsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[20]
+	mi := &file_grove_v1_tree_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1938,7 +2059,7 @@ func (x *CountDescendantsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CountDescendantsResponse.ProtoReflect.Descriptor instead.
 func (*CountDescendantsResponse) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{20}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *CountDescendantsResponse) GetHeader() *ResponseHeader {
@@ -1991,7 +2112,7 @@ type ListEphemeralsRequest struct {
 
 func (x *ListEphemeralsRequest) Reset() {
 	*x = ListEphemeralsRequest{}
-	mi := &file_grove_v1_tree_proto_msgTypes[21]
+	mi := &file_grove_v1_tree_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2003,7 +2124,7 @@ func (x *ListEphemeralsRequest) String() string {
 func (*ListEphemeralsRequest) ProtoMessage() {}
 
 func (x *ListEphemeralsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[21]
+	mi := &file_grove_v1_tree_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2016,7 +2137,7 @@ func (x *ListEphemeralsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListEphemeralsRequest.ProtoReflect.Descriptor instead.
 func (*ListEphemeralsRequest) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{21}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *ListEphemeralsRequest) GetSessionId() int64 {
@@ -2076,7 +2197,7 @@ type ListEphemeralsResponse struct {
 
 func (x *ListEphemeralsResponse) Reset() {
 	*x = ListEphemeralsResponse{}
-	mi := &file_grove_v1_tree_proto_msgTypes[22]
+	mi := &file_grove_v1_tree_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2088,7 +2209,7 @@ func (x *ListEphemeralsResponse) String() string {
 func (*ListEphemeralsResponse) ProtoMessage() {}
 
 func (x *ListEphemeralsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[22]
+	mi := &file_grove_v1_tree_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2101,7 +2222,7 @@ func (x *ListEphemeralsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListEphemeralsResponse.ProtoReflect.Descriptor instead.
 func (*ListEphemeralsResponse) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{22}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *ListEphemeralsResponse) GetHeader() *ResponseHeader {
@@ -2138,7 +2259,7 @@ type GetAclRequest struct {
 
 func (x *GetAclRequest) Reset() {
 	*x = GetAclRequest{}
-	mi := &file_grove_v1_tree_proto_msgTypes[23]
+	mi := &file_grove_v1_tree_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2150,7 +2271,7 @@ func (x *GetAclRequest) String() string {
 func (*GetAclRequest) ProtoMessage() {}
 
 func (x *GetAclRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[23]
+	mi := &file_grove_v1_tree_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2163,7 +2284,7 @@ func (x *GetAclRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetAclRequest.ProtoReflect.Descriptor instead.
 func (*GetAclRequest) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{23}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *GetAclRequest) GetPath() string {
@@ -2195,7 +2316,7 @@ type GetAclResponse struct {
 
 func (x *GetAclResponse) Reset() {
 	*x = GetAclResponse{}
-	mi := &file_grove_v1_tree_proto_msgTypes[24]
+	mi := &file_grove_v1_tree_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2207,7 +2328,7 @@ func (x *GetAclResponse) String() string {
 func (*GetAclResponse) ProtoMessage() {}
 
 func (x *GetAclResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[24]
+	mi := &file_grove_v1_tree_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2220,7 +2341,7 @@ func (x *GetAclResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetAclResponse.ProtoReflect.Descriptor instead.
 func (*GetAclResponse) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{24}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *GetAclResponse) GetHeader() *ResponseHeader {
@@ -2259,7 +2380,7 @@ type SetAclRequest struct {
 
 func (x *SetAclRequest) Reset() {
 	*x = SetAclRequest{}
-	mi := &file_grove_v1_tree_proto_msgTypes[25]
+	mi := &file_grove_v1_tree_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2271,7 +2392,7 @@ func (x *SetAclRequest) String() string {
 func (*SetAclRequest) ProtoMessage() {}
 
 func (x *SetAclRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[25]
+	mi := &file_grove_v1_tree_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2284,7 +2405,7 @@ func (x *SetAclRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetAclRequest.ProtoReflect.Descriptor instead.
 func (*SetAclRequest) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{25}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *SetAclRequest) GetPath() string {
@@ -2321,7 +2442,7 @@ type SetAclResponse struct {
 
 func (x *SetAclResponse) Reset() {
 	*x = SetAclResponse{}
-	mi := &file_grove_v1_tree_proto_msgTypes[26]
+	mi := &file_grove_v1_tree_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2333,7 +2454,7 @@ func (x *SetAclResponse) String() string {
 func (*SetAclResponse) ProtoMessage() {}
 
 func (x *SetAclResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[26]
+	mi := &file_grove_v1_tree_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2346,7 +2467,7 @@ func (x *SetAclResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetAclResponse.ProtoReflect.Descriptor instead.
 func (*SetAclResponse) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{26}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *SetAclResponse) GetHeader() *ResponseHeader {
@@ -2380,7 +2501,7 @@ type Quota struct {
 
 func (x *Quota) Reset() {
 	*x = Quota{}
-	mi := &file_grove_v1_tree_proto_msgTypes[27]
+	mi := &file_grove_v1_tree_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2392,7 +2513,7 @@ func (x *Quota) String() string {
 func (*Quota) ProtoMessage() {}
 
 func (x *Quota) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[27]
+	mi := &file_grove_v1_tree_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2405,7 +2526,7 @@ func (x *Quota) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Quota.ProtoReflect.Descriptor instead.
 func (*Quota) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{27}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *Quota) GetSoftCount() int64 {
@@ -2449,7 +2570,7 @@ type SetQuotaRequest struct {
 
 func (x *SetQuotaRequest) Reset() {
 	*x = SetQuotaRequest{}
-	mi := &file_grove_v1_tree_proto_msgTypes[28]
+	mi := &file_grove_v1_tree_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2461,7 +2582,7 @@ func (x *SetQuotaRequest) String() string {
 func (*SetQuotaRequest) ProtoMessage() {}
 
 func (x *SetQuotaRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[28]
+	mi := &file_grove_v1_tree_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2474,7 +2595,7 @@ func (x *SetQuotaRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetQuotaRequest.ProtoReflect.Descriptor instead.
 func (*SetQuotaRequest) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{28}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *SetQuotaRequest) GetPath() string {
@@ -2502,7 +2623,7 @@ type SetQuotaResponse struct {
 
 func (x *SetQuotaResponse) Reset() {
 	*x = SetQuotaResponse{}
-	mi := &file_grove_v1_tree_proto_msgTypes[29]
+	mi := &file_grove_v1_tree_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2514,7 +2635,7 @@ func (x *SetQuotaResponse) String() string {
 func (*SetQuotaResponse) ProtoMessage() {}
 
 func (x *SetQuotaResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[29]
+	mi := &file_grove_v1_tree_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2527,7 +2648,7 @@ func (x *SetQuotaResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetQuotaResponse.ProtoReflect.Descriptor instead.
 func (*SetQuotaResponse) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{29}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *SetQuotaResponse) GetHeader() *ResponseHeader {
@@ -2550,7 +2671,7 @@ type GetQuotaRequest struct {
 
 func (x *GetQuotaRequest) Reset() {
 	*x = GetQuotaRequest{}
-	mi := &file_grove_v1_tree_proto_msgTypes[30]
+	mi := &file_grove_v1_tree_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2562,7 +2683,7 @@ func (x *GetQuotaRequest) String() string {
 func (*GetQuotaRequest) ProtoMessage() {}
 
 func (x *GetQuotaRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[30]
+	mi := &file_grove_v1_tree_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2575,7 +2696,7 @@ func (x *GetQuotaRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetQuotaRequest.ProtoReflect.Descriptor instead.
 func (*GetQuotaRequest) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{30}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *GetQuotaRequest) GetPath() string {
@@ -2609,7 +2730,7 @@ type QuotaUsage struct {
 
 func (x *QuotaUsage) Reset() {
 	*x = QuotaUsage{}
-	mi := &file_grove_v1_tree_proto_msgTypes[31]
+	mi := &file_grove_v1_tree_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2621,7 +2742,7 @@ func (x *QuotaUsage) String() string {
 func (*QuotaUsage) ProtoMessage() {}
 
 func (x *QuotaUsage) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[31]
+	mi := &file_grove_v1_tree_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2634,7 +2755,7 @@ func (x *QuotaUsage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use QuotaUsage.ProtoReflect.Descriptor instead.
 func (*QuotaUsage) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{31}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *QuotaUsage) GetPath() string {
@@ -2678,7 +2799,7 @@ type GetQuotaResponse struct {
 
 func (x *GetQuotaResponse) Reset() {
 	*x = GetQuotaResponse{}
-	mi := &file_grove_v1_tree_proto_msgTypes[32]
+	mi := &file_grove_v1_tree_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2690,7 +2811,7 @@ func (x *GetQuotaResponse) String() string {
 func (*GetQuotaResponse) ProtoMessage() {}
 
 func (x *GetQuotaResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[32]
+	mi := &file_grove_v1_tree_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2703,7 +2824,7 @@ func (x *GetQuotaResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetQuotaResponse.ProtoReflect.Descriptor instead.
 func (*GetQuotaResponse) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{32}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *GetQuotaResponse) GetHeader() *ResponseHeader {
@@ -2737,7 +2858,7 @@ type ListQuotasRequest struct {
 
 func (x *ListQuotasRequest) Reset() {
 	*x = ListQuotasRequest{}
-	mi := &file_grove_v1_tree_proto_msgTypes[33]
+	mi := &file_grove_v1_tree_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2749,7 +2870,7 @@ func (x *ListQuotasRequest) String() string {
 func (*ListQuotasRequest) ProtoMessage() {}
 
 func (x *ListQuotasRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[33]
+	mi := &file_grove_v1_tree_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2762,7 +2883,7 @@ func (x *ListQuotasRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListQuotasRequest.ProtoReflect.Descriptor instead.
 func (*ListQuotasRequest) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{33}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *ListQuotasRequest) GetPath() string {
@@ -2808,7 +2929,7 @@ type ListQuotasResponse struct {
 
 func (x *ListQuotasResponse) Reset() {
 	*x = ListQuotasResponse{}
-	mi := &file_grove_v1_tree_proto_msgTypes[34]
+	mi := &file_grove_v1_tree_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2820,7 +2941,7 @@ func (x *ListQuotasResponse) String() string {
 func (*ListQuotasResponse) ProtoMessage() {}
 
 func (x *ListQuotasResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[34]
+	mi := &file_grove_v1_tree_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2833,7 +2954,7 @@ func (x *ListQuotasResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListQuotasResponse.ProtoReflect.Descriptor instead.
 func (*ListQuotasResponse) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{34}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *ListQuotasResponse) GetHeader() *ResponseHeader {
@@ -2876,7 +2997,7 @@ type BatchReadOperation struct {
 
 func (x *BatchReadOperation) Reset() {
 	*x = BatchReadOperation{}
-	mi := &file_grove_v1_tree_proto_msgTypes[35]
+	mi := &file_grove_v1_tree_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2888,7 +3009,7 @@ func (x *BatchReadOperation) String() string {
 func (*BatchReadOperation) ProtoMessage() {}
 
 func (x *BatchReadOperation) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[35]
+	mi := &file_grove_v1_tree_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2901,7 +3022,7 @@ func (x *BatchReadOperation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BatchReadOperation.ProtoReflect.Descriptor instead.
 func (*BatchReadOperation) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{35}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *BatchReadOperation) GetOperation() isBatchReadOperation_Operation {
@@ -3008,7 +3129,7 @@ type BatchReadRequest struct {
 
 func (x *BatchReadRequest) Reset() {
 	*x = BatchReadRequest{}
-	mi := &file_grove_v1_tree_proto_msgTypes[36]
+	mi := &file_grove_v1_tree_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3020,7 +3141,7 @@ func (x *BatchReadRequest) String() string {
 func (*BatchReadRequest) ProtoMessage() {}
 
 func (x *BatchReadRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[36]
+	mi := &file_grove_v1_tree_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3033,7 +3154,7 @@ func (x *BatchReadRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BatchReadRequest.ProtoReflect.Descriptor instead.
 func (*BatchReadRequest) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{36}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *BatchReadRequest) GetOperations() []*BatchReadOperation {
@@ -3070,7 +3191,7 @@ type BatchReadResult struct {
 
 func (x *BatchReadResult) Reset() {
 	*x = BatchReadResult{}
-	mi := &file_grove_v1_tree_proto_msgTypes[37]
+	mi := &file_grove_v1_tree_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3082,7 +3203,7 @@ func (x *BatchReadResult) String() string {
 func (*BatchReadResult) ProtoMessage() {}
 
 func (x *BatchReadResult) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[37]
+	mi := &file_grove_v1_tree_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3095,7 +3216,7 @@ func (x *BatchReadResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BatchReadResult.ProtoReflect.Descriptor instead.
 func (*BatchReadResult) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{37}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *BatchReadResult) GetResult() isBatchReadResult_Result {
@@ -3219,7 +3340,7 @@ type BatchReadResponse struct {
 
 func (x *BatchReadResponse) Reset() {
 	*x = BatchReadResponse{}
-	mi := &file_grove_v1_tree_proto_msgTypes[38]
+	mi := &file_grove_v1_tree_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3231,7 +3352,7 @@ func (x *BatchReadResponse) String() string {
 func (*BatchReadResponse) ProtoMessage() {}
 
 func (x *BatchReadResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[38]
+	mi := &file_grove_v1_tree_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3244,7 +3365,7 @@ func (x *BatchReadResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BatchReadResponse.ProtoReflect.Descriptor instead.
 func (*BatchReadResponse) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{38}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *BatchReadResponse) GetHeader() *ResponseHeader {
@@ -3276,7 +3397,7 @@ type CheckRequest struct {
 
 func (x *CheckRequest) Reset() {
 	*x = CheckRequest{}
-	mi := &file_grove_v1_tree_proto_msgTypes[39]
+	mi := &file_grove_v1_tree_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3288,7 +3409,7 @@ func (x *CheckRequest) String() string {
 func (*CheckRequest) ProtoMessage() {}
 
 func (x *CheckRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[39]
+	mi := &file_grove_v1_tree_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3301,7 +3422,7 @@ func (x *CheckRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CheckRequest.ProtoReflect.Descriptor instead.
 func (*CheckRequest) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{39}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *CheckRequest) GetPath() string {
@@ -3336,7 +3457,7 @@ type CheckNotExistsRequest struct {
 
 func (x *CheckNotExistsRequest) Reset() {
 	*x = CheckNotExistsRequest{}
-	mi := &file_grove_v1_tree_proto_msgTypes[40]
+	mi := &file_grove_v1_tree_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3348,7 +3469,7 @@ func (x *CheckNotExistsRequest) String() string {
 func (*CheckNotExistsRequest) ProtoMessage() {}
 
 func (x *CheckNotExistsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[40]
+	mi := &file_grove_v1_tree_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3361,7 +3482,7 @@ func (x *CheckNotExistsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CheckNotExistsRequest.ProtoReflect.Descriptor instead.
 func (*CheckNotExistsRequest) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{40}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *CheckNotExistsRequest) GetPath() string {
@@ -3380,7 +3501,7 @@ type CheckResponse struct {
 
 func (x *CheckResponse) Reset() {
 	*x = CheckResponse{}
-	mi := &file_grove_v1_tree_proto_msgTypes[41]
+	mi := &file_grove_v1_tree_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3392,7 +3513,7 @@ func (x *CheckResponse) String() string {
 func (*CheckResponse) ProtoMessage() {}
 
 func (x *CheckResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[41]
+	mi := &file_grove_v1_tree_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3405,7 +3526,7 @@ func (x *CheckResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CheckResponse.ProtoReflect.Descriptor instead.
 func (*CheckResponse) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{41}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{43}
 }
 
 // One operation of a commit.
@@ -3424,6 +3545,7 @@ type CommitOperation struct {
 	//	*CommitOperation_Exists
 	//	*CommitOperation_Get
 	//	*CommitOperation_ListChildren
+	//	*CommitOperation_Add
 	Operation     isCommitOperation_Operation `protobuf_oneof:"operation"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -3431,7 +3553,7 @@ type CommitOperation struct {
 
 func (x *CommitOperation) Reset() {
 	*x = CommitOperation{}
-	mi := &file_grove_v1_tree_proto_msgTypes[42]
+	mi := &file_grove_v1_tree_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3443,7 +3565,7 @@ func (x *CommitOperation) String() string {
 func (*CommitOperation) ProtoMessage() {}
 
 func (x *CommitOperation) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[42]
+	mi := &file_grove_v1_tree_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3456,7 +3578,7 @@ func (x *CommitOperation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CommitOperation.ProtoReflect.Descriptor instead.
 func (*CommitOperation) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{42}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *CommitOperation) GetOperation() isCommitOperation_Operation {
@@ -3547,6 +3669,15 @@ func (x *CommitOperation) GetListChildren() *ListChildrenRequest {
 	return nil
 }
 
+func (x *CommitOperation) GetAdd() *AddRequest {
+	if x != nil {
+		if x, ok := x.Operation.(*CommitOperation_Add); ok {
+			return x.Add
+		}
+	}
+	return nil
+}
+
 type isCommitOperation_Operation interface {
 	isCommitOperation_Operation()
 }
@@ -3597,6 +3728,11 @@ type CommitOperation_ListChildren struct {
 	ListChildren *ListChildrenRequest `protobuf:"bytes,9,opt,name=list_children,json=listChildren,proto3,oneof"`
 }
 
+type CommitOperation_Add struct {
+	// Adds to the number in a znode. Members of earlier versions refuse the commit with BAD_ARGUMENTS.
+	Add *AddRequest `protobuf:"bytes,10,opt,name=add,proto3,oneof"`
+}
+
 func (*CommitOperation_Check) isCommitOperation_Operation() {}
 
 func (*CommitOperation_Create) isCommitOperation_Operation() {}
@@ -3615,6 +3751,8 @@ func (*CommitOperation_Get) isCommitOperation_Operation() {}
 
 func (*CommitOperation_ListChildren) isCommitOperation_Operation() {}
 
+func (*CommitOperation_Add) isCommitOperation_Operation() {}
+
 // Several operations, all or none.
 type CommitRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -3627,7 +3765,7 @@ type CommitRequest struct {
 
 func (x *CommitRequest) Reset() {
 	*x = CommitRequest{}
-	mi := &file_grove_v1_tree_proto_msgTypes[43]
+	mi := &file_grove_v1_tree_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3639,7 +3777,7 @@ func (x *CommitRequest) String() string {
 func (*CommitRequest) ProtoMessage() {}
 
 func (x *CommitRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[43]
+	mi := &file_grove_v1_tree_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3652,7 +3790,7 @@ func (x *CommitRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CommitRequest.ProtoReflect.Descriptor instead.
 func (*CommitRequest) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{43}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *CommitRequest) GetOperations() []*CommitOperation {
@@ -3677,6 +3815,7 @@ type CommitResult struct {
 	//	*CommitResult_Exists
 	//	*CommitResult_Get
 	//	*CommitResult_ListChildren
+	//	*CommitResult_Add
 	Result        isCommitResult_Result `protobuf_oneof:"result"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -3684,7 +3823,7 @@ type CommitResult struct {
 
 func (x *CommitResult) Reset() {
 	*x = CommitResult{}
-	mi := &file_grove_v1_tree_proto_msgTypes[44]
+	mi := &file_grove_v1_tree_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3696,7 +3835,7 @@ func (x *CommitResult) String() string {
 func (*CommitResult) ProtoMessage() {}
 
 func (x *CommitResult) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[44]
+	mi := &file_grove_v1_tree_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3709,7 +3848,7 @@ func (x *CommitResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CommitResult.ProtoReflect.Descriptor instead.
 func (*CommitResult) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{44}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *CommitResult) GetResult() isCommitResult_Result {
@@ -3791,6 +3930,15 @@ func (x *CommitResult) GetListChildren() *ListChildrenResponse {
 	return nil
 }
 
+func (x *CommitResult) GetAdd() *AddResponse {
+	if x != nil {
+		if x, ok := x.Result.(*CommitResult_Add); ok {
+			return x.Add
+		}
+	}
+	return nil
+}
+
 type isCommitResult_Result interface {
 	isCommitResult_Result()
 }
@@ -3835,6 +3983,11 @@ type CommitResult_ListChildren struct {
 	ListChildren *ListChildrenResponse `protobuf:"bytes,8,opt,name=list_children,json=listChildren,proto3,oneof"`
 }
 
+type CommitResult_Add struct {
+	// A number was changed.
+	Add *AddResponse `protobuf:"bytes,9,opt,name=add,proto3,oneof"`
+}
+
 func (*CommitResult_Check) isCommitResult_Result() {}
 
 func (*CommitResult_Create) isCommitResult_Result() {}
@@ -3851,6 +4004,8 @@ func (*CommitResult_Get) isCommitResult_Result() {}
 
 func (*CommitResult_ListChildren) isCommitResult_Result() {}
 
+func (*CommitResult_Add) isCommitResult_Result() {}
+
 // The results of a commit that was applied.
 type CommitResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -3864,7 +4019,7 @@ type CommitResponse struct {
 
 func (x *CommitResponse) Reset() {
 	*x = CommitResponse{}
-	mi := &file_grove_v1_tree_proto_msgTypes[45]
+	mi := &file_grove_v1_tree_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3876,7 +4031,7 @@ func (x *CommitResponse) String() string {
 func (*CommitResponse) ProtoMessage() {}
 
 func (x *CommitResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[45]
+	mi := &file_grove_v1_tree_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3889,7 +4044,7 @@ func (x *CommitResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CommitResponse.ProtoReflect.Descriptor instead.
 func (*CommitResponse) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{45}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *CommitResponse) GetHeader() *ResponseHeader {
@@ -3915,7 +4070,7 @@ type SyncRequest struct {
 
 func (x *SyncRequest) Reset() {
 	*x = SyncRequest{}
-	mi := &file_grove_v1_tree_proto_msgTypes[46]
+	mi := &file_grove_v1_tree_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3927,7 +4082,7 @@ func (x *SyncRequest) String() string {
 func (*SyncRequest) ProtoMessage() {}
 
 func (x *SyncRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[46]
+	mi := &file_grove_v1_tree_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3940,7 +4095,7 @@ func (x *SyncRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SyncRequest.ProtoReflect.Descriptor instead.
 func (*SyncRequest) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{46}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{48}
 }
 
 // The member has caught up.
@@ -3954,7 +4109,7 @@ type SyncResponse struct {
 
 func (x *SyncResponse) Reset() {
 	*x = SyncResponse{}
-	mi := &file_grove_v1_tree_proto_msgTypes[47]
+	mi := &file_grove_v1_tree_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3966,7 +4121,7 @@ func (x *SyncResponse) String() string {
 func (*SyncResponse) ProtoMessage() {}
 
 func (x *SyncResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_grove_v1_tree_proto_msgTypes[47]
+	mi := &file_grove_v1_tree_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3979,7 +4134,7 @@ func (x *SyncResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SyncResponse.ProtoReflect.Descriptor instead.
 func (*SyncResponse) Descriptor() ([]byte, []int) {
-	return file_grove_v1_tree_proto_rawDescGZIP(), []int{47}
+	return file_grove_v1_tree_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *SyncResponse) GetHeader() *ResponseHeader {
@@ -4046,7 +4201,15 @@ const file_grove_v1_tree_proto_rawDesc = "" +
 	"\x0f_expected_mzxid\"c\n" +
 	"\vSetResponse\x120\n" +
 	"\x06header\x18\x01 \x01(\v2\x18.grove.v1.ResponseHeaderR\x06header\x12\"\n" +
-	"\x04stat\x18\x02 \x01(\v2\x0e.grove.v1.StatR\x04stat\"i\n" +
+	"\x04stat\x18\x02 \x01(\v2\x0e.grove.v1.StatR\x04stat\"6\n" +
+	"\n" +
+	"AddRequest\x12\x12\n" +
+	"\x04path\x18\x01 \x01(\tR\x04path\x12\x14\n" +
+	"\x05delta\x18\x02 \x01(\x03R\x05delta\"y\n" +
+	"\vAddResponse\x120\n" +
+	"\x06header\x18\x01 \x01(\v2\x18.grove.v1.ResponseHeaderR\x06header\x12\"\n" +
+	"\x04stat\x18\x02 \x01(\v2\x0e.grove.v1.StatR\x04stat\x12\x14\n" +
+	"\x05value\x18\x03 \x01(\x03R\x05value\"i\n" +
 	"\rExistsRequest\x12\x12\n" +
 	"\x04path\x18\x01 \x01(\tR\x04path\x12)\n" +
 	"\x04read\x18\x02 \x01(\v2\x15.grove.v1.ReadOptionsR\x04read\x12\x19\n" +
@@ -4215,7 +4378,7 @@ const file_grove_v1_tree_proto_rawDesc = "" +
 	"\x0f_expected_mzxid\"+\n" +
 	"\x15CheckNotExistsRequest\x12\x12\n" +
 	"\x04path\x18\x01 \x01(\tR\x04path\"\x0f\n" +
-	"\rCheckResponse\"\x8e\x04\n" +
+	"\rCheckResponse\"\xb8\x04\n" +
 	"\x0fCommitOperation\x12.\n" +
 	"\x05check\x18\x01 \x01(\v2\x16.grove.v1.CheckRequestH\x00R\x05check\x121\n" +
 	"\x06create\x18\x02 \x01(\v2\x17.grove.v1.CreateRequestH\x00R\x06create\x121\n" +
@@ -4226,12 +4389,14 @@ const file_grove_v1_tree_proto_rawDesc = "" +
 	"deleteTree\x121\n" +
 	"\x06exists\x18\a \x01(\v2\x17.grove.v1.ExistsRequestH\x00R\x06exists\x12(\n" +
 	"\x03get\x18\b \x01(\v2\x14.grove.v1.GetRequestH\x00R\x03get\x12D\n" +
-	"\rlist_children\x18\t \x01(\v2\x1d.grove.v1.ListChildrenRequestH\x00R\flistChildrenB\v\n" +
+	"\rlist_children\x18\t \x01(\v2\x1d.grove.v1.ListChildrenRequestH\x00R\flistChildren\x12(\n" +
+	"\x03add\x18\n" +
+	" \x01(\v2\x14.grove.v1.AddRequestH\x00R\x03addB\v\n" +
 	"\toperation\"J\n" +
 	"\rCommitRequest\x129\n" +
 	"\n" +
 	"operations\x18\x01 \x03(\v2\x19.grove.v1.CommitOperationR\n" +
-	"operations\"\xc3\x03\n" +
+	"operations\"\xee\x03\n" +
 	"\fCommitResult\x12/\n" +
 	"\x05check\x18\x01 \x01(\v2\x17.grove.v1.CheckResponseH\x00R\x05check\x122\n" +
 	"\x06create\x18\x02 \x01(\v2\x18.grove.v1.CreateResponseH\x00R\x06create\x122\n" +
@@ -4241,7 +4406,8 @@ const file_grove_v1_tree_proto_rawDesc = "" +
 	"deleteTree\x122\n" +
 	"\x06exists\x18\x06 \x01(\v2\x18.grove.v1.ExistsResponseH\x00R\x06exists\x12)\n" +
 	"\x03get\x18\a \x01(\v2\x15.grove.v1.GetResponseH\x00R\x03get\x12E\n" +
-	"\rlist_children\x18\b \x01(\v2\x1e.grove.v1.ListChildrenResponseH\x00R\flistChildrenB\b\n" +
+	"\rlist_children\x18\b \x01(\v2\x1e.grove.v1.ListChildrenResponseH\x00R\flistChildren\x12)\n" +
+	"\x03add\x18\t \x01(\v2\x15.grove.v1.AddResponseH\x00R\x03addB\b\n" +
 	"\x06result\"t\n" +
 	"\x0eCommitResponse\x120\n" +
 	"\x06header\x18\x01 \x01(\v2\x18.grove.v1.ResponseHeaderR\x06header\x120\n" +
@@ -4287,13 +4453,14 @@ const file_grove_v1_tree_proto_rawDesc = "" +
 	"ChildOrder\x12\x1b\n" +
 	"\x17CHILD_ORDER_UNSPECIFIED\x10\x00\x12\x19\n" +
 	"\x15CHILD_ORDER_ASCENDING\x10\x01\x12\x1a\n" +
-	"\x16CHILD_ORDER_DESCENDING\x10\x022\xb0\t\n" +
+	"\x16CHILD_ORDER_DESCENDING\x10\x022\xe4\t\n" +
 	"\vTreeService\x12;\n" +
 	"\x06Create\x12\x17.grove.v1.CreateRequest\x1a\x18.grove.v1.CreateResponse\x12;\n" +
 	"\x06Delete\x12\x17.grove.v1.DeleteRequest\x1a\x18.grove.v1.DeleteResponse\x12G\n" +
 	"\n" +
 	"DeleteTree\x12\x1b.grove.v1.DeleteTreeRequest\x1a\x1c.grove.v1.DeleteTreeResponse\x122\n" +
-	"\x03Set\x12\x14.grove.v1.SetRequest\x1a\x15.grove.v1.SetResponse\x12;\n" +
+	"\x03Set\x12\x14.grove.v1.SetRequest\x1a\x15.grove.v1.SetResponse\x122\n" +
+	"\x03Add\x12\x14.grove.v1.AddRequest\x1a\x15.grove.v1.AddResponse\x12;\n" +
 	"\x06Exists\x12\x17.grove.v1.ExistsRequest\x1a\x18.grove.v1.ExistsResponse\x122\n" +
 	"\x03Get\x12\x14.grove.v1.GetRequest\x1a\x15.grove.v1.GetResponse\x12M\n" +
 	"\fListChildren\x12\x1d.grove.v1.ListChildrenRequest\x1a\x1e.grove.v1.ListChildrenResponse\x127\n" +
@@ -4324,7 +4491,7 @@ func file_grove_v1_tree_proto_rawDescGZIP() []byte {
 }
 
 var file_grove_v1_tree_proto_enumTypes = make([]protoimpl.EnumInfo, 7)
-var file_grove_v1_tree_proto_msgTypes = make([]protoimpl.MessageInfo, 48)
+var file_grove_v1_tree_proto_msgTypes = make([]protoimpl.MessageInfo, 50)
 var file_grove_v1_tree_proto_goTypes = []any{
 	(CreateMode)(0),                  // 0: grove.v1.CreateMode
 	(IfExists)(0),                    // 1: grove.v1.IfExists
@@ -4342,183 +4509,191 @@ var file_grove_v1_tree_proto_goTypes = []any{
 	(*DeleteTreeResponse)(nil),       // 13: grove.v1.DeleteTreeResponse
 	(*SetRequest)(nil),               // 14: grove.v1.SetRequest
 	(*SetResponse)(nil),              // 15: grove.v1.SetResponse
-	(*ExistsRequest)(nil),            // 16: grove.v1.ExistsRequest
-	(*ExistsResponse)(nil),           // 17: grove.v1.ExistsResponse
-	(*GetRequest)(nil),               // 18: grove.v1.GetRequest
-	(*GetResponse)(nil),              // 19: grove.v1.GetResponse
-	(*ListChildrenRequest)(nil),      // 20: grove.v1.ListChildrenRequest
-	(*Child)(nil),                    // 21: grove.v1.Child
-	(*ListChildrenResponse)(nil),     // 22: grove.v1.ListChildrenResponse
-	(*ScanRequest)(nil),              // 23: grove.v1.ScanRequest
-	(*ScannedNode)(nil),              // 24: grove.v1.ScannedNode
-	(*ScanResponse)(nil),             // 25: grove.v1.ScanResponse
-	(*CountDescendantsRequest)(nil),  // 26: grove.v1.CountDescendantsRequest
-	(*CountDescendantsResponse)(nil), // 27: grove.v1.CountDescendantsResponse
-	(*ListEphemeralsRequest)(nil),    // 28: grove.v1.ListEphemeralsRequest
-	(*ListEphemeralsResponse)(nil),   // 29: grove.v1.ListEphemeralsResponse
-	(*GetAclRequest)(nil),            // 30: grove.v1.GetAclRequest
-	(*GetAclResponse)(nil),           // 31: grove.v1.GetAclResponse
-	(*SetAclRequest)(nil),            // 32: grove.v1.SetAclRequest
-	(*SetAclResponse)(nil),           // 33: grove.v1.SetAclResponse
-	(*Quota)(nil),                    // 34: grove.v1.Quota
-	(*SetQuotaRequest)(nil),          // 35: grove.v1.SetQuotaRequest
-	(*SetQuotaResponse)(nil),         // 36: grove.v1.SetQuotaResponse
-	(*GetQuotaRequest)(nil),          // 37: grove.v1.GetQuotaRequest
-	(*QuotaUsage)(nil),               // 38: grove.v1.QuotaUsage
-	(*GetQuotaResponse)(nil),         // 39: grove.v1.GetQuotaResponse
-	(*ListQuotasRequest)(nil),        // 40: grove.v1.ListQuotasRequest
-	(*ListQuotasResponse)(nil),       // 41: grove.v1.ListQuotasResponse
-	(*BatchReadOperation)(nil),       // 42: grove.v1.BatchReadOperation
-	(*BatchReadRequest)(nil),         // 43: grove.v1.BatchReadRequest
-	(*BatchReadResult)(nil),          // 44: grove.v1.BatchReadResult
-	(*BatchReadResponse)(nil),        // 45: grove.v1.BatchReadResponse
-	(*CheckRequest)(nil),             // 46: grove.v1.CheckRequest
-	(*CheckNotExistsRequest)(nil),    // 47: grove.v1.CheckNotExistsRequest
-	(*CheckResponse)(nil),            // 48: grove.v1.CheckResponse
-	(*CommitOperation)(nil),          // 49: grove.v1.CommitOperation
-	(*CommitRequest)(nil),            // 50: grove.v1.CommitRequest
-	(*CommitResult)(nil),             // 51: grove.v1.CommitResult
-	(*CommitResponse)(nil),           // 52: grove.v1.CommitResponse
-	(*SyncRequest)(nil),              // 53: grove.v1.SyncRequest
-	(*SyncResponse)(nil),             // 54: grove.v1.SyncResponse
-	(*SessionCredential)(nil),        // 55: grove.v1.SessionCredential
-	(*Acl)(nil),                      // 56: grove.v1.Acl
-	(*ResponseHeader)(nil),           // 57: grove.v1.ResponseHeader
-	(*Stat)(nil),                     // 58: grove.v1.Stat
-	(*ReadOptions)(nil),              // 59: grove.v1.ReadOptions
-	(*Error)(nil),                    // 60: grove.v1.Error
+	(*AddRequest)(nil),               // 16: grove.v1.AddRequest
+	(*AddResponse)(nil),              // 17: grove.v1.AddResponse
+	(*ExistsRequest)(nil),            // 18: grove.v1.ExistsRequest
+	(*ExistsResponse)(nil),           // 19: grove.v1.ExistsResponse
+	(*GetRequest)(nil),               // 20: grove.v1.GetRequest
+	(*GetResponse)(nil),              // 21: grove.v1.GetResponse
+	(*ListChildrenRequest)(nil),      // 22: grove.v1.ListChildrenRequest
+	(*Child)(nil),                    // 23: grove.v1.Child
+	(*ListChildrenResponse)(nil),     // 24: grove.v1.ListChildrenResponse
+	(*ScanRequest)(nil),              // 25: grove.v1.ScanRequest
+	(*ScannedNode)(nil),              // 26: grove.v1.ScannedNode
+	(*ScanResponse)(nil),             // 27: grove.v1.ScanResponse
+	(*CountDescendantsRequest)(nil),  // 28: grove.v1.CountDescendantsRequest
+	(*CountDescendantsResponse)(nil), // 29: grove.v1.CountDescendantsResponse
+	(*ListEphemeralsRequest)(nil),    // 30: grove.v1.ListEphemeralsRequest
+	(*ListEphemeralsResponse)(nil),   // 31: grove.v1.ListEphemeralsResponse
+	(*GetAclRequest)(nil),            // 32: grove.v1.GetAclRequest
+	(*GetAclResponse)(nil),           // 33: grove.v1.GetAclResponse
+	(*SetAclRequest)(nil),            // 34: grove.v1.SetAclRequest
+	(*SetAclResponse)(nil),           // 35: grove.v1.SetAclResponse
+	(*Quota)(nil),                    // 36: grove.v1.Quota
+	(*SetQuotaRequest)(nil),          // 37: grove.v1.SetQuotaRequest
+	(*SetQuotaResponse)(nil),         // 38: grove.v1.SetQuotaResponse
+	(*GetQuotaRequest)(nil),          // 39: grove.v1.GetQuotaRequest
+	(*QuotaUsage)(nil),               // 40: grove.v1.QuotaUsage
+	(*GetQuotaResponse)(nil),         // 41: grove.v1.GetQuotaResponse
+	(*ListQuotasRequest)(nil),        // 42: grove.v1.ListQuotasRequest
+	(*ListQuotasResponse)(nil),       // 43: grove.v1.ListQuotasResponse
+	(*BatchReadOperation)(nil),       // 44: grove.v1.BatchReadOperation
+	(*BatchReadRequest)(nil),         // 45: grove.v1.BatchReadRequest
+	(*BatchReadResult)(nil),          // 46: grove.v1.BatchReadResult
+	(*BatchReadResponse)(nil),        // 47: grove.v1.BatchReadResponse
+	(*CheckRequest)(nil),             // 48: grove.v1.CheckRequest
+	(*CheckNotExistsRequest)(nil),    // 49: grove.v1.CheckNotExistsRequest
+	(*CheckResponse)(nil),            // 50: grove.v1.CheckResponse
+	(*CommitOperation)(nil),          // 51: grove.v1.CommitOperation
+	(*CommitRequest)(nil),            // 52: grove.v1.CommitRequest
+	(*CommitResult)(nil),             // 53: grove.v1.CommitResult
+	(*CommitResponse)(nil),           // 54: grove.v1.CommitResponse
+	(*SyncRequest)(nil),              // 55: grove.v1.SyncRequest
+	(*SyncResponse)(nil),             // 56: grove.v1.SyncResponse
+	(*SessionCredential)(nil),        // 57: grove.v1.SessionCredential
+	(*Acl)(nil),                      // 58: grove.v1.Acl
+	(*ResponseHeader)(nil),           // 59: grove.v1.ResponseHeader
+	(*Stat)(nil),                     // 60: grove.v1.Stat
+	(*ReadOptions)(nil),              // 61: grove.v1.ReadOptions
+	(*Error)(nil),                    // 62: grove.v1.Error
 }
 var file_grove_v1_tree_proto_depIdxs = []int32{
 	0,   // 0: grove.v1.CreateRequest.mode:type_name -> grove.v1.CreateMode
-	55,  // 1: grove.v1.CreateRequest.owner:type_name -> grove.v1.SessionCredential
-	56,  // 2: grove.v1.CreateRequest.acl:type_name -> grove.v1.Acl
+	57,  // 1: grove.v1.CreateRequest.owner:type_name -> grove.v1.SessionCredential
+	58,  // 2: grove.v1.CreateRequest.acl:type_name -> grove.v1.Acl
 	1,   // 3: grove.v1.CreateRequest.if_exists:type_name -> grove.v1.IfExists
 	3,   // 4: grove.v1.CreateRequest.create_parents:type_name -> grove.v1.CreateParents
 	8,   // 5: grove.v1.CreateRequest.turn:type_name -> grove.v1.TurnWatch
-	57,  // 6: grove.v1.CreateResponse.header:type_name -> grove.v1.ResponseHeader
-	58,  // 7: grove.v1.CreateResponse.stat:type_name -> grove.v1.Stat
+	59,  // 6: grove.v1.CreateResponse.header:type_name -> grove.v1.ResponseHeader
+	60,  // 7: grove.v1.CreateResponse.stat:type_name -> grove.v1.Stat
 	2,   // 8: grove.v1.CreateResponse.outcome:type_name -> grove.v1.CreateOutcome
 	4,   // 9: grove.v1.CreateResponse.turn:type_name -> grove.v1.Turn
-	57,  // 10: grove.v1.DeleteResponse.header:type_name -> grove.v1.ResponseHeader
-	57,  // 11: grove.v1.DeleteTreeResponse.header:type_name -> grove.v1.ResponseHeader
-	57,  // 12: grove.v1.SetResponse.header:type_name -> grove.v1.ResponseHeader
-	58,  // 13: grove.v1.SetResponse.stat:type_name -> grove.v1.Stat
-	59,  // 14: grove.v1.ExistsRequest.read:type_name -> grove.v1.ReadOptions
-	57,  // 15: grove.v1.ExistsResponse.header:type_name -> grove.v1.ResponseHeader
-	58,  // 16: grove.v1.ExistsResponse.stat:type_name -> grove.v1.Stat
-	59,  // 17: grove.v1.GetRequest.read:type_name -> grove.v1.ReadOptions
-	57,  // 18: grove.v1.GetResponse.header:type_name -> grove.v1.ResponseHeader
-	58,  // 19: grove.v1.GetResponse.stat:type_name -> grove.v1.Stat
-	59,  // 20: grove.v1.ListChildrenRequest.read:type_name -> grove.v1.ReadOptions
-	5,   // 21: grove.v1.ListChildrenRequest.filter:type_name -> grove.v1.ChildFilter
-	6,   // 22: grove.v1.ListChildrenRequest.order:type_name -> grove.v1.ChildOrder
-	58,  // 23: grove.v1.Child.stat:type_name -> grove.v1.Stat
-	57,  // 24: grove.v1.ListChildrenResponse.header:type_name -> grove.v1.ResponseHeader
-	58,  // 25: grove.v1.ListChildrenResponse.stat:type_name -> grove.v1.Stat
-	21,  // 26: grove.v1.ListChildrenResponse.children:type_name -> grove.v1.Child
-	59,  // 27: grove.v1.ScanRequest.read:type_name -> grove.v1.ReadOptions
-	58,  // 28: grove.v1.ScannedNode.stat:type_name -> grove.v1.Stat
-	57,  // 29: grove.v1.ScanResponse.header:type_name -> grove.v1.ResponseHeader
-	24,  // 30: grove.v1.ScanResponse.nodes:type_name -> grove.v1.ScannedNode
-	59,  // 31: grove.v1.CountDescendantsRequest.read:type_name -> grove.v1.ReadOptions
-	57,  // 32: grove.v1.CountDescendantsResponse.header:type_name -> grove.v1.ResponseHeader
-	58,  // 33: grove.v1.CountDescendantsResponse.stat:type_name -> grove.v1.Stat
-	59,  // 34: grove.v1.ListEphemeralsRequest.read:type_name -> grove.v1.ReadOptions
-	55,  // 35: grove.v1.ListEphemeralsRequest.owner:type_name -> grove.v1.SessionCredential
-	57,  // 36: grove.v1.ListEphemeralsResponse.header:type_name -> grove.v1.ResponseHeader
-	59,  // 37: grove.v1.GetAclRequest.read:type_name -> grove.v1.ReadOptions
-	57,  // 38: grove.v1.GetAclResponse.header:type_name -> grove.v1.ResponseHeader
-	56,  // 39: grove.v1.GetAclResponse.acl:type_name -> grove.v1.Acl
-	58,  // 40: grove.v1.GetAclResponse.stat:type_name -> grove.v1.Stat
-	56,  // 41: grove.v1.SetAclRequest.acl:type_name -> grove.v1.Acl
-	57,  // 42: grove.v1.SetAclResponse.header:type_name -> grove.v1.ResponseHeader
-	58,  // 43: grove.v1.SetAclResponse.stat:type_name -> grove.v1.Stat
-	34,  // 44: grove.v1.SetQuotaRequest.quota:type_name -> grove.v1.Quota
-	57,  // 45: grove.v1.SetQuotaResponse.header:type_name -> grove.v1.ResponseHeader
-	59,  // 46: grove.v1.GetQuotaRequest.read:type_name -> grove.v1.ReadOptions
-	34,  // 47: grove.v1.QuotaUsage.quota:type_name -> grove.v1.Quota
-	57,  // 48: grove.v1.GetQuotaResponse.header:type_name -> grove.v1.ResponseHeader
-	38,  // 49: grove.v1.GetQuotaResponse.usage:type_name -> grove.v1.QuotaUsage
-	59,  // 50: grove.v1.ListQuotasRequest.read:type_name -> grove.v1.ReadOptions
-	57,  // 51: grove.v1.ListQuotasResponse.header:type_name -> grove.v1.ResponseHeader
-	38,  // 52: grove.v1.ListQuotasResponse.quotas:type_name -> grove.v1.QuotaUsage
-	16,  // 53: grove.v1.BatchReadOperation.exists:type_name -> grove.v1.ExistsRequest
-	18,  // 54: grove.v1.BatchReadOperation.get:type_name -> grove.v1.GetRequest
-	20,  // 55: grove.v1.BatchReadOperation.list_children:type_name -> grove.v1.ListChildrenRequest
-	30,  // 56: grove.v1.BatchReadOperation.get_acl:type_name -> grove.v1.GetAclRequest
-	26,  // 57: grove.v1.BatchReadOperation.count_descendants:type_name -> grove.v1.CountDescendantsRequest
-	42,  // 58: grove.v1.BatchReadRequest.operations:type_name -> grove.v1.BatchReadOperation
-	59,  // 59: grove.v1.BatchReadRequest.read:type_name -> grove.v1.ReadOptions
-	60,  // 60: grove.v1.BatchReadResult.error:type_name -> grove.v1.Error
-	17,  // 61: grove.v1.BatchReadResult.exists:type_name -> grove.v1.ExistsResponse
-	19,  // 62: grove.v1.BatchReadResult.get:type_name -> grove.v1.GetResponse
-	22,  // 63: grove.v1.BatchReadResult.list_children:type_name -> grove.v1.ListChildrenResponse
-	31,  // 64: grove.v1.BatchReadResult.get_acl:type_name -> grove.v1.GetAclResponse
-	27,  // 65: grove.v1.BatchReadResult.count_descendants:type_name -> grove.v1.CountDescendantsResponse
-	57,  // 66: grove.v1.BatchReadResponse.header:type_name -> grove.v1.ResponseHeader
-	44,  // 67: grove.v1.BatchReadResponse.results:type_name -> grove.v1.BatchReadResult
-	46,  // 68: grove.v1.CommitOperation.check:type_name -> grove.v1.CheckRequest
-	7,   // 69: grove.v1.CommitOperation.create:type_name -> grove.v1.CreateRequest
-	10,  // 70: grove.v1.CommitOperation.delete:type_name -> grove.v1.DeleteRequest
-	14,  // 71: grove.v1.CommitOperation.set:type_name -> grove.v1.SetRequest
-	47,  // 72: grove.v1.CommitOperation.check_not_exists:type_name -> grove.v1.CheckNotExistsRequest
-	12,  // 73: grove.v1.CommitOperation.delete_tree:type_name -> grove.v1.DeleteTreeRequest
-	16,  // 74: grove.v1.CommitOperation.exists:type_name -> grove.v1.ExistsRequest
-	18,  // 75: grove.v1.CommitOperation.get:type_name -> grove.v1.GetRequest
-	20,  // 76: grove.v1.CommitOperation.list_children:type_name -> grove.v1.ListChildrenRequest
-	49,  // 77: grove.v1.CommitRequest.operations:type_name -> grove.v1.CommitOperation
-	48,  // 78: grove.v1.CommitResult.check:type_name -> grove.v1.CheckResponse
-	9,   // 79: grove.v1.CommitResult.create:type_name -> grove.v1.CreateResponse
-	11,  // 80: grove.v1.CommitResult.delete:type_name -> grove.v1.DeleteResponse
-	15,  // 81: grove.v1.CommitResult.set:type_name -> grove.v1.SetResponse
-	13,  // 82: grove.v1.CommitResult.delete_tree:type_name -> grove.v1.DeleteTreeResponse
-	17,  // 83: grove.v1.CommitResult.exists:type_name -> grove.v1.ExistsResponse
-	19,  // 84: grove.v1.CommitResult.get:type_name -> grove.v1.GetResponse
-	22,  // 85: grove.v1.CommitResult.list_children:type_name -> grove.v1.ListChildrenResponse
-	57,  // 86: grove.v1.CommitResponse.header:type_name -> grove.v1.ResponseHeader
-	51,  // 87: grove.v1.CommitResponse.results:type_name -> grove.v1.CommitResult
-	57,  // 88: grove.v1.SyncResponse.header:type_name -> grove.v1.ResponseHeader
-	7,   // 89: grove.v1.TreeService.Create:input_type -> grove.v1.CreateRequest
-	10,  // 90: grove.v1.TreeService.Delete:input_type -> grove.v1.DeleteRequest
-	12,  // 91: grove.v1.TreeService.DeleteTree:input_type -> grove.v1.DeleteTreeRequest
-	14,  // 92: grove.v1.TreeService.Set:input_type -> grove.v1.SetRequest
-	16,  // 93: grove.v1.TreeService.Exists:input_type -> grove.v1.ExistsRequest
-	18,  // 94: grove.v1.TreeService.Get:input_type -> grove.v1.GetRequest
-	20,  // 95: grove.v1.TreeService.ListChildren:input_type -> grove.v1.ListChildrenRequest
-	23,  // 96: grove.v1.TreeService.Scan:input_type -> grove.v1.ScanRequest
-	26,  // 97: grove.v1.TreeService.CountDescendants:input_type -> grove.v1.CountDescendantsRequest
-	28,  // 98: grove.v1.TreeService.ListEphemerals:input_type -> grove.v1.ListEphemeralsRequest
-	43,  // 99: grove.v1.TreeService.BatchRead:input_type -> grove.v1.BatchReadRequest
-	30,  // 100: grove.v1.TreeService.GetAcl:input_type -> grove.v1.GetAclRequest
-	32,  // 101: grove.v1.TreeService.SetAcl:input_type -> grove.v1.SetAclRequest
-	35,  // 102: grove.v1.TreeService.SetQuota:input_type -> grove.v1.SetQuotaRequest
-	37,  // 103: grove.v1.TreeService.GetQuota:input_type -> grove.v1.GetQuotaRequest
-	40,  // 104: grove.v1.TreeService.ListQuotas:input_type -> grove.v1.ListQuotasRequest
-	50,  // 105: grove.v1.TreeService.Commit:input_type -> grove.v1.CommitRequest
-	53,  // 106: grove.v1.TreeService.Sync:input_type -> grove.v1.SyncRequest
-	9,   // 107: grove.v1.TreeService.Create:output_type -> grove.v1.CreateResponse
-	11,  // 108: grove.v1.TreeService.Delete:output_type -> grove.v1.DeleteResponse
-	13,  // 109: grove.v1.TreeService.DeleteTree:output_type -> grove.v1.DeleteTreeResponse
-	15,  // 110: grove.v1.TreeService.Set:output_type -> grove.v1.SetResponse
-	17,  // 111: grove.v1.TreeService.Exists:output_type -> grove.v1.ExistsResponse
-	19,  // 112: grove.v1.TreeService.Get:output_type -> grove.v1.GetResponse
-	22,  // 113: grove.v1.TreeService.ListChildren:output_type -> grove.v1.ListChildrenResponse
-	25,  // 114: grove.v1.TreeService.Scan:output_type -> grove.v1.ScanResponse
-	27,  // 115: grove.v1.TreeService.CountDescendants:output_type -> grove.v1.CountDescendantsResponse
-	29,  // 116: grove.v1.TreeService.ListEphemerals:output_type -> grove.v1.ListEphemeralsResponse
-	45,  // 117: grove.v1.TreeService.BatchRead:output_type -> grove.v1.BatchReadResponse
-	31,  // 118: grove.v1.TreeService.GetAcl:output_type -> grove.v1.GetAclResponse
-	33,  // 119: grove.v1.TreeService.SetAcl:output_type -> grove.v1.SetAclResponse
-	36,  // 120: grove.v1.TreeService.SetQuota:output_type -> grove.v1.SetQuotaResponse
-	39,  // 121: grove.v1.TreeService.GetQuota:output_type -> grove.v1.GetQuotaResponse
-	41,  // 122: grove.v1.TreeService.ListQuotas:output_type -> grove.v1.ListQuotasResponse
-	52,  // 123: grove.v1.TreeService.Commit:output_type -> grove.v1.CommitResponse
-	54,  // 124: grove.v1.TreeService.Sync:output_type -> grove.v1.SyncResponse
-	107, // [107:125] is the sub-list for method output_type
-	89,  // [89:107] is the sub-list for method input_type
-	89,  // [89:89] is the sub-list for extension type_name
-	89,  // [89:89] is the sub-list for extension extendee
-	0,   // [0:89] is the sub-list for field type_name
+	59,  // 10: grove.v1.DeleteResponse.header:type_name -> grove.v1.ResponseHeader
+	59,  // 11: grove.v1.DeleteTreeResponse.header:type_name -> grove.v1.ResponseHeader
+	59,  // 12: grove.v1.SetResponse.header:type_name -> grove.v1.ResponseHeader
+	60,  // 13: grove.v1.SetResponse.stat:type_name -> grove.v1.Stat
+	59,  // 14: grove.v1.AddResponse.header:type_name -> grove.v1.ResponseHeader
+	60,  // 15: grove.v1.AddResponse.stat:type_name -> grove.v1.Stat
+	61,  // 16: grove.v1.ExistsRequest.read:type_name -> grove.v1.ReadOptions
+	59,  // 17: grove.v1.ExistsResponse.header:type_name -> grove.v1.ResponseHeader
+	60,  // 18: grove.v1.ExistsResponse.stat:type_name -> grove.v1.Stat
+	61,  // 19: grove.v1.GetRequest.read:type_name -> grove.v1.ReadOptions
+	59,  // 20: grove.v1.GetResponse.header:type_name -> grove.v1.ResponseHeader
+	60,  // 21: grove.v1.GetResponse.stat:type_name -> grove.v1.Stat
+	61,  // 22: grove.v1.ListChildrenRequest.read:type_name -> grove.v1.ReadOptions
+	5,   // 23: grove.v1.ListChildrenRequest.filter:type_name -> grove.v1.ChildFilter
+	6,   // 24: grove.v1.ListChildrenRequest.order:type_name -> grove.v1.ChildOrder
+	60,  // 25: grove.v1.Child.stat:type_name -> grove.v1.Stat
+	59,  // 26: grove.v1.ListChildrenResponse.header:type_name -> grove.v1.ResponseHeader
+	60,  // 27: grove.v1.ListChildrenResponse.stat:type_name -> grove.v1.Stat
+	23,  // 28: grove.v1.ListChildrenResponse.children:type_name -> grove.v1.Child
+	61,  // 29: grove.v1.ScanRequest.read:type_name -> grove.v1.ReadOptions
+	60,  // 30: grove.v1.ScannedNode.stat:type_name -> grove.v1.Stat
+	59,  // 31: grove.v1.ScanResponse.header:type_name -> grove.v1.ResponseHeader
+	26,  // 32: grove.v1.ScanResponse.nodes:type_name -> grove.v1.ScannedNode
+	61,  // 33: grove.v1.CountDescendantsRequest.read:type_name -> grove.v1.ReadOptions
+	59,  // 34: grove.v1.CountDescendantsResponse.header:type_name -> grove.v1.ResponseHeader
+	60,  // 35: grove.v1.CountDescendantsResponse.stat:type_name -> grove.v1.Stat
+	61,  // 36: grove.v1.ListEphemeralsRequest.read:type_name -> grove.v1.ReadOptions
+	57,  // 37: grove.v1.ListEphemeralsRequest.owner:type_name -> grove.v1.SessionCredential
+	59,  // 38: grove.v1.ListEphemeralsResponse.header:type_name -> grove.v1.ResponseHeader
+	61,  // 39: grove.v1.GetAclRequest.read:type_name -> grove.v1.ReadOptions
+	59,  // 40: grove.v1.GetAclResponse.header:type_name -> grove.v1.ResponseHeader
+	58,  // 41: grove.v1.GetAclResponse.acl:type_name -> grove.v1.Acl
+	60,  // 42: grove.v1.GetAclResponse.stat:type_name -> grove.v1.Stat
+	58,  // 43: grove.v1.SetAclRequest.acl:type_name -> grove.v1.Acl
+	59,  // 44: grove.v1.SetAclResponse.header:type_name -> grove.v1.ResponseHeader
+	60,  // 45: grove.v1.SetAclResponse.stat:type_name -> grove.v1.Stat
+	36,  // 46: grove.v1.SetQuotaRequest.quota:type_name -> grove.v1.Quota
+	59,  // 47: grove.v1.SetQuotaResponse.header:type_name -> grove.v1.ResponseHeader
+	61,  // 48: grove.v1.GetQuotaRequest.read:type_name -> grove.v1.ReadOptions
+	36,  // 49: grove.v1.QuotaUsage.quota:type_name -> grove.v1.Quota
+	59,  // 50: grove.v1.GetQuotaResponse.header:type_name -> grove.v1.ResponseHeader
+	40,  // 51: grove.v1.GetQuotaResponse.usage:type_name -> grove.v1.QuotaUsage
+	61,  // 52: grove.v1.ListQuotasRequest.read:type_name -> grove.v1.ReadOptions
+	59,  // 53: grove.v1.ListQuotasResponse.header:type_name -> grove.v1.ResponseHeader
+	40,  // 54: grove.v1.ListQuotasResponse.quotas:type_name -> grove.v1.QuotaUsage
+	18,  // 55: grove.v1.BatchReadOperation.exists:type_name -> grove.v1.ExistsRequest
+	20,  // 56: grove.v1.BatchReadOperation.get:type_name -> grove.v1.GetRequest
+	22,  // 57: grove.v1.BatchReadOperation.list_children:type_name -> grove.v1.ListChildrenRequest
+	32,  // 58: grove.v1.BatchReadOperation.get_acl:type_name -> grove.v1.GetAclRequest
+	28,  // 59: grove.v1.BatchReadOperation.count_descendants:type_name -> grove.v1.CountDescendantsRequest
+	44,  // 60: grove.v1.BatchReadRequest.operations:type_name -> grove.v1.BatchReadOperation
+	61,  // 61: grove.v1.BatchReadRequest.read:type_name -> grove.v1.ReadOptions
+	62,  // 62: grove.v1.BatchReadResult.error:type_name -> grove.v1.Error
+	19,  // 63: grove.v1.BatchReadResult.exists:type_name -> grove.v1.ExistsResponse
+	21,  // 64: grove.v1.BatchReadResult.get:type_name -> grove.v1.GetResponse
+	24,  // 65: grove.v1.BatchReadResult.list_children:type_name -> grove.v1.ListChildrenResponse
+	33,  // 66: grove.v1.BatchReadResult.get_acl:type_name -> grove.v1.GetAclResponse
+	29,  // 67: grove.v1.BatchReadResult.count_descendants:type_name -> grove.v1.CountDescendantsResponse
+	59,  // 68: grove.v1.BatchReadResponse.header:type_name -> grove.v1.ResponseHeader
+	46,  // 69: grove.v1.BatchReadResponse.results:type_name -> grove.v1.BatchReadResult
+	48,  // 70: grove.v1.CommitOperation.check:type_name -> grove.v1.CheckRequest
+	7,   // 71: grove.v1.CommitOperation.create:type_name -> grove.v1.CreateRequest
+	10,  // 72: grove.v1.CommitOperation.delete:type_name -> grove.v1.DeleteRequest
+	14,  // 73: grove.v1.CommitOperation.set:type_name -> grove.v1.SetRequest
+	49,  // 74: grove.v1.CommitOperation.check_not_exists:type_name -> grove.v1.CheckNotExistsRequest
+	12,  // 75: grove.v1.CommitOperation.delete_tree:type_name -> grove.v1.DeleteTreeRequest
+	18,  // 76: grove.v1.CommitOperation.exists:type_name -> grove.v1.ExistsRequest
+	20,  // 77: grove.v1.CommitOperation.get:type_name -> grove.v1.GetRequest
+	22,  // 78: grove.v1.CommitOperation.list_children:type_name -> grove.v1.ListChildrenRequest
+	16,  // 79: grove.v1.CommitOperation.add:type_name -> grove.v1.AddRequest
+	51,  // 80: grove.v1.CommitRequest.operations:type_name -> grove.v1.CommitOperation
+	50,  // 81: grove.v1.CommitResult.check:type_name -> grove.v1.CheckResponse
+	9,   // 82: grove.v1.CommitResult.create:type_name -> grove.v1.CreateResponse
+	11,  // 83: grove.v1.CommitResult.delete:type_name -> grove.v1.DeleteResponse
+	15,  // 84: grove.v1.CommitResult.set:type_name -> grove.v1.SetResponse
+	13,  // 85: grove.v1.CommitResult.delete_tree:type_name -> grove.v1.DeleteTreeResponse
+	19,  // 86: grove.v1.CommitResult.exists:type_name -> grove.v1.ExistsResponse
+	21,  // 87: grove.v1.CommitResult.get:type_name -> grove.v1.GetResponse
+	24,  // 88: grove.v1.CommitResult.list_children:type_name -> grove.v1.ListChildrenResponse
+	17,  // 89: grove.v1.CommitResult.add:type_name -> grove.v1.AddResponse
+	59,  // 90: grove.v1.CommitResponse.header:type_name -> grove.v1.ResponseHeader
+	53,  // 91: grove.v1.CommitResponse.results:type_name -> grove.v1.CommitResult
+	59,  // 92: grove.v1.SyncResponse.header:type_name -> grove.v1.ResponseHeader
+	7,   // 93: grove.v1.TreeService.Create:input_type -> grove.v1.CreateRequest
+	10,  // 94: grove.v1.TreeService.Delete:input_type -> grove.v1.DeleteRequest
+	12,  // 95: grove.v1.TreeService.DeleteTree:input_type -> grove.v1.DeleteTreeRequest
+	14,  // 96: grove.v1.TreeService.Set:input_type -> grove.v1.SetRequest
+	16,  // 97: grove.v1.TreeService.Add:input_type -> grove.v1.AddRequest
+	18,  // 98: grove.v1.TreeService.Exists:input_type -> grove.v1.ExistsRequest
+	20,  // 99: grove.v1.TreeService.Get:input_type -> grove.v1.GetRequest
+	22,  // 100: grove.v1.TreeService.ListChildren:input_type -> grove.v1.ListChildrenRequest
+	25,  // 101: grove.v1.TreeService.Scan:input_type -> grove.v1.ScanRequest
+	28,  // 102: grove.v1.TreeService.CountDescendants:input_type -> grove.v1.CountDescendantsRequest
+	30,  // 103: grove.v1.TreeService.ListEphemerals:input_type -> grove.v1.ListEphemeralsRequest
+	45,  // 104: grove.v1.TreeService.BatchRead:input_type -> grove.v1.BatchReadRequest
+	32,  // 105: grove.v1.TreeService.GetAcl:input_type -> grove.v1.GetAclRequest
+	34,  // 106: grove.v1.TreeService.SetAcl:input_type -> grove.v1.SetAclRequest
+	37,  // 107: grove.v1.TreeService.SetQuota:input_type -> grove.v1.SetQuotaRequest
+	39,  // 108: grove.v1.TreeService.GetQuota:input_type -> grove.v1.GetQuotaRequest
+	42,  // 109: grove.v1.TreeService.ListQuotas:input_type -> grove.v1.ListQuotasRequest
+	52,  // 110: grove.v1.TreeService.Commit:input_type -> grove.v1.CommitRequest
+	55,  // 111: grove.v1.TreeService.Sync:input_type -> grove.v1.SyncRequest
+	9,   // 112: grove.v1.TreeService.Create:output_type -> grove.v1.CreateResponse
+	11,  // 113: grove.v1.TreeService.Delete:output_type -> grove.v1.DeleteResponse
+	13,  // 114: grove.v1.TreeService.DeleteTree:output_type -> grove.v1.DeleteTreeResponse
+	15,  // 115: grove.v1.TreeService.Set:output_type -> grove.v1.SetResponse
+	17,  // 116: grove.v1.TreeService.Add:output_type -> grove.v1.AddResponse
+	19,  // 117: grove.v1.TreeService.Exists:output_type -> grove.v1.ExistsResponse
+	21,  // 118: grove.v1.TreeService.Get:output_type -> grove.v1.GetResponse
+	24,  // 119: grove.v1.TreeService.ListChildren:output_type -> grove.v1.ListChildrenResponse
+	27,  // 120: grove.v1.TreeService.Scan:output_type -> grove.v1.ScanResponse
+	29,  // 121: grove.v1.TreeService.CountDescendants:output_type -> grove.v1.CountDescendantsResponse
+	31,  // 122: grove.v1.TreeService.ListEphemerals:output_type -> grove.v1.ListEphemeralsResponse
+	47,  // 123: grove.v1.TreeService.BatchRead:output_type -> grove.v1.BatchReadResponse
+	33,  // 124: grove.v1.TreeService.GetAcl:output_type -> grove.v1.GetAclResponse
+	35,  // 125: grove.v1.TreeService.SetAcl:output_type -> grove.v1.SetAclResponse
+	38,  // 126: grove.v1.TreeService.SetQuota:output_type -> grove.v1.SetQuotaResponse
+	41,  // 127: grove.v1.TreeService.GetQuota:output_type -> grove.v1.GetQuotaResponse
+	43,  // 128: grove.v1.TreeService.ListQuotas:output_type -> grove.v1.ListQuotasResponse
+	54,  // 129: grove.v1.TreeService.Commit:output_type -> grove.v1.CommitResponse
+	56,  // 130: grove.v1.TreeService.Sync:output_type -> grove.v1.SyncResponse
+	112, // [112:131] is the sub-list for method output_type
+	93,  // [93:112] is the sub-list for method input_type
+	93,  // [93:93] is the sub-list for extension type_name
+	93,  // [93:93] is the sub-list for extension extendee
+	0,   // [0:93] is the sub-list for field type_name
 }
 
 func init() { file_grove_v1_tree_proto_init() }
@@ -4531,20 +4706,20 @@ func file_grove_v1_tree_proto_init() {
 	file_grove_v1_tree_proto_msgTypes[3].OneofWrappers = []any{}
 	file_grove_v1_tree_proto_msgTypes[5].OneofWrappers = []any{}
 	file_grove_v1_tree_proto_msgTypes[7].OneofWrappers = []any{}
-	file_grove_v1_tree_proto_msgTypes[12].OneofWrappers = []any{}
 	file_grove_v1_tree_proto_msgTypes[14].OneofWrappers = []any{}
 	file_grove_v1_tree_proto_msgTypes[16].OneofWrappers = []any{}
-	file_grove_v1_tree_proto_msgTypes[17].OneofWrappers = []any{}
-	file_grove_v1_tree_proto_msgTypes[25].OneofWrappers = []any{}
+	file_grove_v1_tree_proto_msgTypes[18].OneofWrappers = []any{}
+	file_grove_v1_tree_proto_msgTypes[19].OneofWrappers = []any{}
 	file_grove_v1_tree_proto_msgTypes[27].OneofWrappers = []any{}
-	file_grove_v1_tree_proto_msgTypes[35].OneofWrappers = []any{
+	file_grove_v1_tree_proto_msgTypes[29].OneofWrappers = []any{}
+	file_grove_v1_tree_proto_msgTypes[37].OneofWrappers = []any{
 		(*BatchReadOperation_Exists)(nil),
 		(*BatchReadOperation_Get)(nil),
 		(*BatchReadOperation_ListChildren)(nil),
 		(*BatchReadOperation_GetAcl)(nil),
 		(*BatchReadOperation_CountDescendants)(nil),
 	}
-	file_grove_v1_tree_proto_msgTypes[37].OneofWrappers = []any{
+	file_grove_v1_tree_proto_msgTypes[39].OneofWrappers = []any{
 		(*BatchReadResult_Error)(nil),
 		(*BatchReadResult_Exists)(nil),
 		(*BatchReadResult_Get)(nil),
@@ -4552,8 +4727,8 @@ func file_grove_v1_tree_proto_init() {
 		(*BatchReadResult_GetAcl)(nil),
 		(*BatchReadResult_CountDescendants)(nil),
 	}
-	file_grove_v1_tree_proto_msgTypes[39].OneofWrappers = []any{}
-	file_grove_v1_tree_proto_msgTypes[42].OneofWrappers = []any{
+	file_grove_v1_tree_proto_msgTypes[41].OneofWrappers = []any{}
+	file_grove_v1_tree_proto_msgTypes[44].OneofWrappers = []any{
 		(*CommitOperation_Check)(nil),
 		(*CommitOperation_Create)(nil),
 		(*CommitOperation_Delete)(nil),
@@ -4563,8 +4738,9 @@ func file_grove_v1_tree_proto_init() {
 		(*CommitOperation_Exists)(nil),
 		(*CommitOperation_Get)(nil),
 		(*CommitOperation_ListChildren)(nil),
+		(*CommitOperation_Add)(nil),
 	}
-	file_grove_v1_tree_proto_msgTypes[44].OneofWrappers = []any{
+	file_grove_v1_tree_proto_msgTypes[46].OneofWrappers = []any{
 		(*CommitResult_Check)(nil),
 		(*CommitResult_Create)(nil),
 		(*CommitResult_Delete)(nil),
@@ -4573,6 +4749,7 @@ func file_grove_v1_tree_proto_init() {
 		(*CommitResult_Exists)(nil),
 		(*CommitResult_Get)(nil),
 		(*CommitResult_ListChildren)(nil),
+		(*CommitResult_Add)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
@@ -4580,7 +4757,7 @@ func file_grove_v1_tree_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_grove_v1_tree_proto_rawDesc), len(file_grove_v1_tree_proto_rawDesc)),
 			NumEnums:      7,
-			NumMessages:   48,
+			NumMessages:   50,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -24,6 +24,7 @@ const (
 	TreeService_Delete_FullMethodName           = "/grove.v1.TreeService/Delete"
 	TreeService_DeleteTree_FullMethodName       = "/grove.v1.TreeService/DeleteTree"
 	TreeService_Set_FullMethodName              = "/grove.v1.TreeService/Set"
+	TreeService_Add_FullMethodName              = "/grove.v1.TreeService/Add"
 	TreeService_Exists_FullMethodName           = "/grove.v1.TreeService/Exists"
 	TreeService_Get_FullMethodName              = "/grove.v1.TreeService/Get"
 	TreeService_ListChildren_FullMethodName     = "/grove.v1.TreeService/ListChildren"
@@ -60,6 +61,10 @@ type TreeServiceClient interface {
 	// Sets the data of a znode. Needs WRITE. Errors: BAD_ARGUMENTS, TOO_LARGE, NO_NODE, NO_AUTH, QUOTA_EXCEEDED,
 	// BAD_VERSION.
 	Set(ctx context.Context, in *SetRequest, opts ...grpc.CallOption) (*SetResponse, error)
+	// Adds to the number in a znode, and returns the sum. Needs READ and WRITE. Errors: UNIMPLEMENTED before feature
+	// level 2, BAD_ARGUMENTS, NO_NODE, NO_AUTH, BAD_ARGUMENTS when the data is no number or the sum is out of range,
+	// QUOTA_EXCEEDED.
+	Add(ctx context.Context, in *AddRequest, opts ...grpc.CallOption) (*AddResponse, error)
 	// Returns whether a znode exists. Needs READ if it does. Errors: BAD_ARGUMENTS, NO_AUTH.
 	Exists(ctx context.Context, in *ExistsRequest, opts ...grpc.CallOption) (*ExistsResponse, error)
 	// Reads data and metadata of a znode. Needs READ. Errors: BAD_ARGUMENTS, NO_NODE, NO_AUTH.
@@ -144,6 +149,16 @@ func (c *treeServiceClient) Set(ctx context.Context, in *SetRequest, opts ...grp
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	out := new(SetResponse)
 	err := c.cc.Invoke(ctx, TreeService_Set_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *treeServiceClient) Add(ctx context.Context, in *AddRequest, opts ...grpc.CallOption) (*AddResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(AddResponse)
+	err := c.cc.Invoke(ctx, TreeService_Add_FullMethodName, in, out, cOpts...)
 	if err != nil {
 		return nil, err
 	}
@@ -319,6 +334,10 @@ type TreeServiceServer interface {
 	// Sets the data of a znode. Needs WRITE. Errors: BAD_ARGUMENTS, TOO_LARGE, NO_NODE, NO_AUTH, QUOTA_EXCEEDED,
 	// BAD_VERSION.
 	Set(context.Context, *SetRequest) (*SetResponse, error)
+	// Adds to the number in a znode, and returns the sum. Needs READ and WRITE. Errors: UNIMPLEMENTED before feature
+	// level 2, BAD_ARGUMENTS, NO_NODE, NO_AUTH, BAD_ARGUMENTS when the data is no number or the sum is out of range,
+	// QUOTA_EXCEEDED.
+	Add(context.Context, *AddRequest) (*AddResponse, error)
 	// Returns whether a znode exists. Needs READ if it does. Errors: BAD_ARGUMENTS, NO_AUTH.
 	Exists(context.Context, *ExistsRequest) (*ExistsResponse, error)
 	// Reads data and metadata of a znode. Needs READ. Errors: BAD_ARGUMENTS, NO_NODE, NO_AUTH.
@@ -380,6 +399,9 @@ func (UnimplementedTreeServiceServer) DeleteTree(context.Context, *DeleteTreeReq
 }
 func (UnimplementedTreeServiceServer) Set(context.Context, *SetRequest) (*SetResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method Set not implemented")
+}
+func (UnimplementedTreeServiceServer) Add(context.Context, *AddRequest) (*AddResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method Add not implemented")
 }
 func (UnimplementedTreeServiceServer) Exists(context.Context, *ExistsRequest) (*ExistsResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method Exists not implemented")
@@ -512,6 +534,24 @@ func _TreeService_Set_Handler(srv interface{}, ctx context.Context, dec func(int
 	}
 	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
 		return srv.(TreeServiceServer).Set(ctx, req.(*SetRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _TreeService_Add_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(AddRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(TreeServiceServer).Add(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: TreeService_Add_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(TreeServiceServer).Add(ctx, req.(*AddRequest))
 	}
 	return interceptor(ctx, in, info, handler)
 }
@@ -783,6 +823,10 @@ var TreeService_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "Set",
 			Handler:    _TreeService_Set_Handler,
+		},
+		{
+			MethodName: "Add",
+			Handler:    _TreeService_Add_Handler,
 		},
 		{
 			MethodName: "Exists",

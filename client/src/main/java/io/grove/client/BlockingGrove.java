@@ -39,6 +39,11 @@ public final class BlockingGrove extends BlockingReader {
         return await(() -> client.deleteTree(path, options));
     }
 
+    /** Adds to the number in a znode. */
+    public OperationResult.Added add(String path, long delta) throws InterruptedException {
+        return await(() -> client.add(path, delta));
+    }
+
     /** Sets the data of a znode, whatever its version. */
     public OperationResult.Updated set(String path, byte @Nullable [] data) throws InterruptedException {
         return await(() -> client.set(path, data));

@@ -73,6 +73,20 @@ public interface GroveClient extends GroveReader {
     }
 
     /**
+     * Adds to the number that a znode has as decimal text; no data counts as 0. Needs READ and WRITE. Errors:
+     * UNIMPLEMENTED before feature level 2, NO_NODE, NO_AUTH, BAD_ARGUMENTS when the data is no number or the sum is
+     * out of the range of {@code long}, QUOTA_EXCEEDED.
+     *
+     * <p>A class that wraps a client should override this; by default it fails with UNIMPLEMENTED.
+     */
+    default CompletableFuture<OperationResult.Added> add(String path, long delta) {
+        return CompletableFuture.failedFuture(new GroveException(
+                GroveException.Reason.UNIMPLEMENTED,
+                getClass().getName() + " does not implement add",
+                GroveException.Facts.ofPath(path)));
+    }
+
+    /**
      * Sets an access control list. Needs ADMIN. Changes only {@code aversion} and causes no event. Errors:
      * BAD_ARGUMENTS, INVALID_ACL, NO_NODE, NO_AUTH, BAD_VERSION.
      */

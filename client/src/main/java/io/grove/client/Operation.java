@@ -48,6 +48,11 @@ public sealed interface Operation {
         return new Set(path, data, options);
     }
 
+    /** Adds to the number in a znode, see {@link GroveClient#add}. */
+    static Operation add(String path, long delta) {
+        return new Add(path, delta);
+    }
+
     /** A read, which sees the effects of the operations before it: whether a znode exists, a znode, or children. */
     static Operation read(Read read) {
         return new Reading(read);
@@ -130,6 +135,14 @@ public sealed interface Operation {
             return copy(data);
         }
     }
+
+    /**
+     * Adds to the number in a znode.
+     *
+     * @param path path of the znode
+     * @param delta the number to add
+     */
+    record Add(String path, long delta) implements Operation {}
 
     /**
      * A read.

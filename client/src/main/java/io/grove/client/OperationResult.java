@@ -52,4 +52,13 @@ public sealed interface OperationResult {
      * @param zxid zxid of the write
      */
     record Updated(Stat stat, long zxid) implements OperationResult {}
+
+    /**
+     * A number was changed.
+     *
+     * @param value the sum
+     * @param stat the metadata after the write
+     * @param zxid zxid of the write
+     */
+    record Added(long value, Stat stat, long zxid) implements OperationResult {}
 }

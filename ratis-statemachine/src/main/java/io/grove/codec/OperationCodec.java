@@ -1,6 +1,7 @@
 package io.grove.codec;
 
 import com.google.protobuf.Message;
+import io.grove.command.Command.Add;
 import io.grove.command.Command.Check;
 import io.grove.command.Command.CheckNotExists;
 import io.grove.command.Command.Create;
@@ -12,6 +13,7 @@ import io.grove.command.Command.ReadData;
 import io.grove.command.Command.ReadStat;
 import io.grove.command.Command.SetData;
 import io.grove.command.Expected;
+import io.grove.log.v1.AddEntry;
 import io.grove.log.v1.CheckEntry;
 import io.grove.log.v1.CheckNotExistsEntry;
 import io.grove.log.v1.ChildFilterEntry;
@@ -39,6 +41,8 @@ final class OperationCodec {
             entry.setDeleteTree(entry(delete));
         } else if (operation instanceof SetData set) {
             entry.setSetData(entry(set));
+        } else if (operation instanceof Add add) {
+            entry.setAdd(AddEntry.newBuilder().setPath(add.path().value()).setDelta(add.delta()));
         } else if (operation instanceof Check check) {
             entry.setCheck(entry(check));
         } else if (operation instanceof CheckNotExists check) {
@@ -63,6 +67,10 @@ final class OperationCodec {
             case CREATE -> CreateCodec.decode(entry.getCreate());
             case DELETE -> decode(entry.getDelete());
             case SET_DATA -> decode(entry.getSetData());
+            case ADD ->
+                new Add(
+                        path(entry.getAdd(), entry.getAdd().getPath()),
+                        entry.getAdd().getDelta());
             case CHECK_NOT_EXISTS -> decode(entry.getCheckNotExists());
             case DELETE_TREE -> decode(entry.getDeleteTree());
             case READ_STAT -> new ReadStat(path(entry.getReadStat()));

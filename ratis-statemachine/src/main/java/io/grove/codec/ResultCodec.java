@@ -3,6 +3,7 @@ package io.grove.codec;
 import io.grove.command.Result;
 import io.grove.command.Result.CreateOutcome;
 import io.grove.log.v1.AclSetRecord;
+import io.grove.log.v1.AddedRecord;
 import io.grove.log.v1.CheckedRecord;
 import io.grove.log.v1.CommittedRecord;
 import io.grove.log.v1.CreateOutcomeRecord;
@@ -61,6 +62,8 @@ final class ResultCodec {
             message.setTreeDeleted(TreeDeletedRecord.newBuilder().setCount(deleted.count()));
         } else if (result instanceof Result.AclSet aclSet) {
             message.setAclSet(AclSetRecord.newBuilder().setStat(StatCodec.encode(aclSet.stat())));
+        } else if (result instanceof Result.Added added) {
+            message.setAdded(AddedRecord.newBuilder().setValue(added.value()).setStat(StatCodec.encode(added.stat())));
         } else if (result instanceof Result.Accepted) {
             // Named after the first write that had this result.
             message.setQuotaSet(QuotaSetRecord.getDefaultInstance());
@@ -78,6 +81,7 @@ final class ResultCodec {
                 yield new Result.Deleted();
             }
             case DATA_SET -> dataSet(message.getDataSet());
+            case ADDED -> added(message.getAdded());
             case CHECKED -> {
                 Strict.refuseUnknownFields(message.getChecked());
                 yield new Result.Checked();
@@ -116,6 +120,11 @@ final class ResultCodec {
     private static Result dataSet(DataSetRecord message) throws FormatException {
         Strict.refuseUnknownFields(message);
         return new Result.DataSet(StatCodec.decode(message.getStat()));
+    }
+
+    private static Result added(AddedRecord message) throws FormatException {
+        Strict.refuseUnknownFields(message);
+        return new Result.Added(message.getValue(), StatCodec.decode(message.getStat()));
     }
 
     private static Result committed(CommittedRecord message) throws FormatException {

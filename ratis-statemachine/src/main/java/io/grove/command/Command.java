@@ -154,6 +154,17 @@ public sealed interface Command {
     }
 
     /**
+     * Adds to the number in a znode. From feature level 2 on.
+     *
+     * @param path the znode
+     * @param delta the number to add
+     */
+    record Add(ZnodePath path, long delta) implements Operation, OfPath {
+        /** The length of the longest sum as text. */
+        public static final int SUM_BYTES_MAX = 20;
+    }
+
+    /**
      * A condition: the znode exists and is as expected. Only within a {@link Multi}.
      *
      * @param path the znode

@@ -12,7 +12,7 @@ public final class FeatureLevel {
 
     /**
      * Adds the access policy, the schemes {@code user}, {@code sasl} and {@code jwt}, long lists, large znodes, first
-     * numbers of new znodes, and moves from ZooKeeper.
+     * numbers of new znodes, additions, and moves from ZooKeeper.
      */
     public static final int ACCESS = 2;
 
@@ -21,6 +21,9 @@ public final class FeatureLevel {
 
     /** The message for a creation with first numbers at the first level. */
     public static final String NO_FIRST_NUMBERS = notReached("a first version or sequence number", ACCESS);
+
+    /** The message for an addition at the first level. */
+    public static final String NO_ADDITIONS = notReached("adding to a number", ACCESS);
 
     private FeatureLevel() {}
 

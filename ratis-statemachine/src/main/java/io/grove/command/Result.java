@@ -41,6 +41,14 @@ public sealed interface Result {
     record DataSet(Stat stat) implements Result {}
 
     /**
+     * A number was changed.
+     *
+     * @param value the sum
+     * @param stat metadata after the write
+     */
+    record Added(long value, Stat stat) implements Result {}
+
+    /**
      * A znode was deleted with its descendants.
      *
      * @param count number of deleted znodes, the one at the top included

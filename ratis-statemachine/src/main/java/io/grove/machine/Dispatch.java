@@ -64,6 +64,7 @@ final class Dispatch {
         return !(operation instanceof Command.Create
                 || operation instanceof Command.Delete
                 || operation instanceof Command.DeleteTree
+                || operation instanceof Command.Add
                 || operation instanceof Command.SetData);
     }
 
@@ -81,6 +82,9 @@ final class Dispatch {
         }
         if (operation instanceof Command.SetData setData) {
             return TenantHandler.withinLimits(draft, setData, () -> SetDataHandler.apply(draft, setData));
+        }
+        if (operation instanceof Command.Add add) {
+            return TenantHandler.withinLimits(draft, add, () -> AddHandler.apply(draft, add));
         }
         if (operation instanceof Command.Check check) {
             return CheckHandler.apply(draft, check);

@@ -19,6 +19,10 @@ public final class GrantCheck {
         if (command instanceof Command.SetData set) {
             return access.ungranted(Permission.WRITE, set.path());
         }
+        if (command instanceof Command.Add add) {
+            Denial ofReading = access.ungranted(Permission.READ, add.path());
+            return ofReading != null ? ofReading : access.ungranted(Permission.WRITE, add.path());
+        }
         if (command instanceof Command.Create create) {
             return ofCreate(access, create);
         }

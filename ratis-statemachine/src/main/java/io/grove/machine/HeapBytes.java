@@ -123,6 +123,9 @@ public final class HeapBytes {
         if (result instanceof Result.DataSet || result instanceof Result.AclSet || result instanceof Result.StatRead) {
             return RESULT + STAT;
         }
+        if (result instanceof Result.Added) {
+            return RESULT + Long.BYTES + STAT;
+        }
         if (result instanceof Result.Created created) {
             return RESULT + STAT + ofText(created.path(), 0);
         }
@@ -160,6 +163,9 @@ public final class HeapBytes {
     private static long contentMax(Command command, Caller caller) {
         if (command instanceof Command.SetData set) {
             return ofData(set.data());
+        }
+        if (command instanceof Command.Add) {
+            return ofData(new byte[Command.Add.SUM_BYTES_MAX]);
         }
         if (command instanceof Command.Create create) {
             return createdMax(create, caller);

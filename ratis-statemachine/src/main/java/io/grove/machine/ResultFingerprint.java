@@ -51,6 +51,8 @@ final class ResultFingerprint {
             fingerprint.add(14).add(read.names().size());
             read.names().forEach(fingerprint::add);
             addStat(fingerprint, read.stat());
+        } else if (result instanceof Result.Added added) {
+            addStat(fingerprint.add(15).add(added.value()), added.stat());
         } else {
             throw new IllegalStateException("no fingerprint for " + result.getClass());
         }

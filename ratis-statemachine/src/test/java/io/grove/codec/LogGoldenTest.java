@@ -40,7 +40,8 @@ final class LogGoldenTest {
                 "log-v1-move",
                 "log-v1-move-tenant",
                 "log-v1-first-numbers",
-                "log-v1-tenants");
+                "log-v1-tenants",
+                "log-v1-add");
     }
 
     @ParameterizedTest
@@ -48,6 +49,7 @@ final class LogGoldenTest {
     void isDecoded(String name) throws FormatException {
         writeIfMissing("log-v1-feature-level", Command.RaiseFeatureLevel.class);
         writeIfMissing("log-v1-access", Command.ChangeAccess.class);
+        writeIfMissing("log-v1-add", Command.Add.class);
         writeIfMissing("log-v1-move", Command.Move.class);
         writeIfMissing("log-v1-move-tenant", Command.MoveTenant.class);
         Batch first = new Batch(

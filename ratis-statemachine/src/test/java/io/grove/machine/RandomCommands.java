@@ -156,7 +156,10 @@ final class RandomCommands {
             case 0 -> withinMulti();
             case 1 -> new Command.Delete(path(), version());
             case 2 -> new Command.DeleteTree(path(), version(), 1 + random.nextInt(5));
-            case 3 -> new Command.SetData(path(), data(), version());
+            case 3 ->
+                random.nextInt(3) == 0
+                        ? new Command.Add(path(), any(List.of(1L, -300L, Long.MAX_VALUE)))
+                        : new Command.SetData(path(), data(), version());
             default -> creation(state);
         };
     }

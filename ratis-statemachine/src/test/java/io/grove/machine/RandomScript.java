@@ -46,7 +46,17 @@ final class RandomScript {
             "world:somebody:r",
             "");
     private static final List<String> WITHIN_MULTI = List.of(
-            "create", "create", "delete", "set", "check", "check-not-exists", "stat", "get", "ls", "delete-tree");
+            "create",
+            "create",
+            "delete",
+            "set",
+            "add",
+            "check",
+            "check-not-exists",
+            "stat",
+            "get",
+            "ls",
+            "delete-tree");
     private static final List<String> VERBS = List.of(
             "create",
             "create",
@@ -56,6 +66,7 @@ final class RandomScript {
             "delete",
             "set",
             "set",
+            "add",
             "multi",
             "multi",
             "again",
@@ -182,6 +193,7 @@ final class RandomScript {
         String path = path(gen);
         return switch (verb) {
             case "set" -> "set " + path + gen.oneOf(DATA) + version(gen, path);
+            case "add" -> "add " + path + " " + gen.oneOf(List.of(1L, -300L, Long.MAX_VALUE));
             case "delete-tree" -> "delete-tree " + path + version(gen, path) + " limit=" + (6 - gen.below(6));
             case "ls" ->
                 "ls " + path + gen.oneOf(List.of("", " ephemeral", " persistent"))

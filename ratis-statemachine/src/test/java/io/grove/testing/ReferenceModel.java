@@ -2,6 +2,7 @@ package io.grove.testing;
 
 import static io.grove.testing.ReferencePaths.isValid;
 import static io.grove.testing.ReferencePaths.parent;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.grove.command.Change;
 import io.grove.command.Command;
@@ -22,6 +23,7 @@ import io.grove.tree.Quota;
 import io.grove.tree.SessionId;
 import io.grove.tree.Stat;
 import io.grove.tree.ZnodePath;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -166,6 +168,8 @@ public final class ReferenceModel {
             return deleteTree(delete);
         } else if (command instanceof Command.SetData set) {
             return set(set);
+        } else if (command instanceof Command.Add add) {
+            return add(add);
         } else if (command instanceof Command.SetAcl set) {
             return setAcl(set);
         } else if (command instanceof Command.SetQuota set) {
@@ -356,6 +360,21 @@ public final class ReferenceModel {
         requireRoom(path, set.data());
         requireMet(node, set.expected(), path);
         return new Result.DataSet(write(path, set.data()));
+    }
+
+    private Result add(Command.Add add) throws Refused {
+        String path = add.path().value();
+        require(featureLevel > 1, ErrorCode.BAD_ARGUMENTS, path);
+        Node node = existing(path);
+        require(may(Permission.READ, path) && may(Permission.WRITE, path), ErrorCode.NO_AUTH, path);
+        String text = node.data == null ? "" : new String(node.data, ISO_8859_1).replaceAll("^\\s+|\\s+\\z", "");
+        require(text.matches("([+-]?[0-9]+)?"), ErrorCode.BAD_ARGUMENTS, path);
+        BigInteger number = text.isEmpty() ? BigInteger.ZERO : new BigInteger(text);
+        BigInteger sum = number.add(BigInteger.valueOf(add.delta()));
+        require(number.bitLength() < Long.SIZE && sum.bitLength() < Long.SIZE, ErrorCode.BAD_ARGUMENTS, path);
+        byte[] data = sum.toString().getBytes(ISO_8859_1);
+        requireRoom(path, data);
+        return new Result.Added(sum.longValue(), write(path, data));
     }
 
     /** The list comes before the znode; only {@code aversion} changes. */

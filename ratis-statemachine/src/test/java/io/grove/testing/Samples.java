@@ -97,6 +97,8 @@ public final class Samples {
         }
         operations.add(new SetData(ZnodePath.ROOT, new byte[0], Expected.ANY));
         operations.add(new SetData(PATH, new byte[] {0, -1, 127, -128}, Expected.version(-1)));
+        operations.add(new Command.Add(PATH, Long.MIN_VALUE));
+        operations.add(new Command.Add(PATH, 0));
         operations.add(new CheckNotExists(PATH));
         operations.add(new ReadStat(PATH));
         operations.add(new ReadData(PATH));
@@ -290,6 +292,7 @@ public final class Samples {
         }
         results.add(new Result.Deleted());
         results.add(new Result.DataSet(stat(NodeKind.PERSISTENT)));
+        results.add(new Result.Added(-7, stat(NodeKind.PERSISTENT)));
         results.add(new Result.TreeDeleted(12));
         results.add(new Result.AclSet(stat(NodeKind.PERSISTENT)));
         results.add(new Result.Accepted());

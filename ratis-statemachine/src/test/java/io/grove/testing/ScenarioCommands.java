@@ -93,6 +93,7 @@ final class ScenarioCommands {
                 new Command.DeleteTree(
                         path(line), expected(line), (int) line.number("limit").orElse(1000));
             case "set" -> new Command.SetData(path(line), line.data(), expected(line));
+            case "add" -> new Command.Add(path(line), Long.parseLong(line.word(2)));
             case "check" -> new Command.Check(path(line), expected(line));
             case "check-not-exists" -> new Command.CheckNotExists(path(line));
             case "stat" -> new Command.ReadStat(path(line));

@@ -32,6 +32,8 @@ public final class ScenarioText {
             return created(created);
         } else if (result instanceof Result.DataSet set) {
             return "set to version " + set.stat().version();
+        } else if (result instanceof Result.Added added) {
+            return "sum " + added.value() + " at version " + added.stat().version();
         } else if (result instanceof Result.Deleted) {
             return "deleted";
         } else if (result instanceof Result.TreeDeleted deleted) {

@@ -12,6 +12,7 @@ final class ClientCommands {
             GetCommand.class,
             CreateCommand.class,
             SetCommand.class,
+            AddCommand.class,
             RmCommand.class,
             StatCommand.class,
             ScanCommand.class,

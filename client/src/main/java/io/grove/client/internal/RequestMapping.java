@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Duration;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grove.api.v1.AclEntry;
+import io.grove.api.v1.AddRequest;
 import io.grove.api.v1.AddWatchRequest;
 import io.grove.api.v1.AuthenticateRequest;
 import io.grove.api.v1.BatchReadOperation;
@@ -46,7 +47,7 @@ final class RequestMapping {
     /** Whether a request has a write number. */
     static boolean isWrite(Request request) {
         return switch (request.getOperationCase()) {
-            case CREATE, DELETE, DELETE_TREE, SET, SET_ACL, SET_QUOTA, COMMIT -> true;
+            case CREATE, DELETE, DELETE_TREE, SET, ADD, SET_ACL, SET_QUOTA, COMMIT -> true;
             default -> false;
         };
     }
@@ -90,6 +91,10 @@ final class RequestMapping {
         return Request.newBuilder()
                 .setDeleteTree(deleteTreeRequest(path, options))
                 .build();
+    }
+
+    static Request add(String path, long delta) {
+        return Request.newBuilder().setAdd(addRequest(path, delta)).build();
     }
 
     static Request set(String path, byte @Nullable [] data, SetOptions options) {
@@ -200,6 +205,8 @@ final class RequestMapping {
             builder.setDeleteTree(deleteTreeRequest(delete.path(), delete.options()));
         } else if (operation instanceof Operation.Set set) {
             builder.setSet(setRequest(set.path(), set.data(), set.options()));
+        } else if (operation instanceof Operation.Add add) {
+            builder.setAdd(addRequest(add.path(), add.delta()));
         } else if (operation instanceof Operation.Reading reading) {
             addRead(builder, ReadRequests.operation(reading.read()));
         }
@@ -259,6 +266,11 @@ final class RequestMapping {
         options.expectedVersion().ifPresent(request::setExpectedVersion);
         options.expectedMzxid().ifPresent(request::setExpectedMzxid);
         return request;
+    }
+
+    private static AddRequest.Builder addRequest(String path, long delta) {
+        PathRules.check(path);
+        return AddRequest.newBuilder().setPath(path).setDelta(delta);
     }
 
     private static SetRequest.Builder setRequest(String path, byte @Nullable [] data, SetOptions options) {

@@ -1,5 +1,6 @@
 package io.grove.client.internal;
 
+import io.grove.api.v1.AddResponse;
 import io.grove.api.v1.CommitResult;
 import io.grove.api.v1.CreateResponse;
 import io.grove.api.v1.GetStatusResponse;
@@ -62,6 +63,15 @@ final class ResponseMapping {
         return new OperationResult.TreeDeleted(response.getDeleteTree().getDeleted(), response.getWriteZxid());
     }
 
+    static OperationResult.Added added(Response response) {
+        expect(response, Response.ResultCase.ADD);
+        return added(response.getAdd(), response.getWriteZxid());
+    }
+
+    private static OperationResult.Added added(AddResponse added, long zxid) {
+        return new OperationResult.Added(added.getValue(), ReadAnswers.stat(added.getStat()), zxid);
+    }
+
     static OperationResult.Updated updated(Response response) {
         expect(response, Response.ResultCase.SET);
         return new OperationResult.Updated(ReadAnswers.stat(response.getSet().getStat()), response.getWriteZxid());
@@ -91,6 +101,7 @@ final class ResponseMapping {
                 new OperationResult.TreeDeleted(result.getDeleteTree().getDeleted(), zxid);
             case SET ->
                 new OperationResult.Updated(ReadAnswers.stat(result.getSet().getStat()), zxid);
+            case ADD -> added(result.getAdd(), zxid);
             case EXISTS -> read(new ReadResult.Exists(ReadAnswers.existence(result.getExists(), zxid)), zxid);
             case GET -> read(new ReadResult.Got(ReadAnswers.znode(result.getGet(), zxid)), zxid);
             case LIST_CHILDREN ->

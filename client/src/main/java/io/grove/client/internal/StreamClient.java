@@ -108,6 +108,11 @@ final class StreamClient extends Reads implements GroveClient {
     }
 
     @Override
+    public CompletableFuture<OperationResult.Added> add(String path, long delta) {
+        return call(path, null, () -> RequestMapping.add(path, delta), ResponseMapping::added);
+    }
+
+    @Override
     public CompletableFuture<OperationResult.Updated> setAcl(String path, Acl acl, AclOptions options) {
         return call(path, null, () -> RequestMapping.setAcl(path, acl, options), ResponseMapping::aclSet);
     }

@@ -7,6 +7,7 @@ import io.grove.client.CreateParents;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
+import io.grove.client.OperationResult;
 import io.grove.client.ReadOptions;
 import io.grove.client.SetOptions;
 import io.grove.client.Znode;
@@ -15,8 +16,8 @@ import java.util.concurrent.CompletableFuture;
 /**
  * A number that many clients change, each change exactly once. The znode has it as text. Thread-safe.
  *
- * <p>A change reads the number and sets it, and does so again when another client was faster. So it serves some clients
- * at a time; for many numbers per second use an {@link IdGenerator}.
+ * <p>A change is one write, see {@link GroveClient#add}. Before feature level 2 it reads the number and sets it, and
+ * does so again when another client was faster.
  */
 public final class DistributedCounter {
     private final GroveClient client;
@@ -34,6 +35,18 @@ public final class DistributedCounter {
      * may have been changed.
      */
     public CompletableFuture<Long> add(long summand) {
+        return client.add(path, summand).thenApply(OperationResult.Added::value).exceptionallyCompose(failure -> {
+            if (Failures.is(failure, Reason.NO_NODE)) {
+                return begin(summand);
+            }
+            // This class reads more forms of a number than the ensemble, such as the digits of other scripts.
+            return Failures.is(failure, Reason.UNIMPLEMENTED) || Failures.is(failure, Reason.BAD_ARGUMENTS)
+                    ? readAndSet(summand)
+                    : CompletableFuture.failedFuture(failure);
+        });
+    }
+
+    private CompletableFuture<Long> readAndSet(long summand) {
         return client.get(path, ReadOptions.session())
                 .thenCompose(znode -> {
                     long sum = sum(number(znode), summand);
@@ -45,7 +58,7 @@ public final class DistributedCounter {
                 })
                 .exceptionallyCompose(failure -> {
                     if (Failures.is(failure, Reason.BAD_VERSION)) {
-                        return add(summand);
+                        return readAndSet(summand);
                     }
                     return Failures.is(failure, Reason.NO_NODE)
                             ? begin(summand)
@@ -82,9 +95,11 @@ public final class DistributedCounter {
 
     private long number(Znode znode) {
         byte[] data = znode.data();
-        String text = data == null ? "" : new String(data, UTF_8).strip();
+        String text = data == null
+                ? ""
+                : new String(data, UTF_8).replaceFirst("^\uFEFF", "").strip();
         try {
-            return Long.parseLong(text);
+            return text.isEmpty() ? 0 : Long.parseLong(text);
         } catch (NumberFormatException e) {
             throw refused("'" + text + "' is not a number");
         }

@@ -33,6 +33,7 @@ final class TimelinePage implements Page {
     private static final List<String> OPERATIONS = List.of(
             "create",
             "set",
+            "add",
             "set_acl",
             "delete",
             "delete_tree",

@@ -160,6 +160,10 @@ final class RequestRules {
         if (command instanceof Command.SetData set) {
             return checkPathAndData(set.target(), set.data());
         }
+        if (command instanceof Command.Add && others.featureLevel() < FeatureLevel.ACCESS) {
+            // Members of the first level give the same reason, so clients need one rule for both.
+            return Reply.Refusal.of(RefusalReason.UNIMPLEMENTED, FeatureLevel.NO_ADDITIONS);
+        }
         Reply.Refusal refusal = command instanceof Command.SetAcl setAcl ? checkAcl(setAcl.acl()) : null;
         return refusal == null ? checkPath(command.target()) : refusal;
     }

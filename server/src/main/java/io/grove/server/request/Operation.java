@@ -27,6 +27,8 @@ public enum Operation {
     LIST_CHILDREN(Kind.READ),
     /** Deletes a znode and its descendants. */
     DELETE_TREE(Kind.WRITE, Command.DeleteTree.class),
+    /** Adds to the number in a znode. */
+    ADD(Kind.WRITE, Command.Add.class),
     /** Sets an access control list. */
     SET_ACL(Kind.WRITE, Command.SetAcl.class),
     /** Reads an access control list. */

@@ -67,6 +67,17 @@ public final class Operations {
                             TreeServiceGrpc.getSetMethod(),
                             (message, header) -> message.setHeader(header).build()),
             write(
+                            OperationCase.ADD,
+                            Request::getAdd,
+                            WriteMapping::add,
+                            WriteMapping::add,
+                            Result.Added.class,
+                            WriteMapping::added,
+                            Response.Builder::setAdd)
+                    .unary(
+                            TreeServiceGrpc.getAddMethod(),
+                            (message, header) -> message.setHeader(header).build()),
+            write(
                             OperationCase.COMMIT,
                             Request::getCommit,
                             WriteMapping::commit,

@@ -2,6 +2,8 @@ package io.grove.server.endpoint.grpc.mapping;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.grove.api.v1.AddRequest;
+import io.grove.api.v1.AddResponse;
 import io.grove.api.v1.CheckRequest;
 import io.grove.api.v1.CheckResponse;
 import io.grove.api.v1.CommitOperation;
@@ -109,6 +111,10 @@ final class WriteMapping {
         return new Request.Write(setting(request), null);
     }
 
+    static Request.Write add(AddRequest request) {
+        return new Request.Write(addition(request), null);
+    }
+
     static Request.Write commit(CommitRequest request) {
         return new Request.Write(multi(request), null);
     }
@@ -158,6 +164,7 @@ final class WriteMapping {
             case DELETE -> deletion(operation.getDelete());
             case DELETE_TREE -> treeDeletion(operation.getDeleteTree());
             case SET -> setting(operation.getSet());
+            case ADD -> addition(operation.getAdd());
             case EXISTS -> CommitReads.exists(operation.getExists());
             case GET -> CommitReads.get(operation.getGet());
             case LIST_CHILDREN -> CommitReads.listChildren(operation.getListChildren());
@@ -241,6 +248,10 @@ final class WriteMapping {
                 limit == 0 ? RequestPipeline.DELETE_TREE_MAX : limit);
     }
 
+    private static Command.Add addition(AddRequest request) {
+        return new Command.Add(FieldMapping.path(request.getPath()), request.getDelta());
+    }
+
     private static Command.SetData setting(SetRequest request) {
         return new Command.SetData(
                 FieldMapping.path(request.getPath()),
@@ -321,6 +332,10 @@ final class WriteMapping {
         return SetResponse.newBuilder().setStat(StatMapping.toProto(dataSet.stat()));
     }
 
+    static AddResponse.Builder added(Result.Added added) {
+        return AddResponse.newBuilder().setValue(added.value()).setStat(StatMapping.toProto(added.stat()));
+    }
+
     static SetAclResponse.Builder aclSet(Result.AclSet aclSet) {
         return SetAclResponse.newBuilder().setStat(StatMapping.toProto(aclSet.stat()));
     }
@@ -343,6 +358,8 @@ final class WriteMapping {
             builder.setDeleteTree(treeDeleted(deleted));
         } else if (result instanceof Result.DataSet dataSet) {
             builder.setSet(dataSet(dataSet));
+        } else if (result instanceof Result.Added added) {
+            builder.setAdd(added(added));
         } else {
             setRead(builder, result);
         }

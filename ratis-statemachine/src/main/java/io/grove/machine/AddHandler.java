@@ -1,0 +1,81 @@
+package io.grove.machine;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.grove.command.Command;
+import io.grove.command.ErrorCode;
+import io.grove.command.Expected;
+import io.grove.command.FeatureLevel;
+import io.grove.command.Result;
+import io.grove.tree.Permission;
+import io.grove.tree.Znode;
+import io.grove.tree.ZnodePath;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds to the number in a znode. The checks are, in this order: feature level, znode, READ and WRITE on it, number,
+ * sum, quota. The sum shows the data, so WRITE alone is not enough.
+ */
+final class AddHandler {
+    /** Longer data is refused unread, so that the work does not depend on the size of a znode. */
+    private static final int TEXT_BYTES_MAX = 64;
+
+    /** The classes are those of ASCII, so the result does not depend on the version of Unicode. */
+    private static final Pattern NUMBER = Pattern.compile("\\uFEFF?\\s*+([+-]?[0-9]+)?\\s*");
+
+    private AddHandler() {}
+
+    static Result apply(Draft draft, Command.Add add) {
+        ZnodePath path = add.path();
+        if (!draft.hasAccessLevel()) {
+            return Refusal.of(ErrorCode.BAD_ARGUMENTS, FeatureLevel.NO_ADDITIONS)
+                    .at(draft, path);
+        }
+        Znode znode = draft.find(path);
+        if (znode == null) {
+            return Refusal.noNode(path).at(draft, path);
+        }
+        if (!draft.isListed(Permission.READ, znode)) {
+            return Refusal.noAuth(Permission.READ, path).at(draft, path);
+        }
+        if (!draft.isListed(Permission.WRITE, znode)) {
+            return Refusal.noAuth(Permission.WRITE, path).at(draft, path);
+        }
+        OptionalLong number = number(znode.data());
+        if (number.isEmpty()) {
+            return refused(draft, path, "the data of " + path + " is not a whole number of 64 bits in decimal digits");
+        }
+        long sum;
+        try {
+            sum = Math.addExact(number.getAsLong(), add.delta());
+        } catch (ArithmeticException e) {
+            return refused(draft, path, "the number in " + path + " plus " + add.delta() + " does not fit in 64 bits");
+        }
+        byte[] text = Long.toString(sum).getBytes(US_ASCII);
+        Result result = SetDataHandler.apply(draft, new Command.SetData(path, text, Expected.ANY));
+        return result instanceof Result.DataSet set ? new Result.Added(sum, set.stat()) : result;
+    }
+
+    private static Result refused(Draft draft, ZnodePath path, String why) {
+        return Refusal.of(ErrorCode.BAD_ARGUMENTS, why).at(draft, path);
+    }
+
+    private static OptionalLong number(byte @Nullable [] data) {
+        if (data == null) {
+            return OptionalLong.of(0);
+        }
+        Matcher text = data.length > TEXT_BYTES_MAX ? null : NUMBER.matcher(new String(data, UTF_8));
+        if (text == null || !text.matches()) {
+            return OptionalLong.empty();
+        }
+        try {
+            return OptionalLong.of(text.group(1) == null ? 0 : Long.parseLong(text.group(1)));
+        } catch (NumberFormatException outOfRange) {
+            return OptionalLong.empty();
+        }
+    }
+}
