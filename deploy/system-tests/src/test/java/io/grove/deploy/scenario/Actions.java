@@ -4,22 +4,36 @@ import com.google.protobuf.Struct;
 import com.google.protobuf.Value;
 import io.grove.api.v1.AddWatchRequest;
 import io.grove.client.GroveClient;
+import io.grove.client.recipe.DistributedCounter;
 import io.grove.client.recipe.DistributedLock;
+import io.grove.client.recipe.DistributedReadWriteLock;
+import io.grove.client.recipe.DistributedSemaphore;
 import io.grove.client.recipe.GroupMembership;
+import io.grove.client.recipe.LastingClient;
 import io.grove.client.recipe.LeaderElection;
+import io.grove.client.recipe.TreeCache;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** All actions but requests, made with the public client. */
 final class Actions {
     private final Map<String, WatchLog> watches = new HashMap<>();
-    private final Map<String, Supplier<CompletableFuture<Void>>> held = new HashMap<>();
+    private final Map<String, Supplier<CompletableFuture<Void>>> held = new ConcurrentHashMap<>();
+
+    /** The present states of caches and followed elections, by their names. */
+    private final Map<String, Supplier<Value>> states = new HashMap<>();
+
+    Value state(String name) {
+        return states.get(name).get();
+    }
 
     CompletableFuture<Value> take(GroveClient client, Struct step, UnaryOperator<Value> variables) throws Exception {
         if (step.containsFields("events")) {
@@ -48,6 +62,15 @@ final class Actions {
                 case "elect", "leader" -> {
                     return election(client, field.getKey(), arguments);
                 }
+                case "follow" -> {
+                    return follow(client, arguments);
+                }
+                case "cache" -> {
+                    return cache(client, arguments);
+                }
+                case "count" -> {
+                    return count(client, arguments);
+                }
                 case "join", "leave", "members" -> {
                     return group(client, field.getKey(), arguments);
                 }
@@ -72,15 +95,61 @@ final class Actions {
     }
 
     private CompletableFuture<Value> lock(GroveClient client, Struct arguments) throws InterruptedException {
-        DistributedLock lock = new DistributedLock(client, Json.string(arguments, "path"));
+        DistributedLock lock = lockOf(client, arguments);
         String name = Json.string(arguments, "as");
         if (!arguments.containsFields("timeoutMs")) {
             return lock.acquireAsync().thenApply(got -> hold(name, got));
         }
         long limit = (long) arguments.getFieldsOrThrow("timeoutMs").getNumberValue();
-        return lock.tryAcquire(Duration.ofMillis(limit))
+        return (limit == 0 ? lock.tryAcquireAsync().join() : lock.tryAcquire(Duration.ofMillis(limit)))
                 .map(got -> CompletableFuture.completedFuture(hold(name, got)))
                 .orElseGet(() -> CompletableFuture.failedFuture(new TimeoutException()));
+    }
+
+    private static DistributedLock lockOf(GroveClient client, Struct arguments) {
+        String path = Json.string(arguments, "path");
+        if (arguments.containsFields("permits")) {
+            int permits = (int) arguments.getFieldsOrThrow("permits").getNumberValue();
+            return new DistributedSemaphore(client, path, permits).permit();
+        }
+        return switch (Json.string(arguments, "side")) {
+            case "read" -> new DistributedReadWriteLock(client, path).readLock();
+            case "write" -> new DistributedReadWriteLock(client, path).writeLock();
+            default -> new DistributedLock(client, path);
+        };
+    }
+
+    private CompletableFuture<Value> follow(GroveClient client, Struct arguments) {
+        AtomicReference<Value> last = new AtomicReference<>(Json.NULL);
+        states.put(Json.string(arguments, "as"), last::get);
+        return new LeaderElection(client, Json.string(arguments, "path"), new byte[0])
+                .watch(leader -> last.set(Json.object("name", Json.bytes(leader.orElse(null)))))
+                .thenApply(watch -> Json.NULL);
+    }
+
+    /** The cache ends with the session of the client. */
+    private CompletableFuture<Value> cache(GroveClient client, Struct arguments) {
+        TreeCache<Value> cache =
+                new TreeCache<>(new LastingClient(() -> client), Json.string(arguments, "path"), Json::bytes);
+        states.put(
+                Json.string(arguments, "as"),
+                () -> Json.object(
+                        "nodes",
+                        Json.list(cache.values().entrySet().stream()
+                                .map(node -> Json.object(Struct.newBuilder()
+                                        .putFields("path", Json.text(node.getKey()))
+                                        .putFields("data", node.getValue())
+                                        .build()))
+                                .toList())));
+        return nothing(cache.loaded());
+    }
+
+    private static CompletableFuture<Value> count(GroveClient client, Struct arguments) {
+        DistributedCounter counter = new DistributedCounter(client, Json.string(arguments, "path"));
+        return (arguments.containsFields("delta")
+                        ? counter.add(Long.parseLong(Json.string(arguments, "delta")))
+                        : counter.get())
+                .thenApply(value -> Json.object("value", Json.text(value.toString())));
     }
 
     private Value hold(String name, DistributedLock.Held lock) {

@@ -1,6 +1,7 @@
 package io.grove.deploy.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.Struct;
 import com.google.protobuf.Value;
@@ -12,6 +13,7 @@ import io.grove.client.GroveException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +70,12 @@ final class ScenarioPlayer implements AutoCloseable {
         if (step.containsFields("end")) {
             Begun earlier = begun.remove(Json.string(step, "end"));
             compare(earlier.step(), earlier.result());
+            return;
+        }
+        if (step.containsFields("leads") || step.containsFields("cached")) {
+            String name = Json.string(step, step.containsFields("leads") ? "leads" : "cached");
+            await().atMost(Duration.ofSeconds(STEP_SECONDS))
+                    .untilAsserted(() -> variables.compare(step.getFieldsOrThrow("result"), actions.state(name), name));
             return;
         }
         GroveClient client = client(step);
