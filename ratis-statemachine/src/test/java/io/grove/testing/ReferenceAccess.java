@@ -123,7 +123,7 @@ final class ReferenceAccess {
     static long bytes(Map<String, Node> nodes, String top) {
         return nodes.entrySet().stream()
                 .filter(node -> isAtOrBelow(node.getKey(), top))
-                .mapToLong(node -> ReferenceModel.length(node.getValue().data()))
+                .mapToLong(node -> ReferenceData.length(node.getValue().data()))
                 .sum();
     }
 

@@ -1,8 +1,9 @@
 package io.grove.testing;
 
+import static io.grove.testing.ReferenceData.counted;
+import static io.grove.testing.ReferenceData.length;
 import static io.grove.testing.ReferencePaths.isValid;
 import static io.grove.testing.ReferencePaths.parent;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.grove.command.Change;
 import io.grove.command.Command;
@@ -23,7 +24,6 @@ import io.grove.tree.Quota;
 import io.grove.tree.SessionId;
 import io.grove.tree.Stat;
 import io.grove.tree.ZnodePath;
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -367,14 +367,11 @@ public final class ReferenceModel {
         require(featureLevel > 1, ErrorCode.BAD_ARGUMENTS, path);
         Node node = existing(path);
         require(may(Permission.READ, path) && may(Permission.WRITE, path), ErrorCode.NO_AUTH, path);
-        String text = node.data == null ? "" : new String(node.data, ISO_8859_1).replaceAll("^\\s+|\\s+\\z", "");
-        require(text.matches("([+-]?[0-9]+)?"), ErrorCode.BAD_ARGUMENTS, path);
-        BigInteger number = text.isEmpty() ? BigInteger.ZERO : new BigInteger(text);
-        BigInteger sum = number.add(BigInteger.valueOf(add.delta()));
-        require(number.bitLength() < Long.SIZE && sum.bitLength() < Long.SIZE, ErrorCode.BAD_ARGUMENTS, path);
-        byte[] data = sum.toString().getBytes(ISO_8859_1);
+        long sum =
+                ReferenceData.sum(node.data, add.delta()).orElseThrow(() -> new Refused(ErrorCode.BAD_ARGUMENTS, path));
+        byte[] data = ReferenceData.text(sum);
         requireRoom(path, data);
-        return new Result.Added(sum.longValue(), write(path, data));
+        return new Result.Added(sum, write(path, data));
     }
 
     /** The list comes before the znode; only {@code aversion} changes. */
@@ -547,23 +544,6 @@ public final class ReferenceModel {
         nodes.put(path, new Node(stat, node.data(), node.createCount() + Math.max(created, 0), node.acl()));
     }
 
-    private static Stat counted(Stat old, int written, int children, int acls) {
-        return new Stat(
-                old.czxid(),
-                old.mzxid(),
-                old.pzxid(),
-                old.ctimeMs(),
-                old.mtimeMs(),
-                old.version() + written,
-                old.cversion() + children,
-                old.aversion() + acls,
-                old.ephemeralOwner(),
-                old.dataLength(),
-                old.numChildren(),
-                old.kind(),
-                old.ttlMs());
-    }
-
     private Node node(String path) {
         return Objects.requireNonNull(nodes.get(path), path);
     }
@@ -572,10 +552,6 @@ public final class ReferenceModel {
         return nodes.keySet().stream()
                 .filter(path -> node(path).stat().ephemeralOwner().equals(id))
                 .toList();
-    }
-
-    static int length(byte @Nullable [] data) {
-        return data == null ? 0 : data.length;
     }
 
     /** The znodes by path. */

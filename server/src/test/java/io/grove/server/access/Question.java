@@ -63,6 +63,7 @@ record Question(String method, String json, Outcome outcome) {
             case "SetAcl" ->
                 List.of("{PATH,'acl':{'entries':[{'identity':{'scheme':'world','id':'anyone'},"
                         + "'permissions':['PERMISSION_READ']}]}}");
+            case "Add" -> List.of("{PATH,'delta':'1'}");
             case "SetQuota" -> List.of("{PATH}");
             case "Commit" -> each(CommitOperation.getDescriptor());
             case "BatchRead" -> each(BatchReadOperation.getDescriptor());

@@ -219,7 +219,7 @@ final class Visitor {
             FieldDescriptor field = onStream(method);
             request.setField(
                     field, parse(json, request.newBuilderForField(field)).build());
-            stream.send(request.setWriteNumber(method.matches("Create|Delete.*|Set.*|Commit") ? ++writeNumber : 0));
+            stream.send(request.setWriteNumber(method.matches("Create|Delete.*|Set.*|Add|Commit") ? ++writeNumber : 0));
         }
 
         String call(String method, String json) {

@@ -211,6 +211,7 @@ class ClosedIsClosedTest {
                     "Create",
                     "Delete",
                     "DeleteTree",
+                    "Add",
                     "Set",
                     "SetQuota" -> hidesWhatExists(call, "{'path':'PATH'}", "NO_AUTH");
             case "SetAcl" ->

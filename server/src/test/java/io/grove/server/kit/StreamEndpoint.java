@@ -58,7 +58,7 @@ final class StreamEndpoint implements Endpoint {
 
     private static boolean isWrite(Request.Builder request) {
         return switch (request.getOperationCase()) {
-            case CREATE, DELETE, DELETE_TREE, SET, SET_ACL, SET_QUOTA, COMMIT -> true;
+            case CREATE, DELETE, DELETE_TREE, SET, ADD, SET_ACL, SET_QUOTA, COMMIT -> true;
             default -> false;
         };
     }

@@ -94,6 +94,7 @@ final class UnaryEndpoint implements Endpoint {
                                 .getDeleteTree()
                                 .getHeader(),
                         to);
+            case ADD -> at(to.setAdd(tree.add(request.getAdd())).getAdd().getHeader(), to);
             case SET -> at(to.setSet(tree.set(request.getSet())).getSet().getHeader(), to);
             case SET_ACL ->
                 at(to.setSetAcl(tree.setAcl(request.getSetAcl())).getSetAcl().getHeader(), to);

@@ -3,6 +3,7 @@ package io.grove.server.kit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.grove.api.v1.AddRequest;
 import io.grove.api.v1.CreateMode;
 import io.grove.api.v1.CreateOutcome;
 import io.grove.api.v1.CreateParents;
@@ -59,6 +60,19 @@ interface WriteTck extends Rules {
         assertThat(after.getPzxid()).isEqualTo(deleted.getWriteZxid());
         assertThat(after.getCversion()).isEqualTo(2);
         assertThat(after.getNumChildren()).isZero();
+    }
+
+    @Test
+    default void addingSetsTheSum() {
+        endpoint().ask(Asks.znode(at("a"), "40"));
+        Response added = endpoint()
+                .ask(Request.newBuilder()
+                        .setAdd(AddRequest.newBuilder().setPath(at("a")).setDelta(60)));
+
+        assertThat(added.getAdd().getValue()).isEqualTo(100);
+        assertThat(added.getAdd().getStat().getMzxid()).isEqualTo(added.getWriteZxid());
+        assertThat(added.getAdd().getStat().getDataLength()).isEqualTo(3);
+        assertThat(stat(at("a"))).isEqualTo(added.getAdd().getStat());
     }
 
     @Test
