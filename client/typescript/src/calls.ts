@@ -1,13 +1,5 @@
-import { OutcomeUnknownError, refusalOf, RequestTimeoutError, withCaller, type GroveError } from "./errors.js";
 import type { Response } from "./generated/grove/v1/session.js";
-import {
-  ExistsRequest,
-  GetRequest,
-  ListChildrenRequest,
-  ScanRequest,
-  type ListChildrenResponse,
-} from "./generated/grove/v1/tree.js";
-import { AddWatchRequest, WatchMode } from "./generated/grove/v1/watch.js";
+import { ExistsRequest, GetRequest, ListEphemeralsRequest, ListQuotasRequest } from "./generated/grove/v1/tree.js";
 import type { Lease } from "./lease.js";
 import {
   aclEntriesOf,
@@ -24,6 +16,7 @@ import {
 } from "./model.js";
 import type {
   AclEntry,
+  Added,
   CallOptions,
   Created,
   CreateOptions,
@@ -37,41 +30,27 @@ import type {
 } from "./model.js";
 import * as operations from "./operations.js";
 import type { Condition, Operation } from "./operations.js";
+import { childPages, children, pages, selectionOf, subtree, type ListOptions, type ScanOptions } from "./pages.js";
+import { ask, lateness, type Channel } from "./requests.js";
 import type { Session } from "./session.js";
+import type { State } from "./states.js";
 import { onAbort } from "./waiting.js";
-import { eventTypeOf, type ChangeType, type Watch } from "./watches.js";
-import { Pending } from "./window.js";
-
-type SessionOperation = ConstructorParameters<typeof Pending>[0];
-
-/** What a watch delivers. */
-export interface WatchOptions extends CallOptions {
-  /** Watch all descendants, too. */
-  readonly recursive?: boolean | undefined;
-  /** Only changes of these types, and `resync`. */
-  readonly types?: readonly ChangeType[] | undefined;
-  /** Deliver the data and metadata after each change. */
-  readonly withData?: boolean | undefined;
-}
-
-/** How to scan a subtree. */
-export interface ScanOptions extends ReadOptions {
-  /** Number of levels below the top; all by default. */
-  readonly depth?: number | undefined;
-  /** Whether to read the data, too; true by default. */
-  readonly withData?: boolean | undefined;
-}
+import { watchOf, type Watch, type WatchOptions } from "./watch.js";
+import type { Operation as SessionOperation } from "./window.js";
 
 /** The calls in a session, of which recipes are made. `Client` opens the session and adds the recipes. */
 export class Calls implements AsyncDisposable {
-  readonly #session: Session;
-  /** Undefined: requests wait as long as the session lives. */
-  readonly #requestTimeoutMs: number | undefined;
+  /** @internal */
+  readonly channel: Channel;
 
   /** @internal */
-  constructor(session: Session, requestTimeoutMs: number | undefined) {
-    this.#session = session;
-    this.#requestTimeoutMs = requestTimeoutMs;
+  constructor(channel: Channel) {
+    this.channel = channel;
+    Object.defineProperty(this, "channel", { enumerable: false }); // A client that is printed shows no credential.
+  }
+
+  get #session(): Session {
+    return this.channel.session ?? this.channel.connection.session;
   }
 
   /**
@@ -82,7 +61,7 @@ export class Calls implements AsyncDisposable {
    */
   async close(options: CallOptions = {}): Promise<void> {
     const limit = this.#session.lease.timeoutMs;
-    await this.#session.close(Math.min(limit, (this.#requestTimeoutMs ?? limit) * 0.9), options.signal);
+    await this.channel.connection.close(Math.min(limit, (this.channel.timeoutMs ?? limit) * 0.9), options.signal);
   }
 
   /** Closes the client. */
@@ -90,19 +69,31 @@ export class Calls implements AsyncDisposable {
     await this.close();
   }
 
-  /** The id of the session, as in `Stat.ephemeralOwner`. */
+  /** The id of the session, as in `Stat.ephemeralOwner`; 0n between two sessions. */
   get sessionId(): bigint {
     return this.#session.id;
   }
 
   /** Whether a member serves the session now. */
   get isConnected(): boolean {
-    return this.#session.isConnected;
+    return this.channel.connection.isConnected;
   }
 
-  /** Aborted when the session has ended, with the error that says why: open a new client then. */
+  /** The state of the connection. */
+  get state(): State {
+    return this.channel.connection.states.current;
+  }
+
+  /** Calls the listener with each later state. Its failures are logged. Returns the function that removes it. */
+  onState(listener: (state: State) => unknown): () => void {
+    return this.channel.connection.states.listeners.add(listener);
+  }
+
+  /**
+   * Aborted when the client has ended, with the error that says why. Without `continueAfterExpiry`, an expiry ends it.
+   */
   get ended(): AbortSignal {
-    return this.#session.end.signal;
+    return this.channel.session?.ended ?? this.channel.connection.end.signal;
   }
 
   /**
@@ -123,6 +114,11 @@ export class Calls implements AsyncDisposable {
     return this.#write(operations.set(path, data, options), options);
   }
 
+  /** Adds to the number in an existing znode, in one write. Before feature level 2 it fails with `UNIMPLEMENTED`. */
+  async add(path: string, delta: bigint | number, options: CallOptions = {}): Promise<Added> {
+    return this.#write(operations.add(path, delta), options);
+  }
+
   /** Deletes a znode without children. */
   async delete(path: string, options: Condition & CallOptions = {}): Promise<void> {
     return this.#write(operations.delete(path, options), options);
@@ -134,8 +130,8 @@ export class Calls implements AsyncDisposable {
   }
 
   /**
-   * Applies several {@link operations}, all or none; returns the result of each. The error is that of the operation that
-   * failed; its index is in `metadata.failed_operation`.
+   * Applies several {@link operations}, all or none; returns the result of each. The error is that of the operation
+   * that failed; its index is in `metadata.failed_operation`.
    */
   async commit<T extends readonly unknown[]>(
     commit: readonly [...{ [I in keyof T]: Operation<T[I]> }],
@@ -165,27 +161,44 @@ export class Calls implements AsyncDisposable {
 
   /** Returns the names of all children, sorted, from one state. */
   async children(path: string, options: ReadOptions = {}): Promise<string[]> {
-    return this.names(path, { read: readOf(options) }, options.signal);
+    const names: string[] = [];
+    for await (const { page } of childPages(this.channel, path, { read: readOf(options) }, options.signal)) {
+      names.push(...page.names);
+    }
+    return names;
+  }
+
+  /** Reads selected children with their data and metadata, from one state, page by page as the loop advances. */
+  list(path: string, options: ListOptions = {}): AsyncGenerator<ScannedZnode, void, undefined> {
+    return children(this.channel, path, selectionOf(options), options.signal);
   }
 
   /** Reads a znode and its descendants in their state at one zxid: parents before children, children sorted. */
   scan(path: string, options: ScanOptions = {}): AsyncGenerator<ScannedZnode, void, undefined> {
-    const { depth, withData, consistency, minZxid, signal } = options; // The generator reads them later.
-    return this.#scan(path, { depth, withData, consistency, minZxid, signal });
+    const { depth, withData, consistency, minZxid, atZxid, signal } = options; // The generator reads them later.
+    return subtree(this.channel, path, { depth, withData, consistency, minZxid, atZxid, signal });
   }
 
-  async *#scan(path: string, options: ScanOptions): AsyncGenerator<ScannedZnode, void, undefined> {
-    const { depth, withData = true } = options;
-    let pageToken = "";
-    do {
-      const value = ScanRequest.fromPartial({ path: text(path), depth, withData, read: readOf(options), pageToken });
-      const { result } = await this.#ask({ $case: "scan", value }, options);
-      const page = valueOf(result, "scan");
-      for (const node of page.nodes) {
-        yield { path: node.path, ...znodeOf(node) };
-      }
-      pageToken = page.nextPageToken;
-    } while (pageToken !== "");
+  /** Returns the number of all descendants. */
+  async countDescendants(path: string, options: ReadOptions = {}): Promise<number> {
+    const value = { path: text(path), read: readOf(options) };
+    const { result } = await this.#ask({ $case: "countDescendants", value }, options);
+    return Number(valueOf(result, "countDescendants").descendants);
+  }
+
+  /** Returns the paths of this session's ephemerals at or below a path, sorted. */
+  async ephemerals(path = "/", options: ReadOptions = {}): Promise<string[]> {
+    const value = ListEphemeralsRequest.fromPartial({ path: text(path), read: readOf(options) });
+    const paths: string[] = [];
+    for await (const { page } of pages(this.channel, "listEphemerals", value, options.signal)) {
+      paths.push(...page.paths);
+    }
+    return paths;
+  }
+
+  /** Returns the identities that the member knows of this client. */
+  async whoAmI(options: CallOptions = {}): Promise<Pick<AclEntry, "scheme" | "id">[]> {
+    return valueOf((await this.#ask({ $case: "whoAmI", value: {} }, options)).result, "whoAmI").identities;
   }
 
   /** Lets the member catch up with all acknowledged writes; returns the zxid of its state. */
@@ -220,6 +233,16 @@ export class Calls implements AsyncDisposable {
     return usageOf(valueOf(result, "getQuota"));
   }
 
+  /** Returns the quotas at or below a path, by their paths. */
+  async listQuotas(path = "/", options: ReadOptions = {}): Promise<Map<string, QuotaUsage>> {
+    const value = ListQuotasRequest.fromPartial({ path: text(path), read: readOf(options) });
+    const quotas = new Map<string, QuotaUsage>();
+    for await (const { page } of pages(this.channel, "listQuotas", value, options.signal)) {
+      page.quotas.forEach((usage) => quotas.set(usage.path, usageOf({ usage })));
+    }
+    return quotas;
+  }
+
   /** Sets the quota of a path, which need not exist; without any limit, removes it. For administrators. */
   async setQuota(path: string, quota: Quota, options: CallOptions = {}): Promise<void> {
     await this.#ask({ $case: "setQuota", value: { path: text(path), quota: quotaOf(quota) } }, options);
@@ -230,21 +253,40 @@ export class Calls implements AsyncDisposable {
    * where they are no longer known, a change of type `resync` says so.
    */
   watch(path: string, options: WatchOptions = {}): Watch {
-    const { recursive = false, types = [], withData = false, signal } = options;
-    const mode = recursive ? WatchMode.WATCH_MODE_PERSISTENT_RECURSIVE : WatchMode.WATCH_MODE_PERSISTENT;
-    const filter = { types: types.map(eventTypeOf), withData };
-    const request = AddWatchRequest.fromPartial({ path: text(path), mode, filter });
-    return this.#session.watches.add(request, this.#session.lastZxid, signal);
+    const { connection, session } = this.channel;
+    session?.ended.throwIfAborted();
+    return connection.watches.add(watchOf(path, options), connection.lastZxid, options.signal, session !== undefined);
   }
 
-  /** The same client, whose requests wait as long as the session lives. @internal */
+  /** The same client, whose requests wait as long as it lives. @internal */
   patient(): Calls {
-    return new Calls(this.#session, undefined);
+    return new Calls({ ...this.channel, timeoutMs: undefined });
   }
 
-  /** Makes any request of the protocol. @internal */
-  async request(operation: SessionOperation): Promise<Response> {
-    return this.#ask(operation, {});
+  /** The present session alone, whose requests wait as long as it lives. @internal */
+  ofSession(): Calls {
+    return new Calls({ ...this.channel, timeoutMs: undefined, session: this.#session });
+  }
+
+  /** Gives a task of several requests the time limit of one. @internal */
+  async limited<T>(given: AbortSignal | undefined, task: (signal: AbortSignal) => Promise<T>): Promise<T> {
+    given?.throwIfAborted();
+    const limit = new AbortController();
+    const timer = setTimeout(() => limit.abort(lateness(this.channel)), this.channel.timeoutMs);
+    const forget = onAbort(given, () => limit.abort(given?.reason));
+    try {
+      return await task(limit.signal);
+    } finally {
+      clearTimeout(timer);
+      forget();
+    }
+  }
+
+  /**
+   * Makes any request of the protocol. If the caller gives up, `late` receives an answer that is no error. @internal
+   */
+  request(operation: SessionOperation, signal?: AbortSignal, late?: (answer: Response) => void): Promise<Response> {
+    return ask(this.channel, operation, signal, late);
   }
 
   /** How long the session is certain. @internal */
@@ -252,114 +294,14 @@ export class Calls implements AsyncDisposable {
     return this.#session.lease;
   }
 
-  /** Returns the selected children, page by page, until a page has a name that is enough. @internal */
-  async names(
-    path: string,
-    selected: Partial<ListChildrenRequest>,
-    signal: AbortSignal | undefined,
-    isEnough: (name: string) => boolean = () => false,
-  ): Promise<string[]> {
-    const names: string[] = [];
-    let pageToken = "";
-    do {
-      const page = await this.list(path, { ...selected, pageToken }, signal);
-      names.push(...page.names);
-      pageToken = page.names.some(isEnough) ? "" : page.nextPageToken;
-    } while (pageToken !== "");
-    return names;
-  }
-
-  /** Returns one page of children. @internal */
-  async list(
-    path: string,
-    selected: Partial<ListChildrenRequest>,
-    signal: AbortSignal | undefined,
-  ): Promise<ListChildrenResponse> {
-    const value = ListChildrenRequest.fromPartial({ ...selected, path: text(path) });
-    const { result } = await this.#ask({ $case: "listChildren", value }, { signal });
-    return valueOf(result, "listChildren");
-  }
-
-  /** Creates a znode. If the caller gives up, `late` receives it when it exists. @internal */
-  async createOrUndo(
-    operation: Operation<Created>,
-    late: (created: Created) => void,
-    signal?: AbortSignal,
-  ): Promise<Created> {
-    return this.#write(operation, { signal }, late);
-  }
-
-  async #write<R>(operation: Operation<R>, options: CallOptions, late?: (result: R) => void): Promise<R> {
-    const { request, result } = operation;
+  async #write<R>({ request, result }: Operation<R>, options: CallOptions): Promise<R> {
     if (request.$case === "check" || request.$case === "checkNotExists") {
       throw refused("a check is part of a commit");
     }
-    return result((await this.#ask(request, options, late && ((answer) => late(result(answer.result))))).result);
+    return result((await this.#ask(request, options)).result);
   }
 
-  /** Sends a request and waits for its answer. If the caller gives up, `late` receives it, unless it is an error. */
-  async #ask(
-    operation: SessionOperation,
-    { signal }: CallOptions,
-    late?: (answer: Response) => void,
-  ): Promise<Response> {
-    try {
-      return await this.#send(operation, signal, late);
-    } catch (failure) {
-      throw withCaller(failure, signal);
-    }
-  }
-
-  #send(operation: SessionOperation, signal?: AbortSignal, late?: (answer: Response) => void): Promise<Response> {
-    return new Promise((resolve, reject) => {
-      signal?.throwIfAborted();
-      const session = this.#session;
-      let timer: NodeJS.Timeout | undefined;
-      const settled = (): void => {
-        clearTimeout(timer);
-        forgetSignal();
-      };
-      const giveUp = (why: unknown): void => {
-        pending.isAbandoned = true;
-        settled();
-        reject(why);
-      };
-      const answered = (answer: Response): void => {
-        const { result } = answer;
-        if (pending.isAbandoned) {
-          if (result?.$case !== "error") {
-            late?.(answer);
-          }
-          return;
-        }
-        settled();
-        if (result?.$case === "error") {
-          reject(refusalOf(result.value));
-        } else {
-          resolve(answer);
-        }
-      };
-      const pending = new Pending(operation, answered, (why) => {
-        settled();
-        reject(why);
-      });
-      const forgetSignal = onAbort(signal, () => giveUp(signal?.reason));
-      if (this.#requestTimeoutMs !== undefined) {
-        timer = setTimeout(() => giveUp(this.#late(pending)), this.#requestTimeoutMs);
-      }
-      try {
-        session.send(pending);
-      } catch (failure) {
-        giveUp(failure);
-      }
-    });
-  }
-
-  #late(pending: Pending): GroveError {
-    const { isConnected, problem } = this.#session;
-    const text = `no answer within ${String(this.#requestTimeoutMs)} ms${isConnected ? "" : `: ${problem.message}`}`;
-    return pending.isWrite && pending.isNumbered
-      ? new OutcomeUnknownError(text, "OUTCOME_UNKNOWN", {}, true)
-      : new RequestTimeoutError(text, "REQUEST_TIMEOUT");
+  #ask(operation: SessionOperation, { signal }: CallOptions): Promise<Response> {
+    return ask(this.channel, operation, signal);
   }
 }

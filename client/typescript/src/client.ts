@@ -1,46 +1,19 @@
-import { addressesOf } from "./address.js";
+import { TreeCache } from "./cache.js";
 import { Calls } from "./calls.js";
-import { Dialer, type TlsOptions } from "./dialer.js";
+import { Claim } from "./claim.js";
+import { Connection } from "./connection.js";
+import { contend, contendOnce, type LockOptions } from "./contend.js";
+import { Counter } from "./counter.js";
 import { Election } from "./election.js";
+import { keep, putAllBack, type KeepOptions } from "./ephemerals.js";
 import { RequestTimeoutError, withCaller } from "./errors.js";
 import { Group } from "./group.js";
-import { contend, type Held, type LockOptions } from "./lock.js";
-import { Members } from "./members.js";
-import { parentOf, refused, text, type CallOptions } from "./model.js";
-import { splitRoot } from "./root.js";
-import { Session } from "./session.js";
-import { tokenOfFile, type TokenSupplier } from "./tokens.js";
+import type { Held } from "./held.js";
+import { Kept } from "./kept.js";
+import { ReadWriteLock, Semaphore } from "./locks.js";
+import { parentOf, type CallOptions, type Created, type Data } from "./model.js";
+import { settingsOf, type ClientOptions, type Settings } from "./settings.js";
 import { waitFor } from "./waiting.js";
-
-/** How to connect. */
-export interface ClientOptions extends CallOptions {
-  /** Milliseconds after which the session ends when the client has disappeared; 10,000 by default. */
-  readonly sessionTimeoutMs?: number | undefined;
-  /** Milliseconds that a call waits for its answer, while the client moves between members; 30,000 by default. */
-  readonly requestTimeoutMs?: number | undefined;
-  /** A name for administrators, at most 200 characters. */
-  readonly name?: string | undefined;
-  /**
-   * Whether the client also uses the addresses that members name; true by default. With false, it connects only to the
-   * given ones, such as a proxy.
-   */
-  readonly learnMembers?: boolean | undefined;
-  /** The znode to which all paths are relative. It may also end the list of servers: `a:4101,b:4101/billing`. */
-  readonly root?: string | undefined;
-  /** Secures the connections. */
-  readonly tls?: TlsOptions | undefined;
-  /** Proves an identity of scheme `digest`. */
-  readonly user?: string | undefined;
-  /** The password of `user`. With a user's secret, the client proves that user. */
-  readonly password?: string | undefined;
-  /** A file with a JWT that proves an identity. It is read whenever `token` would be called. */
-  readonly tokenFile?: string | undefined;
-  /**
-   * Returns a JWT that proves an identity. It is called well before the token expires, at least every minute, and soon
-   * after a failure. Only `connect` fails with it; later, requests wait for a valid token while the session continues.
-   */
-  readonly token?: TokenSupplier | undefined;
-}
 
 /**
  * A session with an ensemble, and all that can be done in it.
@@ -48,11 +21,12 @@ export interface ClientOptions extends CallOptions {
  * Requests take effect in the order of the calls, also when many are awaited at once. A write is applied exactly once,
  * whatever breaks between; reads never go back in time. Every call can fail with a `GroveError`.
  *
- * Zxids, session ids and fencing tokens are `bigint`; all other numbers are `number`.
+ * Zxids, session ids, fencing tokens and counters are `bigint`; all other numbers are `number`.
  */
 export class Client extends Calls {
-  private constructor(session: Session, requestTimeoutMs: number) {
-    super(session, requestTimeoutMs);
+  private constructor(connection: Connection, { requestTimeoutMs: timeoutMs, traceContext, continues }: Settings) {
+    super({ connection, kept: new Kept(continues), trace: traceContext, timeoutMs, session: undefined });
+    connection.renewed = () => putAllBack(this);
   }
 
   /**
@@ -60,37 +34,37 @@ export class Client extends Calls {
    * `RequestTimeoutError` when no member opens it in time.
    */
   static async connect(servers: string | readonly string[], options: ClientOptions = {}): Promise<Client> {
-    const { signal, learnMembers = true } = options;
-    const { sessionTimeoutMs = 10_000, requestTimeoutMs = 30_000, name = "typescript", user, password = "" } = options;
-    for (const timeout of [sessionTimeoutMs, requestTimeoutMs]) {
-      if (!(timeout > 0 && timeout < 2 ** 31)) {
-        throw refused(`${String(timeout)} is no timeout: a positive number of milliseconds, below 2^31`);
-      }
-    }
-    const { token, tokenFile } = options;
-    if (token !== undefined && (tokenFile !== undefined || typeof token !== "function")) {
-      throw refused("token is a function that returns the token, and excludes tokenFile");
-    }
-    const supplier = tokenFile === undefined ? token : tokenOfFile(tokenFile);
-    const { addresses, root } = splitRoot(servers, options.root);
-    const members = new Members(addressesOf(addresses), learnMembers);
-    const dialer = new Dialer(options.tls);
-    const proof = Buffer.from(`${user ?? ""}:${password}`).toString("base64");
-    const headers: Record<string, string> = user === undefined ? {} : { authorization: `Basic ${proof}` };
+    const { signal } = options;
+    const settings = settingsOf(servers, options);
     signal?.throwIfAborted();
-    const seconds = Math.floor(sessionTimeoutMs / 1_000);
-    const timeout = { seconds: BigInt(seconds), nanos: Math.floor((sessionTimeoutMs - seconds * 1_000) * 1e6) };
-    const open = { timeout, clientName: text(name), labels: {} };
-    const session = new Session(members, dialer, headers, open, sessionTimeoutMs, supplier, root);
+    const connection = new Connection(settings);
     const late = (): Error =>
-      new RequestTimeoutError(`no session in time: ${session.problem.message}`, "REQUEST_TIMEOUT");
+      new RequestTimeoutError(`no session in time: ${connection.problem.message}`, "REQUEST_TIMEOUT");
     try {
-      await waitFor(session.opened, requestTimeoutMs, late, signal);
+      await waitFor(connection.opened, settings.requestTimeoutMs, late, signal);
     } catch (failure) {
-      await session.close(0);
+      await connection.close(0);
       throw withCaller(failure, signal);
     }
-    return new Client(session, requestTimeoutMs);
+    return new Client(connection, settings);
+  }
+
+  /**
+   * Creates an ephemeral, and missing parents as persistent znodes. With `continueAfterExpiry`, each new session puts
+   * it back, with the data that this client has last written, until this client deletes it. Fails like `create`.
+   */
+  async keepEphemeral(path: string, data?: Data, options: KeepOptions = {}): Promise<Created> {
+    return keep(this, path, data, options);
+  }
+
+  /** Reads a subtree, which need not exist, into a cache that follows it until it is closed. */
+  async cache(path: string, options: CallOptions = {}): Promise<TreeCache> {
+    return TreeCache.load(this, path, options.signal);
+  }
+
+  /** Returns the counter at this path. */
+  counter(path: string): Counter {
+    return new Counter(this, path);
   }
 
   /**
@@ -99,7 +73,22 @@ export class Client extends Calls {
    * with `BadArgumentsError` when the path is in use as an election or a semaphore.
    */
   async lock(path: string, options: LockOptions = {}): Promise<Held> {
-    return contend(this.patient(), parentOf(path), "lock", undefined, options);
+    return contend(this, parentOf(path), new Claim("lock", options.naming), options.signal);
+  }
+
+  /** Takes the lock at this path if it is free; returns undefined otherwise. */
+  async tryLock(path: string, options: LockOptions = {}): Promise<Held | undefined> {
+    return contendOnce(this, parentOf(path), new Claim("lock", options.naming), options.signal);
+  }
+
+  /** Returns the read-write lock at this path. */
+  readWriteLock(path: string): ReadWriteLock {
+    return new ReadWriteLock(this, path);
+  }
+
+  /** Returns the semaphore at this path, with 1 to 1,000 permits. */
+  semaphore(path: string, permits: number): Semaphore {
+    return new Semaphore(this, path, permits);
   }
 
   /** Returns the election at this path. */

@@ -5,9 +5,12 @@ import { connect as connectSecurely, createSecureContext, type SecureContext } f
 import type { Address } from "./address.js";
 import { TlsError } from "./errors.js";
 import { refused } from "./model.js";
-import { readCertificates, readKey } from "./pem.js";
+import { nameOf, readCertificates, readKey } from "./pem.js";
 
-/** Secures the connections, with files in PEM (certificates also in DER), which are read again for each connection. */
+/**
+ * Secures the connections. Each value is in PEM (certificates also in DER): the name of a file, which is read again for
+ * each connection, or the content itself as a string or a `Buffer`.
+ */
 export interface TlsOptions {
   /** The certificates of the authorities that sign those of members. */
   readonly ca: PathLike;
@@ -31,7 +34,8 @@ export class Dialer {
     try {
       this.#context = options && this.#read();
     } catch (failure) {
-      const text = `the files for TLS (${this.#files.filter(Boolean).join(", ")}) cannot be used: ${String(failure)}`;
+      const names = this.#files.flatMap((file) => (file ? [nameOf(file)] : []));
+      const text = `the files for TLS (${names.join(", ")}) cannot be used: ${String(failure)}`;
       throw new TlsError(text.includes("mismatch") ? `the key is not the certificate's: ${text}` : text, "TLS_FAILED");
     }
   }

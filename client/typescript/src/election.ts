@@ -1,8 +1,11 @@
 import type { Calls } from "./calls.js";
+import { Claim } from "./claim.js";
+import { contend, type LockOptions } from "./contend.js";
 import { Contenders } from "./contenders.js";
 import { unlessMissing } from "./errors.js";
-import { contend, type Held, type LockOptions } from "./lock.js";
-import { parentOf, type CallOptions, type Data } from "./model.js";
+import { follow } from "./follow.js";
+import type { Held } from "./held.js";
+import { parentOf, type CallOptions, type Data, type Znode } from "./model.js";
 
 /** One of several candidates leads: `await using leadership = await election.campaign("host-1")`. */
 export class Election {
@@ -21,19 +24,31 @@ export class Election {
    * `BadArgumentsError` when the path is in use as a lock or a semaphore.
    */
   async campaign(name?: Data, options: LockOptions = {}): Promise<Held> {
-    return contend(this.client.patient(), this.#path, "election", name, options);
+    return contend(this.client, this.#path, new Claim("candidate", options.naming), options.signal, name ?? null);
   }
 
   /** Returns the name of the present leader; undefined when there is no candidate, null when it has no name. */
   async leader({ signal }: CallOptions = {}): Promise<Buffer | null | undefined> {
+    return (await this.#leader(this.client, signal))?.data;
+  }
+
+  /**
+   * Yields the name of the leader as `leader` returns it: now, and for each later leader; several quick changes may
+   * lead to one name. The caller is no candidate. It waits through outages as long as the client lives.
+   */
+  changes({ signal }: CallOptions = {}): AsyncGenerator<Buffer | null | undefined, void, undefined> {
+    return follow(this.client, this.#path, signal, async (patient) => {
+      const leader = await this.#leader(patient, signal);
+      return [String(leader?.stat.czxid), leader?.data];
+    });
+  }
+
+  async #leader(client: Calls, signal: AbortSignal | undefined): Promise<Znode | undefined> {
     for (;;) {
-      const [first] = (await unlessMissing(new Contenders(this.client, this.#path, signal).all(), signal)) ?? [];
-      if (first === undefined) {
-        return undefined;
-      }
-      const znode = await unlessMissing(this.client.get(`${this.#path}/${first}`, { signal }), signal);
-      if (znode) {
-        return znode.data;
+      const first = await unlessMissing(new Contenders(client, this.#path, signal).first(), signal);
+      const znode = first && (await unlessMissing(client.get(`${this.#path}/${first.name}`, { signal }), signal));
+      if (!first || znode) {
+        return znode;
       }
     }
   }

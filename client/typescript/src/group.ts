@@ -1,7 +1,8 @@
 import type { Calls } from "./calls.js";
+import { keep } from "./ephemerals.js";
 import { unlessMissing } from "./errors.js";
+import { follow } from "./follow.js";
 import { parentOf, type CallOptions, type Data } from "./model.js";
-import { patiently } from "./waiting.js";
 
 /** Named members, each there as long as its session. */
 export class Group {
@@ -15,15 +16,12 @@ export class Group {
     this.#path = parentOf(path);
   }
 
-  /** Joins until `leave` or the end of the session. Fails with `NodeExistsError` when the name is taken. */
+  /**
+   * Joins until `leave` or the end of the session; with `continueAfterExpiry`, each new session joins again. Fails with
+   * `NodeExistsError` when the name is taken.
+   */
   async join(name: string, data?: Data, options: CallOptions = {}): Promise<void> {
-    const { signal } = options; // It may be a getter, as of an AbortController.
-    await this.client.create(`${this.#path}/${name}`, data, {
-      ...options,
-      signal,
-      mode: "ephemeral",
-      parents: "persistent",
-    });
+    await keep(this.client, `${this.#path}/${name}`, data, options);
   }
 
   /** Leaves; harmless when there is no such member. */
@@ -38,21 +36,12 @@ export class Group {
 
   /**
    * Yields the members now, and again after every change; several quick ones may lead to one list. It waits through
-   * outages as long as the session lives.
+   * outages as long as the client lives.
    */
   changes({ signal }: CallOptions = {}): AsyncGenerator<string[], void, undefined> {
-    return new Group(this.client.patient(), this.#path).#changes(signal);
-  }
-
-  async *#changes(signal: AbortSignal | undefined): AsyncGenerator<string[], void, undefined> {
-    await using watch = this.client.watch(this.#path || "/", { signal });
-    let known: string | undefined;
-    do {
-      const members = await patiently(() => this.members({ signal }), this.client.ended, signal);
-      if (members.join("/") !== known) {
-        known = members.join("/");
-        yield members;
-      }
-    } while (!(await watch.next()).done);
+    return follow(this.client, this.#path, signal, async (patient) => {
+      const members = await new Group(patient, this.#path).members({ signal });
+      return [members.join("/"), members];
+    });
   }
 }

@@ -3,10 +3,15 @@
  *
  * @packageDocumentation
  */
-export type { ScanOptions, WatchOptions } from "./calls.js";
-export { Client, type ClientOptions } from "./client.js";
+/// <reference lib="esnext.disposable" preserve="true" />
+export type { CacheChange, CachedZnode, TreeCache } from "./cache.js";
+export type { Naming } from "./claim.js";
+export { Client } from "./client.js";
+export type { LockOptions } from "./contend.js";
+export type { Counter } from "./counter.js";
 export type { TlsOptions } from "./dialer.js";
 export type { Election } from "./election.js";
+export type { KeepOptions } from "./ephemerals.js";
 export {
   AuthFailedError,
   BadArgumentsError,
@@ -29,9 +34,12 @@ export {
   UpgradeNotFinishedError,
 } from "./errors.js";
 export type { Group } from "./group.js";
-export type { Held, LockOptions, Naming } from "./lock.js";
+export type { Held } from "./held.js";
+export type { ReadWriteLock, Semaphore } from "./locks.js";
+export type { Logger } from "./log.js";
 export type {
   AclEntry,
+  Added,
   CallOptions,
   Consistency,
   Created,
@@ -49,5 +57,8 @@ export type {
 } from "./model.js";
 export * as operations from "./operations.js";
 export type { Condition, Operation } from "./operations.js";
+export type { ListOptions, ScanOptions } from "./pages.js";
+export type { ClientOptions, TraceContext } from "./settings.js";
+export type { State } from "./states.js";
 export type { TokenSupplier } from "./tokens.js";
-export type { Change, ChangeType, Watch } from "./watches.js";
+export type { Change, ChangeType, Watch, WatchOptions } from "./watch.js";

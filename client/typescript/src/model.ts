@@ -1,7 +1,8 @@
 import { BadArgumentsError, GroveError } from "./errors.js";
+import type { Duration } from "./generated/google/protobuf/duration.js";
 import { Consistency as Freshness, NodeKind, Permission, type Acl } from "./generated/grove/v1/common.js";
 import type { ReadOptions as ReadMessage, Stat as StatMessage } from "./generated/grove/v1/common.js";
-import { CreateMode as Mode, CreateParents as Parents } from "./generated/grove/v1/tree.js";
+import { CreateMode as Mode, CreateParents as Parents, IfExists } from "./generated/grove/v1/tree.js";
 import type { GetQuotaResponse, GetResponse, Quota as QuotaMessage } from "./generated/grove/v1/tree.js";
 
 const CONSISTENCIES = {
@@ -24,6 +25,11 @@ const PARENTS = {
   no: Parents.CREATE_PARENTS_NO,
   persistent: Parents.CREATE_PARENTS_PERSISTENT,
   container: Parents.CREATE_PARENTS_CONTAINER,
+} as const;
+const IF_EXISTS = {
+  fail: IfExists.IF_EXISTS_UNSPECIFIED,
+  keep: IfExists.IF_EXISTS_KEEP,
+  setData: IfExists.IF_EXISTS_SET_DATA,
 } as const;
 const PERMISSIONS = {
   r: Permission.PERMISSION_READ,
@@ -77,6 +83,8 @@ export interface ReadOptions extends CallOptions {
   readonly consistency?: Consistency | undefined;
   /** The answer reflects at least this zxid, for example one that another client has seen. */
   readonly minZxid?: bigint | undefined;
+  /** Reads the past state at this zxid. One that members no longer keep is refused with the reason `COMPACTED`. */
+  readonly atZxid?: bigint | undefined;
 }
 
 /** How to create a znode. */
@@ -85,6 +93,8 @@ export interface CreateOptions {
   readonly mode?: CreateMode | undefined;
   /** What to do when its parent does not exist. */
   readonly parents?: CreateParents | undefined;
+  /** What to do when it exists: fail (the default), keep it as it is, or set its data. Not with a sequential mode. */
+  readonly ifExists?: "fail" | "keep" | "setData" | undefined;
   /** Its access control list. By default everyone may do everything. */
   readonly acl?: readonly AclEntry[] | undefined;
   /**
@@ -142,6 +152,14 @@ export interface ScannedZnode extends Znode {
 export interface Created {
   /** Its path, with the number where the mode is sequential. */
   readonly path: string;
+  /** Its metadata. */
+  readonly stat: Stat;
+}
+
+/** A znode after an addition. */
+export interface Added {
+  /** The sum. */
+  readonly value: bigint;
   /** Its metadata. */
   readonly stat: Stat;
 }
@@ -221,6 +239,31 @@ export function int64(value: number | undefined): bigint | undefined {
   return value === undefined ? undefined : BigInt(value);
 }
 
+/** Converts a number that must fit into 64 bits. */
+export function signed64(value: bigint | number): bigint {
+  const whole = typeof value === "bigint" ? value : int64(value);
+  if (whole === undefined || BigInt.asIntN(64, whole) !== whole) {
+    throw refused(`${String(value)} is no signed number of 64 bits`);
+  }
+  return whole;
+}
+
+/** Checks a zxid; undefined stays. */
+export function zxidOf(value: bigint | undefined): bigint | undefined {
+  return value === undefined ? undefined : signed64(value);
+}
+
+/** Converts a time. */
+export function durationOf(milliseconds: number): Duration {
+  const seconds = Math.floor(milliseconds / 1_000);
+  return { seconds: BigInt(seconds), nanos: Math.floor((milliseconds - seconds * 1_000) * 1e6) };
+}
+
+/** Converts a time of the protocol. */
+export function millisecondsOf(duration: Duration | undefined): number {
+  return Number(duration?.seconds ?? 0n) * 1_000 + (duration?.nanos ?? 0) / 1e6;
+}
+
 /** Checks that a text reaches the members unchanged. */
 export function text(value: string): string {
   if (typeof value !== "string" || !value.isWellFormed()) {
@@ -249,8 +292,8 @@ export function bytes(data: Data | undefined): Buffer | undefined {
 }
 
 /** Converts the options of a read. */
-export function readOf({ consistency = "session", minZxid = 0n }: ReadOptions): ReadMessage {
-  return { consistency: choice(CONSISTENCIES, consistency, "consistency"), minZxid, atZxid: undefined };
+export function readOf({ consistency = "session", minZxid = 0n, atZxid }: ReadOptions): ReadMessage {
+  return { consistency: choice(CONSISTENCIES, consistency, "consistency"), minZxid, atZxid: zxidOf(atZxid) };
 }
 
 /** Converts the mode of a new znode. */
@@ -261,6 +304,11 @@ export function modeOf(mode: CreateMode, hasTtl: boolean): Mode {
 /** Converts what to do without a parent. */
 export function parentsOf(parents: CreateParents): Parents {
   return choice(PARENTS, parents, "kind of parents");
+}
+
+/** Converts what to do when a new znode exists. */
+export function ifExistsOf(ifExists: keyof typeof IF_EXISTS): IfExists {
+  return choice(IF_EXISTS, ifExists, "value of ifExists");
 }
 
 /** Converts an access control list. */
@@ -321,7 +369,7 @@ export function quotaOf(quota: Quota): QuotaMessage {
 }
 
 /** Converts a quota of the protocol. */
-export function usageOf({ usage }: GetQuotaResponse): QuotaUsage {
+export function usageOf({ usage }: Pick<GetQuotaResponse, "usage">): QuotaUsage {
   const limits = Object.entries(usage?.quota ?? {}) as [keyof Quota, bigint | undefined][];
   const quota = limits.flatMap(([name, limit]) => (limit === undefined ? [] : [[name, Number(limit)]]));
   return { quota: Object.fromEntries(quota) as Quota, count: Number(usage?.count), bytes: Number(usage?.bytes) };

@@ -1,5 +1,6 @@
 import type { Response } from "./generated/grove/v1/session.js";
 import {
+  AddRequest,
   CheckNotExistsRequest,
   CheckRequest,
   CreateRequest,
@@ -14,13 +15,17 @@ import {
 import {
   aclOf,
   bytes,
+  ifExistsOf,
   int64,
   modeOf,
   parentsOf,
+  signed64,
   statOf,
   text,
   valueOf,
+  withJson,
   znodeOf,
+  type Added,
   type Created,
   type CreateOptions,
   type Data,
@@ -54,13 +59,14 @@ const nothing = (): void => undefined;
 
 /** Creates a znode. */
 export function create(path: string, data?: Data, options: CreateOptions = {}): Operation<Created> {
-  const { mode = "persistent", parents = "no", acl, ttlMs } = options;
+  const { mode = "persistent", parents = "no", ifExists = "fail", acl, ttlMs } = options;
   const value = CreateRequest.fromPartial({
     path: text(path),
     data: bytes(data),
     mode: modeOf(mode, ttlMs !== undefined),
     acl: acl && aclOf(acl),
     ttlMs: int64(ttlMs) ?? 0n,
+    ifExists: ifExistsOf(ifExists),
     createParents: parentsOf(parents),
   });
   const result = (answer: Answer): Created => {
@@ -74,6 +80,16 @@ export function create(path: string, data?: Data, options: CreateOptions = {}): 
 export function set(path: string, data: Data, condition: Condition = {}): Operation<Stat> {
   const value = SetRequest.fromPartial({ path: text(path), data: bytes(data), ...conditionOf(condition) });
   return { request: { $case: "set", value }, result: (answer) => statOf(valueOf(answer, "set").stat) };
+}
+
+/** Adds to the number that a znode has as decimal text; no data counts as 0. Needs feature level 2. */
+export function add(path: string, delta: bigint | number): Operation<Added> {
+  const value = AddRequest.fromPartial({ path: text(path), delta: signed64(delta) });
+  const result = (answer: Answer): Added => {
+    const { value, stat } = valueOf(answer, "add");
+    return withJson({ value, stat: statOf(stat) });
+  };
+  return { request: { $case: "add", value }, result };
 }
 
 /** Deletes a znode without children. */

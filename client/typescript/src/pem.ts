@@ -4,24 +4,41 @@ import { readFileSync, type PathLike } from "node:fs";
 const PLAIN_KEY = /-BEGIN (RSA |EC )?PRIVATE KEY-+\s+(?!\s|Proc-Type)/;
 const STORES = "a key store with 'openssl pkcs12 -nodes', after 'keytool -importkeystore' for JKS";
 
+/** Whether this is the content of a file and not its name, which has neither PEM's armor nor the zeros of DER. */
+function isContent(source: PathLike): source is string | Buffer {
+  return (
+    (typeof source === "string" || Buffer.isBuffer(source)) &&
+    ["-----BEGIN ", "\n", "\0"].some((mark) => source.includes(mark))
+  );
+}
+
+function contentOf(source: PathLike): Buffer {
+  return isContent(source) ? Buffer.from(source) : readFileSync(source);
+}
+
+/** Returns what an error may say about a source: never a key. @internal */
+export function nameOf(source: PathLike): string {
+  return isContent(source) ? "the value in memory" : String(source);
+}
+
 /** Reads certificates from PEM or DER, and returns them in PEM. @internal */
 export function readCertificates(file: PathLike): string {
-  const content = readFileSync(file);
+  const content = contentOf(file);
   const text = ascii(content);
   try {
     return text.includes("CERTIFICATE-----") ? text : new X509Certificate(content).toString();
   } catch (cause) {
     const advice = `convert PKCS #7 with 'openssl pkcs7 -print_certs', and ${STORES}`;
-    throw new Error(`${String(file)} has no certificate in PEM or DER: ${advice}`, { cause });
+    throw new Error(`${nameOf(file)} has no certificate in PEM or DER: ${advice}`, { cause });
   }
 }
 
 /** Reads a private key in PEM. @internal */
 export function readKey(file: PathLike): string {
-  const text = ascii(readFileSync(file));
+  const text = ascii(contentOf(file));
   if (!PLAIN_KEY.test(text)) {
     const advice = `convert DER or an encrypted key with 'openssl pkey', and ${STORES}`;
-    throw new Error(`${String(file)} has no unencrypted private key in PEM: ${advice}`);
+    throw new Error(`${nameOf(file)} has no unencrypted private key in PEM: ${advice}`);
   }
   return text;
 }

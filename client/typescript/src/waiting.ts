@@ -6,6 +6,7 @@ import { GroveError } from "./errors.js";
 export const RETRY_DELAY_MS = 1_000;
 /** Refusals that concern the state of a member, not the request. */
 const IS_PASSING = new Set(["OVERLOADED", "NO_LEADER", "STALE_READ_REFUSED", "COMPACTED"]);
+const RETRY_DELAY_MS_MAX = 30_000;
 
 const actionsOf = new WeakMap<AbortSignal, Set<() => void>>();
 
@@ -84,6 +85,25 @@ export function pause(milliseconds: number, ...signals: readonly (AbortSignal | 
   });
 }
 
+/** The growing pauses of a task in the background that the ensemble refuses. */
+export class Retries {
+  #delayMs = RETRY_DELAY_MS;
+
+  succeeded(): void {
+    this.#delayMs = RETRY_DELAY_MS;
+  }
+
+  async pause(...signals: readonly AbortSignal[]): Promise<void> {
+    await pause((this.#delayMs * (1 + Math.random())) / 2, ...signals);
+    this.#delayMs = Math.min(RETRY_DELAY_MS_MAX, 2 * this.#delayMs);
+  }
+}
+
+/** Whether a refusal concerns the state of a member, so that the same read may succeed later. */
+export function isPassing(failure: unknown): boolean {
+  return failure instanceof GroveError && IS_PASSING.has(failure.reason);
+}
+
 /** Repeats the reads of a recipe while a member refuses them for a passing reason. `ended` is that of the client. */
 export async function patiently<T>(
   reads: () => Promise<T>,
@@ -94,7 +114,7 @@ export async function patiently<T>(
     try {
       return await reads();
     } catch (failure) {
-      if (!(failure instanceof GroveError && IS_PASSING.has(failure.reason)) || failure === signal?.reason) {
+      if (!isPassing(failure) || failure === signal?.reason) {
         throw failure;
       }
     }

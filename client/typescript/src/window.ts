@@ -6,7 +6,9 @@ import { withRoot } from "./root.js";
 const FRAME_BYTES_MAX = 256 * 1024;
 const READS_IN_FLIGHT_MAX = 1_000;
 const WAITING_MAX = 100_000;
+const NO_TRACE = { traceparent: "", tracestate: "" };
 const WRITES: ReadonlySet<string> = new Set<NonNullable<Request["operation"]>["$case"]>([
+  "add",
   "create",
   "delete",
   "deleteTree",
@@ -28,16 +30,17 @@ export class Pending {
   isAbandoned = false;
 
   /**
-   * Exactly one of `answered` and `failed` is called, unless the stream ends before. A request `ofStream` concerns one
-   * stream only and is not repeated on the next.
+   * Exactly one of `answered` and `failed` is called, unless the stream ends before. A request does not outlast its
+   * `scope`, and no write outlasts its session.
    */
   constructor(
     operation: Operation,
     readonly answered: (response: Response) => void,
     readonly failed: (why: GroveError) => void,
-    readonly isOfStream = false,
+    readonly scope: "stream" | "session" | "client",
+    { traceparent, tracestate } = NO_TRACE,
   ) {
-    this.request = { xid: 0n, writeNumber: 0n, operation, traceparent: "", tracestate: "" };
+    this.request = { xid: 0n, writeNumber: 0n, operation, traceparent, tracestate };
     this.isWrite = WRITES.has(operation.$case);
     this.size = Request.encode(this.request).finish().length; // Also refuses here what cannot be encoded.
   }
@@ -174,9 +177,24 @@ export class Window {
 
   /** The stream has ended: what was in flight is sent again, with the same numbers. */
   broken(): void {
-    this.#outgoing = new Queue(this.#all().filter((pending) => !pending.isOfStream));
+    this.#outgoing = new Queue(this.#all().filter((pending) => pending.scope !== "stream"));
     this.#inFlight.clear();
     this.#writesInFlight = 0;
+  }
+
+  /** The session has expired: its reads are repeated in the next one, which numbers them again. */
+  passReadsTo(next: Window): void {
+    const staying = new Queue<Pending>();
+    for (const pending of this.#all()) {
+      if (pending.isWrite || pending.scope !== "client") {
+        staying.push(pending);
+      } else {
+        pending.request.xid = 0n;
+        next.#outgoing.push(pending);
+      }
+    }
+    this.#inFlight.clear();
+    this.#outgoing = staying;
   }
 
   /** The session has ended: fails all requests. */

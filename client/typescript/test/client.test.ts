@@ -88,6 +88,47 @@ void test("lists, quotas, times to live and scans", async () => {
   await assert.rejects(one.getQuota("/more"), grove.NoNodeError);
 });
 
+void test("additions, selected children, past states and other reads", async () => {
+  await using one = await client();
+  const { stat } = await one.create("/whole", "1", { ifExists: "keep" });
+  assert.equal((await one.add("/whole", 2)).value, 3n);
+  assert.equal((await one.commit([op.add("/whole", -4n)]))[0].value, -1n);
+  for (const delta of [0.5, 2n ** 63n, "1" as unknown as number]) {
+    await assert.rejects(one.add("/whole", delta), grove.BadArgumentsError);
+  }
+  assert.equal(String((await one.get("/whole", { atZxid: stat.czxid })).data), "1");
+  await one.create("/whole", "5", { ifExists: "setData" });
+  assert.equal(await one.counter("/whole").get(), 5n);
+
+  await one.commit(["a", "b", "c"].map((name) => op.create(`/whole/${name}`, name)));
+  await one.create("/whole/d", "d", { mode: "ephemeral" });
+  const listed = [];
+  for await (const { path, data } of one.list("/whole", { after: "a", only: "persistent", descending: true })) {
+    listed.push(`${path}=${String(data)}`);
+  }
+  assert.deepEqual(listed, ["/whole/c=c", "/whole/b=b"]);
+  assert.deepEqual([await one.countDescendants("/whole"), await one.ephemerals()], [4, ["/whole/d"]]);
+  await one.setQuota("/whole/a", { softCount: 7 });
+  assert.deepEqual([...(await one.listQuotas("/whole"))], [["/whole/a", await one.getQuota("/whole/a")]]);
+});
+
+void test("a watch begins after a given zxid, and ends at a given depth", async () => {
+  await using one = await client();
+  const { stat } = await one.create("/past");
+  await one.create("/past/a/deep", null, { parents: "persistent" });
+  await using changes = one.watch("/past", { recursive: true, depth: 1, fromZxid: stat.czxid });
+  await one.create("/past/b");
+  assert.deepEqual([(await changes.next()).value?.path, (await changes.next()).value?.path], ["/past/a", "/past/b"]);
+  assert.throws(() => one.watch("/past", { depth: -1 }), grove.BadArgumentsError);
+});
+
+void test("concurrent first additions of a counter all count", async () => {
+  await using one = await client();
+  await using two = await client();
+  const sums = await Promise.all([one, two, one, two].map((each) => each.counter("/first/hits").add()));
+  assert.deepEqual(sums.sort(), [1n, 2n, 3n, 4n]);
+});
+
 void test("ephemerals end with the session", async () => {
   await using other = await client();
   const one = await client();

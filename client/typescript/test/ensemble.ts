@@ -6,7 +6,9 @@ import { join } from "node:path";
 import { after, before } from "node:test";
 
 import { Client, type ClientOptions } from "../src/index.js";
-import { start, type Description } from "./members.js";
+import { killSession, type Description } from "../src/launch.js";
+import { ROOT } from "./folder.js";
+import { leaderOf, start } from "./members.js";
 
 /** Long, because the tests pass beside other work, too. */
 export const SESSION_TIMEOUT_MS = 30_000;
@@ -34,9 +36,14 @@ export function client(options: ClientOptions = {}): Promise<Client> {
   return Client.connect(servers(), { sessionTimeoutMs: SESSION_TIMEOUT_MS, ...options });
 }
 
+/** Ends a session as its timeout would. */
+export async function expire(sessionId: bigint): Promise<void> {
+  await killSession((await leaderOf(description())).address, sessionId);
+}
+
 /** Returns a command that kills the leader. */
 export function killing(): string {
-  return `"${process.execPath}" "${join(import.meta.dirname, "kill-leader.js")}" '${JSON.stringify(description())}'`;
+  return `"${process.execPath}" "${join(ROOT, "build/test/kill-leader.js")}" '${JSON.stringify(description())}'`;
 }
 
 /** A line to one member. While it is cut, it refuses connections. */

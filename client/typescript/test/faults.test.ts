@@ -5,7 +5,9 @@ import { test } from "node:test";
 import { Client } from "../src/index.js";
 import { description, Line, servers, SESSION_TIMEOUT_MS } from "./ensemble.js";
 import { History } from "./history.js";
+import { PROJECTS } from "./installed.js";
 import { leaderOf } from "./members.js";
+import { Services } from "./services.js";
 
 const PART = 300;
 const LIMIT_MS = 120_000;
@@ -57,7 +59,11 @@ async function loadUnder(fault: (typeof FAULTS)[number]): Promise<History> {
 
 for (const fault of FAULTS) {
   void test(`writes are applied once and in order when the member is ${fault}`, async () => {
-    const verdict = (await loadUnder(fault)).verdict(join(description().data, "history.jsonl"));
+    // The ensemble can lose only one member, so the web services meet the same death.
+    await using services = fault === "killed" && PROJECTS.length > 0 ? await Services.start() : undefined;
+    const history = await loadUnder(fault);
+    await services?.check();
+    const verdict = history.verdict(join(description().data, "history.jsonl"));
     assert.ok(verdict.endsWith(`${3 * PART} writes acknowledged, ${3 * PART} events, 0 violations\n`), verdict);
   });
 }

@@ -5,6 +5,8 @@ import { test } from "node:test";
 
 import ts from "typescript";
 
+import { ROOT } from "./folder.js";
+
 void test("the modules import each other without a cycle, also for types alone", () => {
   const checked = new Set<string>();
   const visit = (file: string, importers: readonly string[]): void => {
@@ -18,6 +20,6 @@ void test("the modules import each other without a cycle, also for types alone",
       }
     }
   };
-  visit(resolve(import.meta.dirname, "../../src/index.ts"), []);
+  ["src/index.ts", "src/testing.ts"].forEach((entry) => visit(resolve(ROOT, entry), []));
   assert.ok(checked.size > 1);
 });

@@ -1,38 +1,71 @@
 import assert from "node:assert/strict";
-import { execFile } from "node:child_process";
-import { readFileSync, writeFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
-import { promisify } from "node:util";
 
+import { launch } from "../src/launch.js";
 import { client, servers } from "./ensemble.js";
+import { ROOT } from "./folder.js";
+import { compile, COMPILERS, examples, node, PROJECTS, runExample, writeSources } from "./installed.js";
 
-const ROOT = resolve(import.meta.dirname, "../..");
-const run = promisify(execFile);
-/** Projects into which CI has installed the package, separated by colons. */
-const projects = (process.env["GROVE_INSTALLED"] ?? "").split(":").filter(Boolean);
-
-/** Returns all examples as one program. That for TLS is only compiled: this ensemble has no certificates. */
-function examples(root: string): string {
-  const blocks = [...readFileSync(join(ROOT, "README.md"), "utf8").matchAll(/^```ts\n(.*?)^```$/gms)];
-  const [first = "", ...others] = blocks.map(([, code = ""]) =>
-    code.replace(/"127.*?"/, JSON.stringify(servers().join())).replaceAll(/(["`])\//g, `$1${root}/`),
-  );
-  const imports = /^import .*$/gm;
-  const calls = others.map((code) => `${code.includes("tls") ? "if (false) " : ""}{\n${code.replace(imports, "")}}`);
-  return [...(others.join("").match(imports) ?? []), first, ...calls].join("\n");
+const FIRST = "Grove for TypeScript and JavaScript";
+/** Lets a newer Node load packages as those before 20.19 do, which cannot require an ES module. */
+const AS_OLD_NODE = ["--no-experimental-require-module"].filter((flag) =>
+  process.allowedNodeEnvironmentFlags.has(flag),
+);
+const COMMON_JS = `
+import { Client, NoNodeError, operations } from "grove-client";
+import { useGrove } from "grove-client/testing";
+async function main(): Promise<void> {
+  await using client = await Client.connect(process.argv[2]);
+  const failure = await client.commit([operations.check("/none")]).catch((problem: unknown) => problem);
+  const imported = await eval('import("grove-client")');
+  console.log(failure instanceof NoNodeError, failure instanceof imported.NoNodeError, typeof useGrove);
 }
+void main();`;
 
-for (const [place, project] of projects.entries()) {
+void test("each program of the README has a test", () => {
+  assert.deepEqual([...examples().keys()], [FIRST, "CommonJS", "Logs and traces", "Tests", "Security", "Tokens"]);
+});
+
+void test("the fixture says what to do when Grove is not installed", async () => {
+  await assert.rejects(launch(join(ROOT, "no-grove"), []), /ENOENT.*set GROVE/);
+});
+
+for (const [place, project] of PROJECTS.entries()) {
   void test(`the examples of the README work in ${project}`, async () => {
     await using own = await client();
-    writeFileSync(join(project, "app.ts"), examples((await own.create(`/readme-${place}`)).path));
-    const types = ["--types", "node", "--typeRoots", join(ROOT, "node_modules/@types")];
-    const options = ["--strict", "--target", "es2022", "--lib", "es2022,esnext.disposable", "--module", "nodenext"];
-    const tsc = join(ROOT, "node_modules/typescript/bin/tsc");
-    await run(process.execPath, [tsc, ...options, ...types, "app.ts"], { cwd: project });
-    const { stdout, stderr } = await run(process.execPath, ["app.js"], { cwd: project });
-    assert.match(stdout, /^holds the lock with token \d+\n.*\[ 'host-1' \]\n$/s);
-    assert.equal(stderr, "");
+    const supplied = { servers: servers().join() + (await own.create(`/readme-${place}`)).path };
+    assert.match(
+      await runExample(project, FIRST, supplied),
+      /^holds the lock with token \d+\n.*\nthe queue is ours\n/s,
+    );
+    assert.match(await runExample(project, "Logs and traces", supplied), /^event=connected .*\nevent=closed /s);
+    for (const options of [[], AS_OLD_NODE]) {
+      assert.match(await runExample(project, "CommonJS", { ...supplied, options }), /^\d+n\n$/);
+    }
+    const licence = join(project, "node_modules/grove-client/LICENSE");
+    assert.ok(existsSync(licence) && readFileSync(licence, "utf8").includes("Apache License"));
   });
+}
+
+for (const project of PROJECTS.slice(0, 1)) {
+  void test("the README's test passes with the fixture, whose member ends with it", async () => {
+    const options = ["--test", "--test-reporter=tap"];
+    assert.match(await runExample(project, "Tests", { options }), /^# pass 1\n# fail 0$/m);
+  });
+
+  for (const tsc of COMPILERS) {
+    void test(`${tsc} accepts the declarations, for ES modules and for CommonJS`, async () => {
+      await compile(tsc, project, "--module", "nodenext", "--noEmit", ...writeSources(project));
+      const folder = join(project, "common-js");
+      mkdirSync(folder, { recursive: true });
+      writeFileSync(join(folder, "package.json"), "{}");
+      writeFileSync(join(folder, "main.ts"), COMMON_JS);
+      await compile(tsc, folder, "--module", "commonjs", "main.ts");
+      for (const options of [[], AS_OLD_NODE]) {
+        assert.equal(await node(folder, ...options, "main.js", servers().join()), "true true function\n");
+      }
+    });
+  }
 }

@@ -1,7 +1,8 @@
 /** kill-leader.js DESCRIPTION   kills the member that leads, and ends when it is dead. */
 import { setTimeout as sleep } from "node:timers/promises";
 
-import { leaderOf, type Description } from "./members.js";
+import type { Description } from "../src/launch.js";
+import { leaderOf } from "./members.js";
 
 const { pid } = await leaderOf(JSON.parse(process.argv[2] ?? "") as Description);
 process.kill(pid, "SIGKILL");

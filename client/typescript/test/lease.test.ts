@@ -120,3 +120,34 @@ void test("a watch without room fails alone", LIMIT, async () => {
   }
   assert.equal(member.connections, 1);
 });
+
+void test("a write beyond the limit of a tenant fails, and is not repeated", LIMIT, async () => {
+  await using member = await PlayedMember.start();
+  await using client = await Client.connect(member.address);
+  const value = { reason: ErrorReason.ERROR_REASON_OVERLOADED, metadata: { tenant: "billing", retry_after_ms: "1" } };
+  member.answersToWrites.push({ $case: "error", value });
+  await assert.rejects(client.set("/a", "refused"), { name: "OverloadedError", mayBeApplied: false });
+  await client.set("/a", "accepted");
+  assert.deepEqual(
+    member.requests.map(({ writeNumber }) => writeNumber),
+    [1n, 2n],
+  );
+  assert.equal(member.connections, 1);
+});
+
+void test("a counter reads and sets where members do not add", LIMIT, async () => {
+  await using member = await PlayedMember.start();
+  await using client = await Client.connect(member.address);
+  for (const reason of [ErrorReason.ERROR_REASON_UNIMPLEMENTED, ErrorReason.ERROR_REASON_BAD_VERSION]) {
+    member.answersToWrites.push({ $case: "error", value: { reason } });
+    member.answersToReads.push({ $case: "get", value: { data: Buffer.from("\uFEFF 40\n"), stat: { mzxid: 9n } } });
+  }
+  assert.equal(await client.counter("/n").add(2), 42n);
+  const operations = member.requests.map(({ operation }) => operation);
+  assert.deepEqual(
+    operations.map((operation) => operation?.$case),
+    ["add", "get", "set", "get", "set"],
+  );
+  const last = operations.at(-1);
+  assert.deepEqual(last?.$case === "set" && [String(last.value.data), last.value.expectedMzxid], ["42", 9n]);
+});

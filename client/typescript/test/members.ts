@@ -1,43 +1,18 @@
 /** Starts real members, and finds their leader. */
-import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
-import { createInterface } from "node:readline";
+import { resolve } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 
 import { Client, credentials } from "@grpc/grpc-js";
 
 import { GetStatusRequest, GetStatusResponse } from "../src/generated/grove/v1/cluster.js";
+import { launch, type Description } from "../src/launch.js";
+import { ROOT } from "./folder.js";
 
-export const LAUNCHER = process.env["GROVE"] ?? resolve(import.meta.dirname, "../../../../deploy/grove");
-
-/** What `grove up --json` says. */
-export interface Description {
-  readonly data: string;
-  readonly servers: string;
-  readonly members: readonly { readonly id: string; readonly pid: number }[];
-}
+export const LAUNCHER = process.env["GROVE"] ?? resolve(ROOT, "../../deploy/grove");
 
 /** Starts an ensemble in a temporary folder, with further options of `grove up`. */
-export async function start(...more: string[]): Promise<Description & AsyncDisposable> {
-  const folder = mkdtempSync(join(tmpdir(), "grove-"));
-  const patience = ["--set", "election.timeout.min=2s", "--set", "election.timeout.max=5s"];
-  const options = ["up", "--data", join(folder, "data"), "--base-port", "0", "--json", ...patience, ...more];
-  const up = spawn(LAUNCHER, options, { stdio: ["ignore", "pipe", "inherit"] });
-  const ended = once(up, "exit");
-  process.once("exit", () => up.kill());
-  const stop = async (): Promise<void> => {
-    up.kill();
-    await ended;
-    rmSync(folder, { recursive: true, force: true });
-  };
-  for await (const line of createInterface(up.stdout)) {
-    return { ...(JSON.parse(line) as Description), [Symbol.asyncDispose]: stop };
-  }
-  await stop();
-  throw new Error("the ensemble did not start");
+export function start(...more: string[]): Promise<Description & AsyncDisposable> {
+  return launch(LAUNCHER, ["--set", "election.timeout.min=2s", "--set", "election.timeout.max=5s", ...more]);
 }
 
 /** Returns the leader that one member knows; undefined when that member is dead. */

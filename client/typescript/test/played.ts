@@ -28,6 +28,12 @@ export class PlayedMember extends EventEmitter implements AsyncDisposable {
   answersHeartbeats = true;
   /** Answers that are given to the next reads in place of the true ones. */
   readonly answersToReads: Result[] = [];
+  /** The same for writes. */
+  readonly answersToWrites: Result[] = [];
+  /** The zxid of its state when it opens a session. */
+  zxid = 0n;
+  /** All that it has received. */
+  readonly requests: Request[] = [];
   connections = 0;
   readonly #sockets = new Set<Socket>();
   readonly #server = createServer();
@@ -91,12 +97,13 @@ export class PlayedMember extends EventEmitter implements AsyncDisposable {
     } else if (frame?.$case === "open" || frame?.$case === "attach") {
       stream.respond();
       const [timeout, confirmationLimit] = [this.timeoutMs, this.confirmationLimitMs].map(durationOf);
-      const { cluster, members } = this;
-      const value = { session: { sessionId: 1n }, header: { cluster }, timeout, confirmationLimit, members };
+      const { cluster, members, zxid } = this;
+      const value = { session: { sessionId: 1n }, header: { cluster, zxid }, timeout, confirmationLimit, members };
       this.send({ $case: "opened", value: { ...value, writesInFlightMax: 100 } });
     } else if (frame?.$case === "heartbeat" && this.answersHeartbeats) {
       this.send({ $case: "heartbeatAck", value: { members: this.members } });
     } else if (frame?.$case === "requests") {
+      this.requests.push(...frame.value.requests);
       frame.value.requests.forEach((request) => this.#answer(request));
     }
     this.emit(frame?.$case ?? "");
@@ -108,7 +115,7 @@ export class PlayedMember extends EventEmitter implements AsyncDisposable {
   #answer({ xid, writeNumber, operation }: Request): void {
     const stat = Stat.fromPartial({ czxid: 7n, mzxid: 7n });
     const path = operation?.$case === "create" ? `${operation.value.path}0000000000` : "";
-    const given = writeNumber === 0n ? this.answersToReads.shift() : undefined;
+    const given = (writeNumber === 0n ? this.answersToReads : this.answersToWrites).shift();
     const result = given ?? ({ $case: operation?.$case, value: { path, stat } } as Result);
     const value = Response.fromPartial({ xid, result });
     this.send({ $case: "items", value: { items: [{ item: { $case: "response", value } }] } });

@@ -6,10 +6,11 @@ import { createInterface } from "node:readline";
 import { test } from "node:test";
 
 import { client, servers } from "./ensemble.js";
+import { ROOT } from "./folder.js";
 
 void test("a suspended holder learns of its loss before its next act, and its process ends by itself", async (t) => {
   await using other = await client();
-  const holder = spawn(process.execPath, [join(import.meta.dirname, "holder.js"), servers().join()], {
+  const holder = spawn(process.execPath, [join(ROOT, "build/test/holder.js"), servers().join()], {
     stdio: ["pipe", "pipe", "inherit"],
   });
   t.after(() => holder.kill("SIGKILL"));

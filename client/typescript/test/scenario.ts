@@ -9,10 +9,19 @@ import { FileDescriptorSetSchema } from "@bufbuild/protobuf/wkt";
 
 import { Request, Response } from "../src/generated/grove/v1/session.js";
 import { AddWatchRequest, EventType, WatchMode } from "../src/generated/grove/v1/watch.js";
-import { type Change, type ChangeType, type Client, GroveError, type Held, type Watch } from "../src/index.js";
+import {
+  GroveError,
+  type Change,
+  type ChangeType,
+  type Client,
+  type Held,
+  type TreeCache,
+  type Watch,
+} from "../src/index.js";
 import { client as connect } from "./ensemble.js";
+import { ROOT } from "./folder.js";
+import { until } from "./until.js";
 
-const ROOT = resolve(import.meta.dirname, "../..");
 const STEP_LIMIT_MS = 60_000;
 const AT_A_TIME = 8;
 const COUNTS = ["dataLength", "numChildren"]; // Numbers of 32 bits.
@@ -71,6 +80,9 @@ export class Player {
   readonly #clients = new Map<string, Client>();
   readonly #watches = new Map<string, Watch>();
   readonly #locks = new Map<string, Held>();
+  readonly #caches = new Map<string, TreeCache>();
+  /** The last report of each follower. */
+  readonly #leaders = new Map<string, Json>();
   readonly #begun = new Map<string, Promise<unknown>>();
   /** The values of variables, which the first comparison gives them. */
   readonly #variables = new Map<string, JsonValue>();
@@ -198,8 +210,32 @@ export class Player {
       }
       return events;
     }
+    const { leads, cached, result = null } = step;
+    if (typeof leads === "string") {
+      return this.#settled(result, () => this.#leaders.get(leads));
+    }
+    if (typeof cached === "string") {
+      const nodes = (): Json[] =>
+        (this.#caches.get(cached)?.all() ?? []).flatMap(({ path, data }) =>
+          data ? [{ path, data: data.toString("base64") }] : [],
+        );
+      return this.#settled(result, () => ({ nodes: nodes() }));
+    }
     const action = Object.keys(ACTIONS).find((name) => name in step) ?? assert.fail("there is no action");
     return ACTIONS[action]?.call(this, client, this.#fill(step[action] ?? null) as Record<string, string>);
+  }
+
+  /** Waits until a state is the expected one. */
+  async #settled(expected: JsonValue, state: () => Json | undefined): Promise<Json | undefined> {
+    await until(() => {
+      try {
+        this.#compare(expected, state(), "result");
+        return true;
+      } catch {
+        return false;
+      }
+    });
+    return state();
   }
 
   async #requests(client: Client, json: Json, step: Step): Promise<JsonValue | undefined> {
@@ -239,6 +275,16 @@ export class Player {
     await client.exists("/"); // Answered after the registration.
   }
 
+  async follow(name: string, leaders: AsyncIterable<Buffer | null | undefined>): Promise<void> {
+    for await (const leader of leaders) {
+      this.#leaders.set(name, { name: leader?.toString("base64") ?? null });
+    }
+  }
+
+  keep(name: string, cache: TreeCache): void {
+    this.#caches.set(name, cache);
+  }
+
   hold(name: string | undefined, held: Held): Json {
     this.#locks.set(name ?? "", held);
     return { znode: held.path, fencingToken: String(held.fencingToken) };
@@ -262,9 +308,35 @@ const ACTIONS: Record<
     await this.watch(client, step);
     return undefined;
   },
-  async lock(client, { as, path = "", timeoutMs }) {
-    const signal = timeoutMs === undefined ? undefined : AbortSignal.timeout(Number(timeoutMs));
-    return this.hold(as, await client.lock(path, { signal }));
+  async lock(client, { as, path = "", timeoutMs, side, permits }) {
+    const waits = Number(timeoutMs) !== 0;
+    const options = { signal: timeoutMs !== undefined && waits ? AbortSignal.timeout(Number(timeoutMs)) : undefined };
+    let held: Held | undefined;
+    if (permits !== undefined) {
+      held = await client.semaphore(path, Number(permits))[waits ? "acquire" : "tryAcquire"](options);
+    } else if (side === "read") {
+      held = await client.readWriteLock(path)[waits ? "read" : "tryRead"](options);
+    } else if (side === "write") {
+      held = await client.readWriteLock(path)[waits ? "write" : "tryWrite"](options);
+    } else {
+      held = await client[waits ? "lock" : "tryLock"](path, options);
+    }
+    if (!held) {
+      throw new DOMException("the lock is not free", "TimeoutError");
+    }
+    return this.hold(as, held);
+  },
+  follow(client, { as = "", path = "" }) {
+    this.follow(as, client.election(path).changes()).catch(() => undefined); // It fails when its client is closed.
+    return Promise.resolve(undefined);
+  },
+  async cache(client, { as = "", path = "" }) {
+    this.keep(as, await client.cache(path));
+    return undefined;
+  },
+  async count(client, { path = "", delta }) {
+    const counter = client.counter(path);
+    return { value: String(await (delta === undefined ? counter.get() : counter.add(BigInt(delta)))) };
   },
   async elect(client, { as, path = "", name = "" }) {
     return this.hold(as, await client.election(path).campaign(Buffer.from(name, "base64")));

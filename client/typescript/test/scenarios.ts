@@ -5,9 +5,10 @@ import { test } from "node:test";
 
 import { NoNodeError } from "../src/index.js";
 import { client, killing } from "./ensemble.js";
+import { ROOT } from "./folder.js";
 import { Player, type Step } from "./scenario.js";
 
-const FOLDER = resolve(import.meta.dirname, "../../../scenarios");
+const FOLDER = resolve(ROOT, "../scenarios");
 
 const FILES = readdirSync(FOLDER)
   .filter((file) => file.endsWith(".json") && !file.endsWith(".schema.json"))

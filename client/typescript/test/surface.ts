@@ -1,8 +1,12 @@
 /** Prints the public names of the built package, one in each line, for `.ci/released`. */
 import ts from "typescript";
 
-const ENTRY = "dist/index.d.ts";
-const program = ts.createProgram([ENTRY], { strict: true, module: ts.ModuleKind.NodeNext, types: ["node"] });
+const ENTRIES = { "": "dist/cjs/index.d.ts", "testing.": "dist/cjs/testing.d.ts" };
+const program = ts.createProgram(Object.values(ENTRIES), {
+  strict: true,
+  module: ts.ModuleKind.NodeNext,
+  types: ["node"],
+});
 const checker = program.getTypeChecker();
 
 function text(type: ts.Type): string {
@@ -29,6 +33,9 @@ function ofSignature(name: string, signature: ts.Signature): string[] {
 }
 
 function ofValue(name: string, type: ts.Type): string[] {
+  if (type.isUnion() && type.getProperty("$case")) {
+    return type.types.map((part) => `${name} may be ${text(part)}`); // The protocol gains operations.
+  }
   const calls = type.getCallSignatures();
   return calls.length > 0 ? calls.flatMap((call) => ofSignature(name, call)) : [`${name}: ${text(type)}`];
 }
@@ -64,9 +71,11 @@ function ofModule(prefix: string, module: ts.Symbol): string[] {
   });
 }
 
-const entry = program.getSourceFile(ENTRY);
-const module = entry && checker.getSymbolAtLocation(entry);
-if (module === undefined) {
-  throw new Error(`${ENTRY} is missing; run npm run build`);
+for (const [prefix, file] of Object.entries(ENTRIES)) {
+  const entry = program.getSourceFile(file);
+  const module = entry && checker.getSymbolAtLocation(entry);
+  if (module === undefined) {
+    throw new Error(`${file} is missing; run npm run build`);
+  }
+  console.log(ofModule(prefix, module).join("\n"));
 }
-console.log(ofModule("", module).join("\n"));

@@ -1,14 +1,17 @@
 import assert from "node:assert/strict";
 import { generateKeyPairSync, X509Certificate } from "node:crypto";
-import { readFileSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 
 import { Client, TlsError, type TlsOptions } from "../src/index.js";
 import { SESSION_TIMEOUT_MS } from "./ensemble.js";
+import { PROJECTS, runExample } from "./installed.js";
+import { signed, trustIssuer } from "./issuer.js";
 import { start } from "./members.js";
 
-void test("connects only to members that it trusts", async () => {
+void test("connects only to members that it trusts", async (t) => {
   await using secure = await start("--secure", "--members", "1");
   const file = (name: string): string => join(secure.data, "certs", name);
   const tls = { ca: file("ca.crt"), certificate: file("client.crt"), key: file("client.key") };
@@ -31,4 +34,30 @@ void test("connects only to members that it trusts", async () => {
   await using other = await Client.connect(secure.servers, { tls: saved, sessionTimeoutMs: SESSION_TIMEOUT_MS });
   assert.ok(await other.exists("/"));
   await refuses({ ...saved, key: saved.ca }, /ca.der has no unencrypted private key.*openssl pkey/);
+
+  await t.test("certificates may be in memory, and no error shows a key", async () => {
+    const key = readFileSync(tls.key, "utf8");
+    const inMemory = { ca: readFileSync(saved.ca), certificate: readFileSync(tls.certificate), key };
+    await using third = await Client.connect(secure.servers, { tls: inMemory, sessionTimeoutMs: SESSION_TIMEOUT_MS });
+    assert.ok(await third.exists("/"));
+    const secret = key.split("\n")[1] ?? assert.fail();
+    for (const wrong of [{ ca: key }, { key: key.replace("BEGIN", "") }, { key: key.replace("BEGIN ", "BEGIN X") }]) {
+      await assert.rejects(Client.connect(secure.servers, { tls: { ...inMemory, ...wrong } }), (error) => {
+        return error instanceof TlsError && error.message.includes("in memory") && !error.message.includes(secret);
+      });
+    }
+  });
 });
+
+for (const project of PROJECTS.slice(0, 1)) {
+  void test("the secure examples of the README work", async (t) => {
+    const folder = mkdtempSync(join(tmpdir(), "grove-"));
+    t.after(() => rmSync(folder, { recursive: true }));
+    const settings = ["--set", "client.tls.client.auth=optional", ...trustIssuer(folder)];
+    await using secure = await start("--secure", "--members", "1", ...settings);
+    const supplied = { servers: secure.servers, cwd: join(secure.data, "certs"), tokenFile: join(folder, "token") };
+    writeFileSync(supplied.tokenFile, signed("app", Date.now() + 3_600_000));
+    assert.match(await runExample(project, "Security", supplied), /x509/);
+    assert.match(await runExample(project, "Tokens", supplied), /jwt/);
+  });
+}

@@ -1,12 +1,11 @@
 /** Tokens, secrets and closed paths. */
 import assert from "node:assert/strict";
-import { createHash, generateKeyPairSync, sign } from "node:crypto";
+import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { mkdtempSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
-import { setTimeout as pause } from "node:timers/promises";
 
 import { Client as Connection, credentials, Metadata } from "@grpc/grpc-js";
 
@@ -15,8 +14,10 @@ import { ErrorReason, Permission } from "../src/generated/grove/v1/common.js";
 import type { AddWatchRequest } from "../src/generated/grove/v1/watch.js";
 import { AuthFailedError, Client, NoAuthError, TokenExpiredError, type ClientOptions } from "../src/index.js";
 import { SESSION_TIMEOUT_MS } from "./ensemble.js";
+import { signed, trustIssuer } from "./issuer.js";
 import { start } from "./members.js";
 import { PlayedMember } from "./played.js";
+import { until } from "./until.js";
 
 type Edit = AccessEdit["edit"];
 
@@ -25,16 +26,6 @@ const HOUR_MS = 3_600_000;
 const ADMIN = { user: "admin", password: `grove-secret-${"A".repeat(43)}` };
 const { PERMISSION_READ, PERMISSION_WRITE, PERMISSION_CREATE, PERMISSION_DELETE } = Permission;
 const ALL = [PERMISSION_READ, PERMISSION_WRITE, PERMISSION_CREATE, PERMISSION_DELETE];
-const { publicKey, privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
-
-/** Returns a token with the group `team`. */
-function signed(sub: string, endMs: number, aud = "grove"): string {
-  const claims = { iss: "https://issuer.example", aud, sub, groups: ["team"], exp: Math.floor(endMs / 1_000) };
-  const parts = [{ alg: "ES256", kid: "1" }, claims];
-  const text = parts.map((part) => Buffer.from(JSON.stringify(part)).toString("base64url")).join(".");
-  const signature = sign("sha256", Buffer.from(text), { key: privateKey, dsaEncoding: "ieee-p1363" });
-  return `${text}.${signature.toString("base64url")}`;
-}
 
 function lasting(): string {
   return signed("app", Date.now() + HOUR_MS);
@@ -45,16 +36,7 @@ function grant(role: string, path: string, permissions: Permission[]): Edit {
 }
 
 async function identities(client: Client): Promise<string[]> {
-  const { result } = await client.request({ $case: "whoAmI", value: {} });
-  return result?.$case === "whoAmI" ? result.value.identities.map(({ scheme, id }) => `${scheme}:${id}`) : [];
-}
-
-async function until(condition: () => boolean | Promise<boolean>): Promise<void> {
-  const deadline = Date.now() + 30_000;
-  while (!(await condition())) {
-    assert.ok(Date.now() < deadline, `still waiting for ${String(condition)}`);
-    await pause(10);
-  }
+  return (await client.whoAmI()).map(({ scheme, id }) => `${scheme}:${id}`);
 }
 
 void describe("a member at which only the group team may use /team and /revoked", () => {
@@ -90,9 +72,7 @@ void describe("a member at which only the group team may use /team and /revoked"
 
   before(async () => {
     folder = mkdtempSync(join(tmpdir(), "grove-"));
-    save("keys.json", JSON.stringify({ keys: [{ ...publicKey.export({ format: "jwk" }), kid: "1" }] }));
-    const issuers = save("issuers", "test.issuer=https://issuer.example\ntest.audience=grove\ntest.keys=keys.json\n");
-    member = await start("--members", "1", "--set", `jwt.issuers.file=${issuers}`);
+    member = await start("--members", "1", ...trustIssuer(folder));
     const secret = { user: "admin", sha256: createHash("sha256").update(ADMIN.password).digest() };
     await change(
       [

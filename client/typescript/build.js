@@ -1,0 +1,23 @@
+/**
+ * Compiles the package: dist has ES modules, and dist/cjs has CommonJS and the declarations for both. The conditions in
+ * package.json let `import` and `require` of one program find the same copy, so that `instanceof` holds for errors.
+ */
+import { execFileSync } from "node:child_process";
+import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { execPath } from "node:process";
+
+const GENERATED = "dist/cjs/generated";
+
+rmSync("dist", { recursive: true, force: true });
+for (const project of ["tsconfig.cjs.json", "tsconfig.build.json"]) {
+  execFileSync(execPath, ["node_modules/typescript/bin/tsc", "-p", project], { stdio: "inherit" });
+}
+writeFileSync("dist/cjs/package.json", '{ "type": "commonjs" }\n');
+
+// Programs see the types of messages but never encode one, and the encoder's declarations need TypeScript 5.7.
+for (const name of readdirSync(GENERATED, { recursive: true }).filter((name) => name.endsWith(".d.ts"))) {
+  const file = join(GENERATED, name);
+  const text = readFileSync(file, "utf8").replace(/^import .* "@bufbuild\/protobuf\/wire";\n/m, "");
+  writeFileSync(file, text.replaceAll(/\bBinary(Reader|Writer)\b/g, "never"));
+}

@@ -1,0 +1,81 @@
+import { choice, refused } from "./model.js";
+
+const PREFIXES = {
+  grove: { lock: "lock-", reader: "lock-", writer: "lock-", candidate: "candidate-" },
+  curator: { lock: "lock-", reader: "__READ__", writer: "__WRIT__", candidate: "latch-" },
+  kazoo: { lock: "grove__lock__", reader: "grove__rlock__", writer: "grove__lock__", candidate: "grove__lock__" },
+} as const;
+const ELECTION = "an election";
+
+/** The library whose contenders on the same path must respect this one: it decides the name of the znode. */
+export type Naming = keyof typeof PREFIXES;
+
+/** What a contender wants. @internal */
+export type Role = keyof (typeof PREFIXES)["grove"];
+
+/** The ephemeral of a contender, of whichever library. @internal */
+export interface Contender {
+  readonly name: string;
+  /** The name without the number. */
+  readonly prefix: string;
+  readonly number: bigint;
+  /** The first word of its data; undefined when this client may not read it. */
+  readonly note: string | undefined;
+}
+
+/** What a contender asks for, and so how its znode looks and for which others it waits. @internal */
+export class Claim {
+  readonly prefix: string;
+
+  /** With several permits the role is `lock`. */
+  constructor(
+    private readonly role: Role,
+    private readonly naming: Naming = "grove",
+    readonly permits = 1,
+  ) {
+    this.prefix = choice(PREFIXES, naming, "naming")[role];
+  }
+
+  get isReader(): boolean {
+    return this.role === "reader";
+  }
+
+  /** The data of a lock's znode. Curator fails on a znode without data when it lists the participants. */
+  get note(): string | null {
+    if (this.permits > 1) {
+      return `slots=${this.permits}`;
+    }
+    return this.isReader ? "shared" : this.naming === "grove" ? null : "exclusive";
+  }
+
+  /** Whether this contender and another one may hold the lock together, however many there are. */
+  sharesWith({ prefix, note }: Contender): boolean {
+    return this.isReader && (/(__READ__|__rlock__)$/.test(prefix) || (prefix === "lock-" && note === "shared"));
+  }
+
+  /**
+   * Returns the last of the earlier contenders for which this one waits; undefined when it is its turn. Fails when one
+   * of them belongs to another of Grove's recipes.
+   */
+  awaitedAmong(earlier: readonly Contender[], path: string): Contender | undefined {
+    const own = this.role === "candidate" ? ELECTION : lockKind(this.permits);
+    const other = earlier.map(kindOf).find((kind) => kind !== undefined && kind !== own);
+    if (other !== undefined) {
+      throw refused(`${path || "/"} is in use as ${other}, so it cannot be used as ${own}`, { path });
+    }
+    const hasPermit = earlier.length < this.permits;
+    return earlier.findLast((each) => !this.sharesWith(each) && !(hasPermit && each.prefix === this.prefix));
+  }
+}
+
+function lockKind(permits: number): string {
+  return permits > 1 ? `a semaphore with ${permits} permits` : "a lock";
+}
+
+/** The recipe of Grove that has made this znode, if that is known. */
+function kindOf({ prefix, note }: Contender): string | undefined {
+  if (prefix === "lock-" && note !== undefined) {
+    return lockKind(Number(/^slots=([1-9][0-9]{0,3})$/.exec(note)?.[1] ?? 1));
+  }
+  return prefix === "candidate-" ? ELECTION : undefined;
+}

@@ -1,0 +1,418 @@
+import type { Address } from "./address.js";
+import { ClosedError, GroveError, refusalOf, RequestTimeoutError, SessionExpiredError } from "./errors.js";
+import type { ConnectResponse, Item, Opened, Response } from "./generated/grove/v1/session.js";
+import { Heartbeats } from "./heartbeats.js";
+import { now, type Moment } from "./lease.js";
+import type { Log } from "./log.js";
+import type { Members } from "./members.js";
+import { durationOf, millisecondsOf } from "./model.js";
+import { endsStream } from "./refusals.js";
+import { withoutRoot } from "./root.js";
+import { Session } from "./session.js";
+import type { Settings } from "./settings.js";
+import { States } from "./states.js";
+import { Stream } from "./stream.js";
+import { Tokens } from "./tokens.js";
+import { onAbort, pause, sharedController } from "./waiting.js";
+import { Watches } from "./watches.js";
+import { Pending, type Operation } from "./window.js";
+
+const NO_ANSWER = "no member has answered yet: are the addresses right, and does the client use TLS if the members do?";
+const ENDS_SESSION = new Set(["SESSION_EXPIRED", "WRONG_SECRET", "AUTH_FAILED"]);
+
+/**
+ * Sends the requests of one client in order, each write exactly once, at whichever member serves it.
+ *
+ * Each stream has its own connection. When it breaks, the next one attaches to the session, registers the watches
+ * again, and repeats what has no answer yet under its old numbers. After an expiry, the next one may open a new
+ * session.
+ */
+export class Connection {
+  readonly log: Log;
+  readonly states: States;
+  /** Called when a new session has taken the place of an expired one, before a member has opened it. */
+  renewed = (): void => undefined;
+  /**
+   * Whether the last member has seen contenders of all names when it said whose turn it is. Earlier versions do not.
+   */
+  knowsAllContenders = false;
+  session: Session;
+  readonly watches = new Watches((...request) => this.#sendOfStream(...request));
+  /** Settled when the session is open, or has ended before. */
+  readonly opened: Promise<void>;
+  /** Aborted when the last session has ended, by the error that says why. */
+  readonly end = sharedController();
+  #problem: GroveError = new RequestTimeoutError(NO_ANSWER, "REQUEST_TIMEOUT");
+  #confirmOpened!: () => void;
+  #refuseOpened!: (why: GroveError) => void;
+  readonly #members: Members;
+  #cluster: string | undefined;
+  #lastZxid = 0n;
+  #stream: Stream | undefined;
+  /** Present while a member serves the session. */
+  #heartbeats: Heartbeats | undefined;
+  /** Whether the member of the last stream has served the session. */
+  #wasServed = false;
+  /** The stream has proven the client's identity, and takes requests. */
+  #isReady = false;
+  #wasReady = false;
+  readonly #tokens: Tokens | undefined;
+  /** Why the client closes a session that it has never used. */
+  #refusal: GroveError | undefined;
+  #hasSentClose = false;
+  #isScheduled = false;
+  /** Once the client closes: it looks for a member at least until this time, and until this round has failed. */
+  #closing: { readonly until: number; round: number } | undefined;
+  readonly #stopped = new AbortController();
+  readonly #task: Promise<void>;
+
+  constructor(private readonly settings: Settings) {
+    this.log = settings.log;
+    this.states = new States(settings.log);
+    this.#members = settings.members;
+    this.session = new Session(settings.sessionTimeoutMs, settings.root);
+    this.#tokens = settings.token && new Tokens(settings.token, () => this.#wake());
+    this.opened = new Promise((resolve, reject) => {
+      this.#confirmOpened = resolve;
+      this.#refuseOpened = reject;
+    });
+    this.opened.catch(() => undefined); // Nothing to report when no caller waits any longer.
+    this.#task = this.#run().then(
+      (end) => this.#finish(this.#refusal ?? end),
+      (defect: unknown) => this.#finish(new GroveError(`a defect of the client: ${String(defect)}`)),
+    );
+  }
+
+  get isConnected(): boolean {
+    return this.#isReady;
+  }
+
+  /** Why no member takes requests. */
+  get problem(): GroveError {
+    const source = this.#problem.reason === "TOKEN_EXPIRED" ? this.#tokens?.problem : undefined;
+    return source ?? this.#problem;
+  }
+
+  /** The highest zxid that the client has seen. */
+  get lastZxid(): bigint {
+    return this.#lastZxid;
+  }
+
+  /** Sends a request when its turn comes. */
+  send(pending: Pending): void {
+    if (this.end.signal.aborted) {
+      pending.fail(this.end.signal.reason as GroveError);
+    } else if (this.#closing) {
+      pending.fail(new ClosedError("the client is being closed", "CLOSED"));
+    } else {
+      this.session.window.add(pending);
+      this.#wake();
+    }
+  }
+
+  /** Sends a request that concerns the present stream only, if there is one. */
+  #sendOfStream(operation: Operation, answered: Pending["answered"], failed: Pending["failed"]): void {
+    if (this.isConnected && !this.#closing) {
+      this.session.window.add(new Pending(operation, answered, failed, "stream"));
+      this.#wake();
+    }
+  }
+
+  /**
+   * Lets what was sent be answered, and closes the session, at another member if necessary. Ends after this time, or
+   * with the signal, whatever happens.
+   */
+  async close(limitMs: number, signal?: AbortSignal): Promise<void> {
+    this.#closing ??= { until: performance.now() + this.session.lease.remainingMs(), round: this.#members.rounds + 1 };
+    this.#wake();
+    if (!this.session.credential || signal?.aborted) {
+      this.#stop();
+    }
+    const limit = setTimeout(() => this.#stop(), limitMs);
+    const forget = onAbort(signal, () => this.#stop());
+    await this.#task;
+    clearTimeout(limit);
+    forget();
+  }
+
+  #stop(): void {
+    this.#stopped.abort();
+    this.#stream?.fail(new ClosedError("the client is closed", "CLOSED"));
+  }
+
+  /** Serves the session until it ends; returns why. */
+  async #run(): Promise<GroveError> {
+    if (this.#tokens) {
+      const unanswered = this.#problem;
+      this.#problem = new RequestTimeoutError("the source of the token has not answered yet", "REQUEST_TIMEOUT");
+      await this.#tokens.fetch(this.#stopped.signal);
+      if (this.#tokens.problem) {
+        return this.#tokens.problem;
+      }
+      this.#problem = unanswered;
+      void this.#tokens.renew(this.end.signal);
+    }
+    while (!this.#stopped.signal.aborted) {
+      try {
+        await this.#serve(this.#members.current);
+        return new ClosedError("the client is closed", "CLOSED");
+      } catch (failure) {
+        if (!(failure instanceof GroveError)) {
+          throw failure;
+        }
+        this.#problem = failure;
+        this.states.broken(failure);
+      }
+      if (this.#refusal !== undefined || this.#isFinal(this.#problem)) {
+        const { reason, message } = this.#problem;
+        const end = reason === "WRONG_SECRET" ? new SessionExpiredError(message, "SESSION_EXPIRED") : this.#problem;
+        if (end.reason !== "SESSION_EXPIRED" || !this.settings.continues || this.#closing) {
+          return end;
+        }
+        this.#renew(end);
+      }
+      if (this.#problem.reason === "OVERLOADED") {
+        this.session.window.overloaded();
+      }
+      this.session.window.broken();
+      const backoff = this.#members.failed(this.session.lease.timeoutMs, this.session.lease.remainingMs());
+      const delay = Math.max(backoff, Number(this.#problem.metadata["retry_after_ms"] ?? 0));
+      if (this.#closing && performance.now() > this.#closing.until && this.#members.rounds > this.#closing.round) {
+        break;
+      }
+      await pause(delay, this.#stopped.signal);
+    }
+    const text = "the client is closed, but no member has confirmed it: the session may remain until its timeout";
+    return new ClosedError(text, "CLOSED", { unconfirmed: "true" });
+  }
+
+  #isFinal({ reason }: GroveError): boolean {
+    if (!this.session.credential && this.#wasReady) {
+      return reason === "AUTH_FAILED" && this.#members.current.isConfigured; // All else has worked, and may again.
+    }
+    if (!this.session.credential) {
+      return reason === "TLS_FAILED" ? this.#members.distrusted() : ["BAD_ARGUMENTS", "AUTH_FAILED"].includes(reason);
+    }
+    if (!ENDS_SESSION.has(reason)) {
+      return false;
+    }
+    // An address that only a member has named may lead to another ensemble, which knows nothing of the session.
+    const isOwn = this.#members.current.isConfigured || this.#wasServed;
+    return isOwn || (this.#members.denied() && this.session.lease.remainingMs() === 0);
+  }
+
+  /** Listeners of the old session's end already find the new one, and their requests follow those of `renewed`. */
+  #renew(why: GroveError): void {
+    const expired = this.session;
+    this.session = expired.successor();
+    this.states.ended(why, expired.id);
+    expired.window.end(why);
+    this.watches.expired(why);
+    this.renewed();
+    expired.end(why);
+  }
+
+  #finish(end: GroveError): void {
+    this.states.ended(end, this.session.id);
+    this.session.lease.ended();
+    this.end.abort(end);
+    this.session.end(end);
+    this.watches.end(end);
+    this.#refuseOpened(end);
+  }
+
+  /** Opens a stream to this member and uses it until the session is closed; is rejected when the stream ends before. */
+  async #serve(address: Address): Promise<void> {
+    const { lease } = this.session;
+    const limits = this.#members.limitsMs(lease.timeoutMs, this.session.credential !== undefined, lease.remainingMs());
+    let asked = now();
+    this.#wasServed = false;
+    const stream = new Stream(address.text, this.settings.dialer.dial(address), this.settings.headers, {
+      connected: () => {
+        stream.patience.limit(limits.open, "does not open the session");
+        asked = now();
+        stream.write(this.#firstFrame());
+      },
+      received: (frame) => {
+        if (this.#heartbeats) {
+          this.#take(frame, stream, this.#heartbeats);
+        } else if (frame.frame?.$case === "opened") {
+          this.#attached(frame.frame.value, stream, asked);
+        } else {
+          throw new GroveError(`member ${address.text} has sent a frame out of place`);
+        }
+      },
+      drained: () => this.#wake(),
+    });
+    this.#stream = stream;
+    stream.patience.limit(limits.connect, "does not answer");
+    try {
+      await stream.ended;
+    } finally {
+      this.#heartbeats?.stop();
+      this.#heartbeats = undefined;
+      this.#isReady = false;
+      this.#stream = undefined;
+      this.watches.endTurns();
+      await stream.closed;
+    }
+  }
+
+  #firstFrame(): Parameters<Stream["write"]>[0] {
+    const { credential } = this.session;
+    const { sessionTimeoutMs, name } = this.settings;
+    return credential
+      ? { $case: "attach", value: { session: credential, lastZxidSeen: this.#lastZxid } }
+      : { $case: "open", value: { timeout: durationOf(sessionTimeoutMs), clientName: name, labels: {} } };
+  }
+
+  #attached(answer: Opened, stream: Stream, asked: Moment): void {
+    const { text, isConfigured } = this.#members.current;
+    const cluster = answer.header?.cluster;
+    if (!isConfigured && cluster !== this.#cluster) {
+      throw new GroveError(`member ${text} belongs to the ensemble ${String(cluster)}, not ${String(this.#cluster)}`);
+    }
+    const { session } = this;
+    const zxid = answer.header?.zxid ?? 0n;
+    if (!session.credential && this.#wasReady && (zxid < this.#lastZxid || cluster !== this.#cluster)) {
+      this.#lastZxid = zxid; // The ensemble was set up again: what the client has seen says nothing about it.
+      this.watches.restart(zxid);
+    }
+    this.#cluster = cluster;
+    session.opened(answer);
+    this.#members.served();
+    this.#members.learn(answer.members);
+    if (this.#closing) {
+      this.#closing.round = 0;
+    }
+    this.#saw(zxid);
+    this.#hasSentClose = false;
+    this.#wasServed = true;
+    const limitMs = millisecondsOf(answer.confirmationLimit);
+    this.knowsAllContenders = limitMs > 0;
+    this.#heartbeats = new Heartbeats(stream, session.lease, asked, limitMs, () => session.window.acknowledged);
+    if (this.#tokens) {
+      this.#tokens.restart();
+      this.#problem = new RequestTimeoutError("the member has not answered the token yet", "REQUEST_TIMEOUT");
+    } else {
+      this.#ready();
+    }
+    this.#wake();
+  }
+
+  #ready(): void {
+    if (!this.#isReady && !this.#refusal) {
+      this.session.window.addFirst(this.watches.carryOver());
+      this.#isReady = this.#wasReady = true;
+      this.states.connected(this.#members.current.text, this.session.id);
+      this.#confirmOpened();
+    }
+  }
+
+  /** After a refusal the stream stays open, and keeps the session alive. */
+  #tokenAnswered(tokens: Tokens, { result }: Response): void {
+    tokens.answered(result?.$case !== "error");
+    if (result?.$case !== "error") {
+      this.#ready();
+      return;
+    }
+    this.#problem = refusalOf(result.value);
+    if (this.#problem.reason === "TOKEN_EXPIRED" && !this.#wasReady) {
+      this.#refusal = this.#problem;
+      this.#closing ??= { until: 0, round: 0 };
+    }
+  }
+
+  #take({ frame }: ConnectResponse, stream: Stream, heartbeats: Heartbeats): void {
+    switch (frame?.$case) {
+      case "items":
+        frame.value.items.forEach((item) =>
+          this.#takeItem(this.settings.root ? withoutRoot(this.settings.root, item) : item),
+        );
+        this.#wake();
+        break;
+      case "heartbeatAck":
+        this.#saw(frame.value.zxid);
+        if (this.#isReady) {
+          this.watches.completeUpTo(frame.value.zxid); // Until then the stream has no watches.
+        }
+        this.#members.learn(frame.value.members);
+        heartbeats.answered();
+        break;
+      case "contactChanged":
+        heartbeats.contactChanged(frame.value.inContact);
+        break;
+      case "closed":
+        if (!this.#closing) {
+          throw new SessionExpiredError("the session was closed by another client", "SESSION_EXPIRED");
+        }
+        stream.finish();
+    }
+  }
+
+  #takeItem({ item }: Item): void {
+    if (item?.$case === "event") {
+      this.#saw(item.value.zxid);
+      this.watches.take(item.value);
+      return;
+    }
+    const response = item?.value;
+    if (response && response.xid === this.#tokens?.xid) {
+      this.#tokenAnswered(this.#tokens, response);
+      return;
+    }
+    const pending = response && this.session.window.find(response.xid);
+    if (!pending) {
+      return;
+    }
+    if (response.result?.$case === "error") {
+      const error = refusalOf(response.result.value);
+      if (endsStream(error, pending, this.watches)) {
+        throw error;
+      }
+    }
+    this.session.window.answered(pending);
+    this.#saw(response.zxid);
+    this.watches.completeUpTo(response.zxid);
+    pending.answered(response);
+  }
+
+  #saw(zxid: bigint): void {
+    if (zxid > this.#lastZxid) {
+      this.#lastZxid = zxid;
+    }
+  }
+
+  /** Sends what is waiting, in one frame with all that the program requests before it waits. */
+  #wake(): void {
+    if (!this.#isScheduled && this.#heartbeats) {
+      this.#isScheduled = true;
+      setImmediate(() => {
+        this.#isScheduled = false;
+        this.#flush();
+      });
+    }
+  }
+
+  #flush(): void {
+    const stream = this.#stream;
+    if (!stream || !this.#heartbeats || this.#hasSentClose) {
+      return;
+    }
+    while (!stream.isBlocked) {
+      const requests =
+        this.#tokens?.nextFrame(this.session.window) ?? (this.#isReady ? this.session.window.nextFrame() : undefined);
+      if (requests) {
+        stream.write({ $case: "requests", value: requests });
+      } else {
+        // Close does not wait for a valid token, only for the answer to one.
+        if (this.#closing && (this.#isReady ? this.session.window.isEmpty : this.#tokens?.xid === undefined)) {
+          this.session.lease.ended(); // The session may end long before the answer arrives.
+          stream.write({ $case: "close", value: { linger: undefined } });
+          this.#hasSentClose = true;
+        }
+        return;
+      }
+    }
+  }
+}

@@ -1,0 +1,157 @@
+import type { Calls } from "./calls.js";
+import type { Claim, Naming } from "./claim.js";
+import { Contenders } from "./contenders.js";
+import { remove } from "./ephemerals.js";
+import { NoNodeError } from "./errors.js";
+import type { Response } from "./generated/grove/v1/session.js";
+import { Held, isThere } from "./held.js";
+import { statOf, valueOf, type CallOptions, type Created, type Data } from "./model.js";
+import * as operations from "./operations.js";
+import type { Turn } from "./turn.js";
+import { abortable, patiently } from "./waiting.js";
+
+/** How to contend for a lock or a leadership. */
+export interface LockOptions extends CallOptions {
+  /** `grove` by default. Whatever it is, this contender waits for earlier ones of Grove, Curator and kazoo. */
+  readonly naming?: Naming | undefined;
+}
+
+/** Takes a place in the queue at this path, and waits for its turn as long as the present session lives. @internal */
+export async function contend(
+  client: Calls,
+  path: string,
+  claim: Claim,
+  signal: AbortSignal | undefined,
+  data: Data = claim.note,
+): Promise<Held> {
+  const place = await Place.take(client.ofSession(), path, claim, data, signal);
+  try {
+    for (;;) {
+      if (await place.isTurn(true)) {
+        return place.held();
+      }
+    }
+  } catch (failure) {
+    void place.leave();
+    throw failure;
+  }
+}
+
+/** Like `contend`, but leaves the queue when others are first. It has the time limit of a request. @internal */
+export function contendOnce(
+  client: Calls,
+  path: string,
+  claim: Claim,
+  given: AbortSignal | undefined,
+): Promise<Held | undefined> {
+  return client.limited(given, async (signal) => {
+    const place = await Place.take(client.ofSession(), path, claim, claim.note, signal);
+    try {
+      if (await place.isTurn(false)) {
+        return place.held();
+      }
+    } catch (failure) {
+      void place.leave();
+      throw failure;
+    }
+    await abortable(place.leave(), signal);
+    return undefined;
+  });
+}
+
+/** The znode of a contender. The member says when it is its turn; where it does not, the contender reads the queue. */
+class Place {
+  private constructor(
+    private readonly session: Calls,
+    private readonly path: string,
+    private readonly claim: Claim,
+    private readonly own: Created,
+    private readonly turn: Turn,
+    private readonly signal: AbortSignal | undefined,
+  ) {}
+
+  static async take(session: Calls, path: string, claim: Claim, data: Data, signal?: AbortSignal): Promise<Place> {
+    const options = { mode: "ephemeralSequential", parents: "container" } as const;
+    const { request, result } = operations.create(`${path}/${claim.prefix}`, data, options);
+    const { connection } = session.channel;
+    const turn = connection.watches.addTurn();
+    // The turn of a reader does not depend on its position alone.
+    const watch = claim.isReader ? undefined : { watchId: turn.watchId, places: claim.permits };
+    const value = { ...valueOf(request, "create"), turn: watch };
+    const undo = (late: Response): void => {
+      const created = valueOf(late.result, "create");
+      void remove(session, created.path, statOf(created.stat).czxid);
+    };
+    try {
+      const answer = (await session.request({ $case: "create", value }, signal, undo)).result;
+      if (connection.knowsAllContenders) {
+        turn.answered(valueOf(answer, "create").turn);
+      } else {
+        turn.end();
+      }
+      return new Place(session, path, claim, result(answer), turn, signal);
+    } catch (failure) {
+      turn.end();
+      throw failure;
+    }
+  }
+
+  held(): Held {
+    return new Held(this.session, this.own, this.turn);
+  }
+
+  /** Resolves when the znode is gone. */
+  leave(): Promise<void> {
+    this.turn.end();
+    return remove(this.session, this.own.path, this.own.stat.czxid);
+  }
+
+  /**
+   * Returns whether it is the turn of this place, under a lease. With `waits`, false means that something has changed.
+   */
+  async isTurn(waits: boolean): Promise<boolean> {
+    const { session, turn, signal } = this;
+    if (turn.standing === "waiting") {
+      if (waits) {
+        await abortable(turn.changed(), signal);
+      }
+      return false;
+    }
+    while (turn.standing === "come" || (await patiently(() => this.#read(waits), session.ended, signal))) {
+      if (session.leaseRemainingMs() > 0) {
+        return true;
+      }
+      session.ended.throwIfAborted();
+      await abortable(session.lease.changed(), signal);
+    }
+    return false;
+  }
+
+  async #read(waits: boolean): Promise<boolean> {
+    const { session, path, claim, own, signal } = this;
+    // The end of any other contender can free a permit.
+    const isWatched = waits && claim.permits > 1;
+    await using queue = isWatched
+      ? session.watch(path || "/", { recursive: true, depth: 1, types: ["deleted"], signal })
+      : undefined;
+    const awaited = await new Contenders(session, path, signal).awaited(claim, own.path.slice(path.length + 1));
+    if (!awaited || !waits || queue) {
+      await this.#checkOwn();
+      await (awaited && queue?.next());
+      return !awaited;
+    }
+    const other = `${path}/${awaited.name}`;
+    await using deletions = session.watch(other, { types: ["deleted"], signal });
+    const [isWaitedFor] = await Promise.all([session.exists(other, { signal }), this.#checkOwn()]);
+    await (isWaitedFor && deletions.next());
+    return false;
+  }
+
+  /** It is read after other contenders: if it is still the same znode, they were those of its own queue. */
+  async #checkOwn(): Promise<void> {
+    const { path, stat } = this.own;
+    if (!(await isThere(this.session, path, stat.czxid, this.signal))) {
+      throw new NoNodeError(`the znode ${path} was deleted by another client`, "NO_NODE", { path });
+    }
+  }
+}

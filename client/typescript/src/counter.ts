@@ -1,0 +1,68 @@
+import type { Calls } from "./calls.js";
+import { GroveError, unlessMissing } from "./errors.js";
+import { refused, signed64, text, type CallOptions, type ReadOptions } from "./model.js";
+
+/** The forms that the members accept. */
+const NUMBER = /^([+-]?[0-9]{1,64})?$/;
+
+/** A number of 64 bits that many clients change, each change exactly once. Its znode has it as decimal text. */
+export class Counter {
+  readonly #client: Calls;
+  readonly #path: string;
+
+  /** @internal */
+  constructor(client: Calls, path: string) {
+    this.#client = client;
+    this.#path = text(path);
+  }
+
+  /**
+   * Adds to the number, and returns the sum. The first addition creates the znode and its parents. Fails with
+   * `BadArgumentsError` when the data is no number, or the sum is out of range.
+   */
+  async add(delta: bigint | number = 1, { signal }: CallOptions = {}): Promise<bigint> {
+    const [client, path, summand] = [this.#client, this.#path, signed64(delta)];
+    const steps = {
+      add: async () => (await client.add(path, summand, { signal })).value,
+      create: () => client.create(path, String(summand), { parents: "persistent", signal }).then(() => summand),
+      readAndSet: async () => {
+        const { data, stat } = await client.get(path, { signal });
+        const sum = signed64(this.#numberOf(data) + summand);
+        await client.set(path, String(sum), { mzxid: stat.mzxid, signal });
+        return sum;
+      },
+    };
+    // Each of these refusals has changed nothing. Members before feature level 2 do not add.
+    const after: Partial<Record<string, () => Promise<bigint>>> = {
+      NO_NODE: steps.create,
+      NODE_EXISTS: steps.add,
+      UNIMPLEMENTED: steps.readAndSet,
+      BAD_VERSION: steps.readAndSet,
+    };
+    for (let step = steps.add; ;) {
+      try {
+        return await step();
+      } catch (failure) {
+        const next = failure instanceof GroveError && failure !== signal?.reason ? after[failure.reason] : undefined;
+        if (!next) {
+          throw failure;
+        }
+        step = next;
+      }
+    }
+  }
+
+  /** Returns the number, by default with all additions that were acknowledged before. A missing znode counts as 0. */
+  async get({ consistency = "linearizable", minZxid, atZxid, signal }: ReadOptions = {}): Promise<bigint> {
+    const znode = await unlessMissing(this.#client.get(this.#path, { consistency, minZxid, atZxid, signal }), signal);
+    return this.#numberOf(znode?.data ?? null);
+  }
+
+  #numberOf(data: Buffer | null): bigint {
+    const match = NUMBER.exec(String(data ?? "").trim());
+    if (!match) {
+      throw refused(`the data of the counter ${this.#path} is no number`, { path: this.#path });
+    }
+    return signed64(BigInt(match[1] ?? 0));
+  }
+}

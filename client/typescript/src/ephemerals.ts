@@ -1,0 +1,118 @@
+import type { Calls } from "./calls.js";
+import {
+  BadVersionError,
+  ClosedError,
+  GroveError,
+  NoAuthError,
+  NodeExistsError,
+  NoNodeError,
+  SessionExpiredError,
+} from "./errors.js";
+import { statOf, valueOf, type CallOptions, type Created, type CreateOptions, type Data } from "./model.js";
+import * as operations from "./operations.js";
+import { pause, Retries, RETRY_DELAY_MS } from "./waiting.js";
+
+/** How to create an ephemeral that is kept. */
+export interface KeepOptions extends CallOptions, Pick<CreateOptions, "acl"> {}
+
+/** Creates an ephemeral, with persistent parents, that each new session of the client puts back. @internal */
+export async function keep(
+  client: Calls,
+  path: string,
+  data: Data | undefined,
+  options: KeepOptions,
+): Promise<Created> {
+  const { request, result } = operations.create(path, data, {
+    acl: options.acl,
+    mode: "ephemeral",
+    parents: "persistent",
+  });
+  const value = valueOf(request, "create");
+  client.channel.kept.request(value);
+  return result((await client.request({ $case: "create", value }, options.signal)).result);
+}
+
+/** Begins to put the kept ephemerals back, before all further requests of the program. @internal */
+export function putAllBack(client: Calls): void {
+  const session = client.ofSession();
+  client.channel.kept.paths.forEach((path) => void putBack(session, path));
+}
+
+/** Tries until the znode is back, is no longer kept, or this session has ended too. Never fails. */
+async function putBack(session: Calls, path: string): Promise<void> {
+  const { kept, connection } = session.channel;
+  const retries = new Retries();
+  let isTaken = false;
+  while (!session.ended.aborted && kept.creationOf(path)) {
+    try {
+      if (isTaken && (await isOwnOrAwaited(session, path))) {
+        return;
+      }
+      const creation = kept.creationOf(path);
+      if (creation) {
+        const { result } = await session.request({ $case: "create", value: { ...creation } });
+        if (!kept.creationOf(path)) {
+          // The program's deletion was under way, and came first.
+          await remove(session, path, statOf(valueOf(result, "create").stat).czxid);
+        }
+      }
+      return;
+    } catch (failure) {
+      if (failure instanceof NodeExistsError) {
+        connection.log.write("warn", "ephemeral_taken", { path });
+        isTaken = true;
+      } else if (!isOver(failure)) {
+        connection.log.write("error", "ephemeral_missing", { path, reason: String(failure) });
+        await retries.pause(session.ended);
+      } else {
+        return;
+      }
+    }
+  }
+}
+
+/** Returns true if the znode belongs to this session. Waits for the end of any other, such as the old session's. */
+async function isOwnOrAwaited(session: Calls, path: string): Promise<boolean> {
+  await using deletions = session.watch(path, { types: ["deleted"] });
+  for (let stat = await session.exists(path); stat; stat = await session.exists(path)) {
+    if (stat.ephemeralOwner === session.sessionId) {
+      return true;
+    }
+    await deletions.next();
+  }
+  return false;
+}
+
+function isOver(failure: unknown): boolean {
+  return failure instanceof SessionExpiredError || failure instanceof ClosedError;
+}
+
+/** Deletes an own znode, even if another client has set its data, however long it takes. Never fails. @internal */
+export async function remove(
+  session: Calls,
+  path: string,
+  czxid: bigint,
+  refused?: (why: NoAuthError) => void,
+): Promise<void> {
+  let isChanged = false;
+  while (!session.ended.aborted) {
+    try {
+      const stat = isChanged ? await session.exists(path) : { czxid, mzxid: czxid };
+      if (stat?.czxid === czxid) {
+        await session.delete(path, { mzxid: stat.mzxid });
+      }
+      return;
+    } catch (failure) {
+      if (failure instanceof BadVersionError) {
+        isChanged = true;
+      } else if (failure instanceof NoNodeError || isOver(failure) || !(failure instanceof GroveError)) {
+        return;
+      } else {
+        if (failure instanceof NoAuthError) {
+          refused?.(failure);
+        }
+        await pause(RETRY_DELAY_MS, session.ended);
+      }
+    }
+  }
+}

@@ -1,0 +1,113 @@
+import type { Calls } from "./calls.js";
+import { remove } from "./ephemerals.js";
+import { NoNodeError, type NoAuthError } from "./errors.js";
+import type { CallOptions, Created } from "./model.js";
+import * as operations from "./operations.js";
+import type { Turn } from "./turn.js";
+import { abortable, patiently, sharedController } from "./waiting.js";
+
+/** A lock or a permit that is held, or a leadership. It belongs to one session, and is never taken again. */
+export class Held implements AsyncDisposable {
+  /** Path of the holder's znode. A later holder may get the same path, so a commit needs {@link Held.check}. */
+  readonly path: string;
+  /** Grows with every holder. The protected resource refuses a token lower than the highest it has seen. */
+  readonly fencingToken: bigint;
+  readonly #client: Calls;
+  readonly #turn: Turn;
+  readonly #lost = sharedController();
+  #unguard = (): void => undefined;
+  #removed: Promise<NoAuthError | undefined> | undefined;
+
+  /** @internal */
+  constructor(client: Calls, { path, stat }: Created, turn: Turn) {
+    this.path = path;
+    this.fencingToken = stat.czxid;
+    this.#client = client;
+    this.#turn = turn;
+    this.#unguard = client.lease.guard(() => this.#lose("the lease has ended"));
+    void this.#watch();
+  }
+
+  /**
+   * Aborted when the lock is no longer certain: the lease of the session ran out, or another client has deleted the
+   * znode. A reconnect within the lease does no harm. Also aborted by the release. A lock that is lost stays lost:
+   * the client deletes its znode as soon as it can.
+   */
+  get signal(): AbortSignal {
+    if (this.#client.leaseRemainingMs() === 0) {
+      this.#lose("the lease has ended"); // After the process was suspended, its timers may come too late.
+    }
+    return this.#lost.signal;
+  }
+
+  /** Whether the lock is held now, as far as this client can know. */
+  get isCertain(): boolean {
+    return !this.signal.aborted;
+  }
+
+  /** Returns the operation with which a commit fails once the ensemble no longer counts this client as the holder. */
+  check(): operations.Operation<void> {
+    return operations.check(this.path, { mzxid: this.fencingToken });
+  }
+
+  /**
+   * Releases the lock; resolves when the next contender has it. Later writes take effect after the release. Fails with
+   * `NoAuthError` when the client may not delete its znode any longer; it keeps trying.
+   */
+  async release(options: CallOptions = {}): Promise<void> {
+    const refusal = await abortable(this.#end(), options.signal);
+    if (refusal) {
+      throw refusal;
+    }
+  }
+
+  /** Releases the lock without waiting for the answer. */
+  [Symbol.asyncDispose](): Promise<void> {
+    void this.#end();
+    return Promise.resolve();
+  }
+
+  #lose(reason: string): void {
+    if (!this.#removed) {
+      void this.#end();
+      this.#client.channel.connection.log.write("warn", "lock_lost", { path: this.path, reason });
+    }
+  }
+
+  /** Resolves when the znode is gone, or with the refusal to delete it. */
+  #end(): Promise<NoAuthError | undefined> {
+    // The deletion is sent after this turn of the event loop, so the signal comes first.
+    const removed = (this.#removed ??= new Promise((resolve) => {
+      void remove(this.#client, this.path, this.fencingToken, resolve).then(() => resolve(undefined));
+    }));
+    if (!this.#lost.signal.aborted) {
+      this.#unguard();
+      this.#turn.end();
+      this.#lost.abort(new NoNodeError(`the lock ${this.path} is not held any longer`, "NO_NODE"));
+    }
+    return removed;
+  }
+
+  async #watch(): Promise<void> {
+    const [client, signal] = [this.#client, this.#lost.signal];
+    const whileThere = async (): Promise<void> => {
+      await using changes = client.watch(this.path, { types: ["deleted"], signal });
+      while (await isThere(client, this.path, this.fencingToken, signal)) {
+        await changes.next();
+      }
+    };
+    while (this.#turn.standing === "come") {
+      await this.#turn.changed();
+    }
+    if (this.#turn.standing === "untold" && !signal.aborted) {
+      // It fails at the release, and at the end of the session, which is the end of the znode.
+      await patiently(whileThere, client.ended, signal).catch(() => undefined);
+    }
+    this.#lose("its znode is gone, or may not be read");
+  }
+}
+
+/** Whether this is still the same znode: numbers start again when the parent was deleted. @internal */
+export async function isThere(client: Calls, path: string, czxid: bigint, signal?: AbortSignal): Promise<boolean> {
+  return (await client.exists(path, { signal }))?.czxid === czxid;
+}

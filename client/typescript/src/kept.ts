@@ -1,0 +1,88 @@
+import { ErrorReason } from "./generated/grove/v1/common.js";
+import type { Response } from "./generated/grove/v1/session.js";
+import { IfExists, type CommitOperation, type CommitResult, type CreateRequest } from "./generated/grove/v1/tree.js";
+import type { Operation } from "./window.js";
+
+type Part = Operation | CommitOperation["operation"];
+
+/**
+ * The ephemerals that a new session puts back. It sees the outcome of each request of the client, in order: so they
+ * return with the data and the list that the program has last written, and not after the program has deleted them.
+ */
+export class Kept {
+  readonly #all = new Map<string, CreateRequest>();
+  readonly #requested = new WeakSet<CreateRequest>();
+
+  /** A client that does not continue keeps nothing. */
+  constructor(private readonly continues: boolean) {}
+
+  get paths(): string[] {
+    return [...this.#all.keys()];
+  }
+
+  /** Returns the request that puts this znode back; undefined when it is not kept. */
+  creationOf(path: string): CreateRequest | undefined {
+    return this.#all.get(path);
+  }
+
+  /** The znode of this request is kept if the request succeeds while its caller waits. */
+  request(creation: CreateRequest): void {
+    if (this.continues) {
+      this.#requested.add(creation);
+    }
+  }
+
+  answered(operation: Operation, { result }: Response): void {
+    if (result?.$case === "error") {
+      // Between two sessions the znode is missing, and the program's deletion still counts.
+      if (result.value.reason === ErrorReason.ERROR_REASON_NO_NODE) {
+        this.#forget(partsOf(operation)[result.value.failedOperation ?? 0]);
+      }
+    } else if (operation.$case === "create" && this.#requested.has(operation.value)) {
+      this.#all.set(operation.value.path, operation.value);
+    } else if (this.#all.size > 0) {
+      const results = result?.$case === "commit" ? result.value.results.map((part) => part.result) : [result];
+      partsOf(operation).forEach((part, index) => this.#applied(part, results[index]));
+    }
+  }
+
+  /** The caller gets no answer. A deletion may have been applied, and is what the program wants. */
+  unanswered(operation: Operation): void {
+    if (operation.$case === "create") {
+      this.#requested.delete(operation.value);
+    }
+    partsOf(operation).forEach((part) => this.#forget(part));
+  }
+
+  #applied(part: Part, result: Response["result"] | CommitResult["result"]): void {
+    if (part?.$case === "set" || (part?.$case === "create" && part.value.ifExists === IfExists.IF_EXISTS_SET_DATA)) {
+      this.#update(part.value.path, { data: part.value.data });
+    } else if (part?.$case === "setAcl") {
+      this.#update(part.value.path, { acl: part.value.acl });
+    } else if (part?.$case === "add" && result?.$case === "add") {
+      this.#update(part.value.path, { data: Buffer.from(String(result.value.value)) });
+    } else {
+      this.#forget(part);
+    }
+  }
+
+  #update(path: string, change: Partial<CreateRequest>): void {
+    const creation = this.#all.get(path);
+    if (creation) {
+      this.#all.set(path, { ...creation, ...change });
+    }
+  }
+
+  #forget(part: Part): void {
+    if (part?.$case === "delete") {
+      this.#all.delete(part.value.path);
+    } else if (part?.$case === "deleteTree") {
+      const below = `${part.value.path}/`;
+      this.paths.filter((path) => `${path}/`.startsWith(below)).forEach((path) => this.#all.delete(path));
+    }
+  }
+}
+
+function partsOf(operation: Operation): Part[] {
+  return operation.$case === "commit" ? operation.value.operations.map((part) => part.operation) : [operation];
+}

@@ -1,0 +1,70 @@
+import { spawn } from "node:child_process";
+import { mkdtempSync, rmSync } from "node:fs";
+import { Socket } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
+
+import { GroveError } from "./errors.js";
+import { waitFor } from "./waiting.js";
+
+const START_LIMIT_MS = 180_000;
+const STOP_LIMIT_MS = 30_000;
+const COMPLAINT_LENGTH_MAX = 4_000;
+
+/** What `grove up --json` says. */
+export interface Description {
+  readonly data: string;
+  readonly servers: string;
+  readonly members: readonly { readonly id: string; readonly pid: number }[];
+}
+
+/**
+ * Runs `grove up` with these options, on free ports and in a temporary folder. It ends with this process at the latest.
+ */
+export async function launch(launcher: string, options: readonly string[]): Promise<Description & AsyncDisposable> {
+  const folder = mkdtempSync(join(tmpdir(), "grove-"));
+  const up = spawn(launcher, ["up", "--data", join(folder, "data"), "--base-port", "0", "--json", ...options], {
+    stdio: ["ignore", "pipe", "pipe"],
+  });
+  let complaint = "";
+  up.stderr.on("data", (text) => (complaint = (complaint + String(text)).slice(-COMPLAINT_LENGTH_MAX)));
+  up.on("error", ({ message }) => (complaint = `${message}; install Grove, and set GROVE to its bin/grove`));
+  const handles = [up, ...[up.stdout, up.stderr].filter((pipe) => pipe instanceof Socket)];
+  const ended = new Promise<void>((resolve) => up.once("close", () => resolve()));
+  const kill = (): void => void up.kill();
+  process.once("exit", kill);
+  const failure = (what: string): GroveError => new GroveError(`${launcher} up ${what}: ${complaint.trim()}`);
+  const stop = async (): Promise<void> => {
+    process.off("exit", kill);
+    kill();
+    await waitFor(ended, STOP_LIMIT_MS, () => failure("has not ended"), undefined);
+    rmSync(folder, { recursive: true, force: true });
+  };
+  const started = new Promise<string>((resolve, reject) => {
+    createInterface(up.stdout).once("line", resolve);
+    void ended.then(() => reject(failure("has failed")));
+  });
+  try {
+    const line = await waitFor(started, START_LIMIT_MS, () => failure("has not started in time"), undefined);
+    handles.forEach((handle) => handle.unref()); // Some versions of Node run a file's last hook only when it is idle.
+    return { ...(JSON.parse(line) as Description), [Symbol.asyncDispose]: stop };
+  } catch (problem) {
+    await stop();
+    throw problem;
+  }
+}
+
+/** Ends a session, at a member that has neither TLS nor access control. */
+export async function killSession(address: string, sessionId: bigint): Promise<void> {
+  const answer = await fetch(`http://${address}/grove.v1.SessionService/KillSession`, {
+    method: "POST",
+    headers: { "content-type": "application/json" },
+    body: JSON.stringify({ sessionId: String(sessionId) }),
+    signal: AbortSignal.timeout(STOP_LIMIT_MS),
+  });
+  const text = await answer.text();
+  if (!answer.ok) {
+    throw new GroveError(`the session ${sessionId} cannot be ended: ${text}`);
+  }
+}

@@ -1,0 +1,44 @@
+import { debuglog } from "node:util";
+
+/** Receives the client's log, one line for each call. `console` fits, and so do the loggers of pino and winston. */
+export interface Logger {
+  /** Each failed attempt to reach a member. */
+  debug(line: string): void;
+  /** The client is connected, or closed. */
+  info(line: string): void;
+  /** The client has lost its member, its session or a lock. */
+  warn(line: string): void;
+  /** A failure that no call can report: a listener has thrown, or a cache or a kept ephemeral was refused. */
+  error(line: string): void;
+}
+
+/** @internal */
+export const LEVELS = ["debug", "info", "warn", "error"] as const;
+const debug = debuglog("grove");
+
+/** Writes lines such as `event=connected member=a:4101`. They never contain data or credentials. @internal */
+export class Log {
+  constructor(private readonly logger: Logger | undefined) {}
+
+  write(level: keyof Logger, event: string, facts: Readonly<Record<string, string | bigint>> = {}): void {
+    const fields = Object.entries<string | bigint>({ event, ...facts }).map(
+      ([name, value]) => `${name}=${quoted(String(value))}`,
+    );
+    const line = fields.join(" ");
+    if (this.logger) {
+      try {
+        this.logger[level](line);
+      } catch {
+        // There is no other place to report this, and the client must continue.
+      }
+    } else if (level === "error") {
+      process.emitWarning(line, "GroveWarning");
+    } else {
+      debug("%s", line);
+    }
+  }
+}
+
+function quoted(value: string): string {
+  return /^[\w./:-]+$/.test(value) ? value : JSON.stringify(value);
+}

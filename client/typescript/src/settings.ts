@@ -1,0 +1,104 @@
+import { addressesOf } from "./address.js";
+import { Dialer, type TlsOptions } from "./dialer.js";
+import { LEVELS, Log, type Logger } from "./log.js";
+import { Members } from "./members.js";
+import { refused, text, type CallOptions } from "./model.js";
+import { splitRoot } from "./root.js";
+import { tokenOfFile, type TokenSupplier } from "./tokens.js";
+
+/** The trace of which a request is a part, as in the headers of W3C Trace Context. */
+export interface TraceContext {
+  /** Members ignore a value that is not valid. */
+  readonly traceparent?: string | undefined;
+  /** It counts only together with `traceparent`. */
+  readonly tracestate?: string | undefined;
+}
+
+/** How to connect. */
+export interface ClientOptions extends CallOptions {
+  /**
+   * Opens a new session when one has expired; false by default. Watches, caches and reads continue in it, and kept
+   * ephemerals and group members are put back. Locks are lost, and unanswered writes fail with `SessionExpiredError`.
+   */
+  readonly continueAfterExpiry?: boolean | undefined;
+  /** Milliseconds after which the session ends when the client has disappeared; 10,000 by default. */
+  readonly sessionTimeoutMs?: number | undefined;
+  /** Milliseconds that a call waits for its answer, while the client moves between members; 30,000 by default. */
+  readonly requestTimeoutMs?: number | undefined;
+  /** A name for administrators, at most 200 characters. */
+  readonly name?: string | undefined;
+  /**
+   * Whether the client also uses the addresses that members name; true by default. With false, it connects only to the
+   * given ones, such as a proxy.
+   */
+  readonly learnMembers?: boolean | undefined;
+  /** The znode to which all paths are relative. It may also end the list of servers: `a:4101,b:4101/billing`. */
+  readonly root?: string | undefined;
+  /** Secures the connections. */
+  readonly tls?: TlsOptions | undefined;
+  /** Proves an identity of scheme `digest`. */
+  readonly user?: string | undefined;
+  /** The password of `user`. With a user's secret, the client proves that user. */
+  readonly password?: string | undefined;
+  /** A file with a JWT that proves an identity. It is read whenever `token` would be called. */
+  readonly tokenFile?: string | undefined;
+  /**
+   * Returns a JWT that proves an identity. It is called well before the token expires, at least every minute, and soon
+   * after a failure. Only `connect` fails with it; later, requests wait for a valid token while the session continues.
+   */
+  readonly token?: TokenSupplier | undefined;
+  /** Receives the log. Without it, errors become warnings of the process, and `NODE_DEBUG=grove` prints the rest. */
+  readonly logger?: Logger | undefined;
+  /** Returns the trace of the caller. It is called for each request, within the call that makes it. */
+  readonly traceContext?: (() => TraceContext | undefined) | undefined;
+}
+
+/** The checked options of one client, with their defaults. @internal */
+export interface Settings {
+  readonly members: Members;
+  readonly dialer: Dialer;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly token: TokenSupplier | undefined;
+  readonly name: string;
+  readonly root: string;
+  readonly sessionTimeoutMs: number;
+  readonly requestTimeoutMs: number;
+  readonly continues: boolean;
+  readonly log: Log;
+  readonly traceContext: ClientOptions["traceContext"];
+}
+
+/** @internal */
+export function settingsOf(servers: string | readonly string[], options: ClientOptions): Settings {
+  const { sessionTimeoutMs = 10_000, requestTimeoutMs = 30_000, name = "typescript", user, password = "" } = options;
+  for (const timeout of [sessionTimeoutMs, requestTimeoutMs]) {
+    if (!(timeout > 0 && timeout < 2 ** 31)) {
+      throw refused(`${String(timeout)} is no timeout: a positive number of milliseconds, below 2^31`);
+    }
+  }
+  const { token, tokenFile, logger, traceContext, learnMembers = true } = options;
+  if (token !== undefined && (tokenFile !== undefined || typeof token !== "function")) {
+    throw refused("token is a function that returns the token, and excludes tokenFile");
+  }
+  if (logger && LEVELS.some((level) => typeof logger[level] !== "function")) {
+    throw refused(`a logger has the methods ${LEVELS.join(", ")}`);
+  }
+  if (traceContext !== undefined && typeof traceContext !== "function") {
+    throw refused("traceContext is a function");
+  }
+  const { addresses, root } = splitRoot(servers, options.root);
+  const proof = Buffer.from(`${user ?? ""}:${password}`).toString("base64");
+  return {
+    members: new Members(addressesOf(addresses), learnMembers),
+    dialer: new Dialer(options.tls),
+    headers: user === undefined ? {} : { authorization: `Basic ${proof}` },
+    token: tokenFile === undefined ? token : tokenOfFile(tokenFile),
+    name: text(name),
+    root,
+    sessionTimeoutMs,
+    requestTimeoutMs,
+    continues: options.continueAfterExpiry ?? false,
+    log: new Log(logger),
+    traceContext,
+  };
+}

@@ -1,0 +1,103 @@
+/**
+ * A real member of Grove for the tests of a program, with Node's test runner.
+ *
+ * @packageDocumentation
+ */
+import { after } from "node:test";
+
+import { Client } from "./client.js";
+import { ClosedError, RequestTimeoutError } from "./errors.js";
+import { killSession, launch } from "./launch.js";
+import type { ClientOptions } from "./settings.js";
+import { waitFor } from "./waiting.js";
+
+const EXPIRY_LIMIT_MS = 30_000;
+
+/** How to start the member. */
+export interface FixtureOptions {
+  /**
+   * The program `bin/grove` of a distribution. By default the variable `GROVE` names it, or else it is on the `PATH`.
+   */
+  readonly launcher?: string | undefined;
+  /** Settings of the member, such as `{ tick: "100ms" }`. */
+  readonly settings?: Readonly<Record<string, string>> | undefined;
+}
+
+/** What the fixture needs of a test's context. */
+export interface TestScope {
+  /** Runs this function at the end of the test. */
+  after(cleanUp: () => Promise<void>): void;
+}
+
+/** One member, which starts at its first use. Each test has an empty root of its own. */
+class Fixture {
+  readonly #start: () => ReturnType<typeof launch>;
+  readonly #roots = new WeakMap<TestScope, Promise<string>>();
+  #member: ReturnType<typeof launch> | undefined;
+  #tests = 0;
+
+  /** @internal */
+  constructor({ launcher = process.env["GROVE"] ?? "grove", settings = {} }: FixtureOptions) {
+    const options = Object.entries(settings).flatMap(([name, value]) => ["--set", `${name}=${value}`]);
+    const stopped = (): never => {
+      throw new ClosedError("the member has ended with the tests that called useGrove", "CLOSED");
+    };
+    let isStopped = false;
+    this.#start = () => (isStopped ? stopped() : (this.#member ??= launch(launcher, ["--members", "1", ...options])));
+    after(async () => {
+      isStopped = true;
+      const member = await this.#member?.catch(() => undefined); // The tests have reported a failed start.
+      await member?.[Symbol.asyncDispose]();
+    });
+  }
+
+  /** Returns the address with the root of this test, for a program that connects by itself. */
+  servers(test: TestScope): Promise<string> {
+    const servers = this.#roots.get(test) ?? this.#newRoot(`/test-${++this.#tests}`);
+    this.#roots.set(test, servers);
+    return servers;
+  }
+
+  /** Connects a client at the root of this test, and closes it at the test's end. */
+  async connect(test: TestScope, options: ClientOptions = {}): Promise<Client> {
+    const client = await Client.connect(await this.servers(test), options);
+    test.after(() => client.close());
+    return client;
+  }
+
+  /**
+   * Ends a session as its timeout would. For a client, it resolves when the client has noticed that; a session's id
+   * suits a client in another process.
+   */
+  async expire(session: Client | bigint): Promise<void> {
+    const { servers } = await this.#start();
+    if (typeof session === "bigint") {
+      return killSession(servers, session);
+    }
+    let forget = (): void => undefined;
+    const noticed = new Promise<void>((resolve) => {
+      forget = session.onState((state) => (state === "expired" ? resolve() : undefined));
+    });
+    try {
+      await killSession(servers, session.sessionId);
+      const late = (): Error => new RequestTimeoutError("the client has not noticed its expiry", "REQUEST_TIMEOUT");
+      await waitFor(noticed, EXPIRY_LIMIT_MS, late, undefined);
+    } finally {
+      forget();
+    }
+  }
+
+  async #newRoot(root: string): Promise<string> {
+    const { servers } = await this.#start();
+    await using client = await Client.connect(servers);
+    await client.create(root);
+    return servers + root;
+  }
+}
+
+export type { Fixture };
+
+/** Returns a member for the tests of this file or suite, and stops it after them. Call it outside of a test. */
+export function useGrove(options: FixtureOptions = {}): Fixture {
+  return new Fixture(options);
+}

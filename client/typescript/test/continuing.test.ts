@@ -1,0 +1,189 @@
+/** The client that continues after an expiry. */
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { test } from "node:test";
+
+import {
+  BadVersionError,
+  Client,
+  NoNodeError,
+  operations as op,
+  SessionExpiredError,
+  type State,
+} from "../src/index.js";
+import { client, expire, Line, servers } from "./ensemble.js";
+import { PlayedMember } from "./played.js";
+import { until } from "./until.js";
+
+const LIMIT = { timeout: 60_000 };
+const CONTINUES = { continueAfterExpiry: true };
+
+function entered(one: Client, wanted: State): Promise<void> {
+  return new Promise((resolve) => one.onState((state) => state === wanted && resolve()));
+}
+
+/** Expires the session while the line is cut, does something meanwhile, and waits for the next session. */
+async function renew(one: Client, line: Line, meanwhile?: () => Promise<unknown>): Promise<void> {
+  const connected = entered(one, "connected");
+  line.cut();
+  await expire(one.sessionId);
+  await meanwhile?.();
+  line.mend();
+  await connected;
+}
+
+void test("without the option, an expiry ends the client", LIMIT, async () => {
+  await using one = await client();
+  const expired = entered(one, "expired");
+  await expire(one.sessionId);
+  await expired;
+  assert.ok(one.ended.reason instanceof SessionExpiredError);
+  await assert.rejects(one.get("/"), SessionExpiredError);
+});
+
+void test("watches, caches, followers and reads continue, and the states tell it", LIMIT, async () => {
+  await using line = await Line.to(servers()[0] ?? "");
+  await using one = await line.client(CONTINUES);
+  await using other = await client();
+  const states: State[] = [];
+  one.onState((state) => states.push(state));
+  await one.create("/continued");
+  await using changes = one.watch("/continued", { withData: true });
+  await using cache = await one.cache("/continued");
+  const leaders = one.election("/continued-leader").changes();
+  assert.equal((await leaders.next()).value, undefined);
+  const first = one.sessionId;
+  let reading: Promise<unknown> | undefined;
+  await renew(one, line, async () => {
+    assert.ok(!cache.isCurrent);
+    await other.set("/continued", "a");
+    await other.set("/continued", "b");
+    await other.election("/continued-leader").campaign("other");
+    reading = one.get("/continued").then(({ data }) => String(data));
+  });
+  assert.equal(await reading, "b");
+  assert.ok(one.sessionId !== first && !one.ended.aborted && one.leaseRemainingMs() > 0);
+  assert.deepEqual(
+    [String((await changes.next()).value?.data), String((await changes.next()).value?.data)],
+    ["a", "b"],
+  );
+  assert.equal(String((await leaders.next()).value), "other");
+  await until(() => String(cache.get("/continued")?.data) === "b");
+
+  const many = Array.from({ length: 1_001 }, () => op.set("/continued", "c"));
+  await renew(one, line, () => other.commit(many));
+  assert.equal((await changes.next()).value?.type, "resync");
+  await until(() => String(cache.get("/continued")?.data) === "c");
+  await one.close();
+  const renewal = ["suspended", "expired", "connected"];
+  assert.deepEqual(states, [...renewal, ...renewal, "closed"]);
+});
+
+void test("a write without an answer says so, and is not sent in the new session", LIMIT, async () => {
+  await using line = await Line.to(servers()[0] ?? "");
+  await using one = await line.client(CONTINUES);
+  await using other = await client();
+  await using changes = other.watch("/unknown", { types: ["dataChanged"] });
+  await other.create("/unknown");
+  line.dropAnswers();
+  const sent = assert.rejects(one.add("/unknown", 1), { name: "SessionExpiredError", mayBeApplied: true });
+  await changes.next();
+  const suspended = entered(one, "suspended");
+  let unsent: Promise<void> | undefined;
+  await renew(one, line, async () => {
+    await suspended;
+    unsent = assert.rejects(one.add("/unknown", 10), { name: "SessionExpiredError", mayBeApplied: false });
+  });
+  await Promise.all([sent, unsent]);
+  assert.equal((await one.add("/unknown", 100)).value, 101n);
+});
+
+void test("locks are lost and waiting ones fail, and neither returns", LIMIT, async () => {
+  await using line = await Line.to(servers()[0] ?? "");
+  await using one = await line.client(CONTINUES);
+  await one.create("/lost");
+  const lock = await one.lock("/lost");
+  const waiting = assert.rejects(one.lock("/lost"), SessionExpiredError);
+  await one.sync();
+  await renew(one, line);
+  await waiting;
+  assert.ok(!lock.isCertain);
+  assert.deepEqual(await one.children("/lost"), []);
+  await assert.rejects(one.commit([lock.check()]), NoNodeError);
+  await using next = await one.lock("/lost");
+  await lock.release();
+  assert.ok(next.isCertain && (await one.exists(next.path)));
+});
+
+void test(
+  "kept ephemerals and members return as last written, unless the program has deleted them",
+  LIMIT,
+  async () => {
+    await using line = await Line.to(servers()[0] ?? "");
+    await using one = await line.client(CONTINUES);
+    const group = one.group("/kept");
+    for (const name of ["changed", "deleted", "committed", "tree/a", "treetop", "refused", "late"]) {
+      await one.keepEphemeral(`/kept/${name}`, "old");
+    }
+    await Promise.all([group.join("member"), group.join("left"), group.leave("left")]);
+    await one.create("/kept/plain", null, { mode: "ephemeral" });
+    const acl = [{ scheme: "world", id: "anyone", permissions: "r" }];
+    await one.set("/kept/changed", "new");
+    await one.setAcl("/kept/changed", acl);
+    await one.delete("/kept/deleted");
+    await one.commit([op.delete("/kept/committed")]);
+    await one.deleteTree("/kept/tree");
+    await assert.rejects(one.delete("/kept/refused", { version: 9 }), BadVersionError);
+    let late: Promise<void> | undefined;
+    await renew(one, line, () => {
+      late = assert.rejects(one.delete("/kept/late"), SessionExpiredError);
+      return Promise.resolve();
+    });
+    await late;
+    assert.deepEqual(await one.children("/kept"), ["changed", "member", "refused", "treetop"]);
+    const { data, stat } = await one.get("/kept/changed");
+    assert.deepEqual(
+      [String(data), stat.ephemeralOwner, await one.getAcl("/kept/changed")],
+      ["new", one.sessionId, acl],
+    );
+  },
+);
+
+void test("a kept ephemeral waits for the end of another session's znode", LIMIT, async () => {
+  await using line = await Line.to(servers()[0] ?? "");
+  await using one = await line.client(CONTINUES);
+  await using other = await client();
+  const paths = ["/taken/given-up", "/taken/wanted"];
+  await Promise.all(paths.map((path) => one.keepEphemeral(path, "own")));
+  await renew(one, line, () => other.commit(paths.map((path) => op.create(path, "other", { mode: "ephemeral" }))));
+  assert.equal(String((await one.get("/taken/wanted")).data), "other");
+  await one.delete("/taken/given-up");
+  await other.close();
+  await until(async () => (await one.ephemerals()).length > 0);
+  assert.deepEqual([await one.ephemerals(), await one.children("/taken")], [["/taken/wanted"], ["wanted"]]);
+});
+
+void test("a watch gets a resync from an ensemble that was set up again", LIMIT, async () => {
+  await using member = await PlayedMember.start({ zxid: 100n });
+  await using one = await Client.connect(member.address, CONTINUES);
+  await using changes = one.watch("/a");
+  await one.sync();
+  Object.assign(member, { zxid: 5n, refusal: "SESSION_EXPIRED" });
+  const registered = once(member, "addWatch");
+  member.hangUp();
+  assert.equal((await changes.next()).value?.type, "resync");
+  assert.equal(((await registered)[0] as { fromZxid: bigint }).fromZxid, 5n);
+});
+
+void test("a client can be closed between two sessions", LIMIT, async () => {
+  await using line = await Line.to(servers()[0] ?? "");
+  const one = await line.client(CONTINUES);
+  one.onState((state) => state === "expired" && line.cut());
+  const expired = entered(one, "expired");
+  await expire(one.sessionId);
+  await expired;
+  const reading = assert.rejects(one.get("/"), { name: "ClosedError" });
+  await one.close();
+  await reading;
+  assert.equal(one.state, "closed");
+});
