@@ -2,11 +2,7 @@ package grove
 
 import (
 	"context"
-	"iter"
-	"sync"
 	"time"
-
-	"google.golang.org/protobuf/proto"
 
 	"grove/client/go/grovev1"
 )
@@ -22,8 +18,8 @@ type Client struct {
 	session        *session
 	requestTimeout time.Duration
 	room           chan struct{}
-	work           context.Context // That of the goroutines which outlive a call; ends with the session.
-	running        sync.WaitGroup
+	work           context.Context // That of the goroutines which outlive a call; ends with the client.
+	running        tasks
 }
 
 // Open connects a client to an ensemble. Close it to end the session. The context limits only the opening.
@@ -43,10 +39,14 @@ func Open(ctx context.Context, config Config) (*Client, error) {
 		<-c.session.done
 		stop(c.session.end)
 	}()
+	first := c.session.life.Load()
 	ctx, cancel := c.limited(ctx)
 	defer cancel()
 	select {
 	case <-c.session.opened:
+		if config.Continue {
+			c.spawn(func() { c.restoreKept(first) })
+		}
 		return c, nil
 	case <-c.session.done:
 		return nil, c.session.end
@@ -70,14 +70,16 @@ func (c *Client) Close() error {
 	return err
 }
 
-// Done returns a channel that is closed when the session has ended. Open a new client then.
+// Done returns a channel that is closed when the client has ended: with its session, unless it has [Config.Continue].
 func (c *Client) Done() <-chan struct{} {
 	return c.work.Done()
 }
 
-// SessionID returns the id of the session, as in [Stat].EphemeralOwner.
+// SessionID returns the id of the session, as in [Stat].EphemeralOwner; 0 between two sessions.
 func (c *Client) SessionID() int64 {
-	return c.session.credential.SessionId
+	c.session.mu.Lock()
+	defer c.session.mu.Unlock()
+	return c.session.credential.GetSessionId()
 }
 
 // IsConnected says whether a member serves the session now.
@@ -91,7 +93,7 @@ func (c *Client) IsConnected() bool {
 // certain. Only a heartbeat that a leader has confirmed extends it, to 98 % of the session's timeout from when it was
 // sent. It counts the time for which the process or the machine was suspended.
 func (c *Client) LeaseRemaining() time.Duration {
-	return c.session.lease.Load().remaining()
+	return c.session.lease().Load().remaining()
 }
 
 // Call is an operation that was started by [Client.Start].
@@ -147,11 +149,19 @@ func (c *Client) start(ctx context.Context, p *pending) error {
 		}
 	}
 	p.room = c.room
-	c.session.send(p)
+	c.send(ctx, p)
 	return nil
 }
 
-// await returns the answer, or an error when it is one or the context ends.
+// send sends a request as a part of the context's trace.
+func (c *Client) send(ctx context.Context, p *pending) {
+	if trace := c.session.config.Trace; trace != nil {
+		p.joinTrace(trace(ctx))
+	}
+	c.session.send(p)
+}
+
+// await returns the answer, and an error when it is a refusal or the context ends.
 func (c *Client) await(ctx context.Context, p *pending) (*grovev1.Response, error) {
 	select {
 	case <-p.done:
@@ -166,7 +176,7 @@ func (c *Client) await(ctx context.Context, p *pending) (*grovev1.Response, erro
 	if refusal := p.response.GetError(); refusal != nil {
 		err := ofAnswer(refusal)
 		err.MayBeApplied = err.MayBeApplied && p.isWrite
-		return nil, err
+		return p.response, err
 	}
 	return p.response, nil
 }
@@ -180,7 +190,10 @@ func (c *Client) limited(ctx context.Context) (context.Context, context.CancelFu
 }
 
 func (c *Client) request(ctx context.Context, request *grovev1.Request) (*grovev1.Response, error) {
-	p := newPending(request)
+	return c.perform(ctx, newPending(request))
+}
+
+func (c *Client) perform(ctx context.Context, p *pending) (*grovev1.Response, error) {
 	p.caller = ctx
 	ctx, cancel := c.limited(ctx)
 	defer cancel()
@@ -215,6 +228,14 @@ func (c *Client) Set(ctx context.Context, path string, data []byte, conditions .
 	return result.Stat, err
 }
 
+// Add adds to the number in a znode, in one write, and returns the sum. The data is decimal text; none counts as 0. See
+// also [Counter]. Errors: [ErrBadArguments] when the data is no number or the sum does not fit in 64 bits,
+// [ErrUnimplemented] before feature level 2.
+func (c *Client) Add(ctx context.Context, path string, delta int64) (int64, error) {
+	result, err := c.Do(ctx, OpAdd(path, delta))
+	return result.Value, err
+}
+
 // Delete deletes a znode without children.
 func (c *Client) Delete(ctx context.Context, path string, conditions ...Condition) error {
 	_, err := c.Do(ctx, OpDelete(path, conditions...))
@@ -245,115 +266,6 @@ func (c *Client) Commit(ctx context.Context, ops ...Op) ([]Result, error) {
 	return results, nil
 }
 
-// Get reads a znode.
-func (c *Client) Get(ctx context.Context, path string, options ...ReadOption) (Node, error) {
-	result, err := c.Do(ctx, OpGet(path, options...))
-	return result.Node, err
-}
-
-// Exists returns the metadata of a znode, and whether it exists.
-func (c *Client) Exists(ctx context.Context, path string, options ...ReadOption) (Stat, bool, error) {
-	result, err := c.Do(ctx, OpExists(path, options...))
-	return result.Stat, result.Exists, err
-}
-
-// Children returns the names of all children, sorted, from one state.
-func (c *Client) Children(ctx context.Context, path string, options ...ReadOption) ([]string, error) {
-	var names []string
-	for token := ""; ; {
-		list := &grovev1.ListChildrenRequest{Path: path, Read: readOptions(options), PageToken: token}
-		request := &grovev1.Request{Operation: &grovev1.Request_ListChildren{ListChildren: list}}
-		response, err := c.request(ctx, request)
-		if err != nil {
-			return nil, err
-		}
-		names = append(names, response.GetListChildren().GetNames()...)
-		if token = response.GetListChildren().GetNextPageToken(); token == "" {
-			return names, nil
-		}
-	}
-}
-
-// Scan reads a znode and all its descendants with their data, in their state at one zxid: a parent before its children,
-// children sorted by name. Znodes that may not be read are left out. An error ends the sequence.
-func (c *Client) Scan(ctx context.Context, path string, options ...ReadOption) iter.Seq2[Node, error] {
-	read := readOptions(options)
-	return func(yield func(Node, error) bool) {
-		for token := ""; ; {
-			scan := &grovev1.ScanRequest{Path: path, WithData: true, Read: read, PageToken: token}
-			response, err := c.request(ctx, &grovev1.Request{Operation: &grovev1.Request_Scan{Scan: scan}})
-			if err != nil {
-				yield(Node{}, err)
-				return
-			}
-			for _, node := range response.GetScan().GetNodes() {
-				if !yield(Node{Path: node.Path, Data: node.Data, Stat: statOf(node.Stat)}, nil) {
-					return
-				}
-			}
-			if token = response.GetScan().GetNextPageToken(); token == "" {
-				return
-			}
-		}
-	}
-}
-
-// Sync lets the member catch up with all acknowledged writes, and returns the zxid of its state, for [MinZxid].
-func (c *Client) Sync(ctx context.Context) (int64, error) {
-	response, err := c.request(ctx, &grovev1.Request{Operation: &grovev1.Request_Sync{Sync: &grovev1.SyncRequest{}}})
-	return response.GetZxid(), err
-}
-
-// ACL returns the access control list of a znode.
-func (c *Client) ACL(ctx context.Context, path string, options ...ReadOption) (ACL, Stat, error) {
-	get := &grovev1.GetAclRequest{Path: path, Read: readOptions(options)}
-	response, err := c.request(ctx, &grovev1.Request{Operation: &grovev1.Request_GetAcl{GetAcl: get}})
-	if err != nil {
-		return nil, Stat{}, err
-	}
-	return aclOf(response.GetGetAcl().GetAcl()), statOf(response.GetGetAcl().GetStat()), nil
-}
-
-// SetACL sets the access control list of a znode.
-func (c *Client) SetACL(ctx context.Context, path string, acl ACL) (Stat, error) {
-	list, err := acl.message()
-	if err != nil {
-		return Stat{}, err
-	}
-	set := &grovev1.SetAclRequest{Path: path, Acl: list}
-	response, err := c.request(ctx, &grovev1.Request{Operation: &grovev1.Request_SetAcl{SetAcl: set}})
-	return statOf(response.GetSetAcl().GetStat()), err
-}
-
-// Quota returns the quota of a path and its use. Errors: [ErrNoNode] when it has none.
-func (c *Client) Quota(ctx context.Context, path string, options ...ReadOption) (QuotaUsage, error) {
-	get := &grovev1.GetQuotaRequest{Path: path, Read: readOptions(options)}
-	response, err := c.request(ctx, &grovev1.Request{Operation: &grovev1.Request_GetQuota{GetQuota: get}})
-	if err != nil {
-		return QuotaUsage{}, err
-	}
-	usage := response.GetGetQuota().GetUsage()
-	limits := usage.GetQuota()
-	return QuotaUsage{
-		Quota: Quota{
-			SoftCount: limits.SoftCount, SoftBytes: limits.SoftBytes,
-			HardCount: limits.HardCount, HardBytes: limits.HardBytes,
-		},
-		Path: usage.GetPath(), Count: usage.GetCount(), Bytes: usage.GetBytes(),
-	}, nil
-}
-
-// SetQuota limits the part of the tree at a path, which need not exist. A quota without any limit is removed.
-func (c *Client) SetQuota(ctx context.Context, path string, quota Quota) error {
-	limits := proto.CloneOf(&grovev1.Quota{ // The write may be sent again after the caller has changed the numbers.
-		SoftCount: quota.SoftCount, SoftBytes: quota.SoftBytes,
-		HardCount: quota.HardCount, HardBytes: quota.HardBytes,
-	})
-	set := &grovev1.SetQuotaRequest{Path: path, Quota: limits}
-	_, err := c.request(ctx, &grovev1.Request{Operation: &grovev1.Request_SetQuota{SetQuota: set}})
-	return err
-}
-
 // Watch registers a watch of a znode, which need not exist, and returns when all later changes will be delivered. So a
 // program that reads the state after it misses no change. The watch ends with the context.
 func (c *Client) Watch(ctx context.Context, path string, options ...WatchOption) (*Watch, error) {
@@ -366,8 +278,7 @@ func (c *Client) Watch(ctx context.Context, path string, options ...WatchOption)
 	case <-w.ended:
 		return nil, w.err
 	case <-limit.Done():
-		why := failure(ErrTimeout, "the watch was not registered in time")
-		why.cause = limit.Err()
+		why := late(limit, "the watch was not registered in time")
 		c.session.removeWatch(w, why)
 		return nil, why
 	}
@@ -383,7 +294,7 @@ func (c *Client) watch(ctx context.Context, path string, options ...WatchOption)
 	return w
 }
 
-// spawn runs something in a goroutine for which Close waits; it returns false when the session has ended.
+// spawn runs something in a goroutine for which Close waits; it returns false when the client has ended.
 func (c *Client) spawn(work func()) bool {
 	c.session.mu.Lock()
 	defer c.session.mu.Unlock()

@@ -132,7 +132,7 @@ func TestEphemeralsEndWithTheSession(t *testing.T) {
 
 func TestWatchResumesWithoutAGap(t *testing.T) {
 	ctx := begin(t)
-	line := lineTo(t, ensemble.leader(ctx).address)
+	line := lineTo(t, ensemble.leader(ctx).Address)
 	client, other := openBehind(ctx, t, line), open(ctx, t, ensemble.Servers)
 	must(client.Create(ctx, "/watched", nil))(t)
 	watch := must(client.Watch(ctx, "/watched", grove.Recursive(), grove.WithData()))(t)

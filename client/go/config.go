@@ -52,6 +52,13 @@ type Config struct {
 	Token func(context.Context) (string, error)
 	// Root is the znode to which all paths are relative. Empty means that of Servers, or none.
 	Root string
+	// Continue lets the client open a new session when its session has expired, as a service needs it. Watches, caches
+	// and followers continue; the znodes of [Client.Keep] and [Group.Join] return. Locks and leaderships are lost, and
+	// calls that were in progress fail with [ErrSessionExpired]. Without Continue the client ends with its session.
+	Continue bool
+	// Trace returns the headers traceparent and tracestate of W3C Trace Context for the context of a call, so that the
+	// spans of the members join the caller's trace. Empty values, and those that are not valid, mean none.
+	Trace func(context.Context) (traceparent, tracestate string)
 }
 
 // TLSFiles returns a function for [Config] that reads files in PEM format: the certificates of the authorities that

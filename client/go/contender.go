@@ -1,7 +1,6 @@
 package grove
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -14,6 +13,7 @@ import (
 
 const (
 	numberDigits    = 10
+	readersPage     = 100
 	lockPrefix      = "lock-"
 	candidatePrefix = "candidate-"
 	latchPrefix     = "latch-"
@@ -23,89 +23,99 @@ const (
 // markers are what the names of contenders have before their number, in the recipes of Grove, Curator and kazoo.
 var markers = []string{lockPrefix, candidatePrefix, latchPrefix, "__lock__", "__rlock__", "__READ__", "__WRIT__"}
 
-// kind is a recipe of Grove, as messages name it. Different kinds must not share a path.
-type kind string
-
-const (
-	lockKind      kind = "a lock"
-	electionKind  kind = "an election"
-	semaphoreKind kind = "a semaphore"
-)
-
 // contender is an ephemeral child of the path of a lock or an election. All of them form one queue, by their numbers.
 type contender struct {
-	name   string
-	prefix string // The name without the number.
-	number int64
+	name     string
+	prefix   string // The name without the number.
+	number   int64
+	isReader bool // For the prefix of locks, only if its data was read.
 }
 
 func contenderOf(name string) (contender, bool) {
 	prefix := strings.TrimRight(name, "0123456789")
 	number, err := strconv.ParseInt(name[len(prefix):], 10, 64)
 	isMarked := slices.ContainsFunc(markers, func(marker string) bool { return strings.HasSuffix(prefix, marker) })
-	return contender{name, prefix, number}, err == nil && isMarked && len(name)-len(prefix) >= numberDigits
+	isReader := strings.HasSuffix(prefix, "__rlock__") || strings.HasSuffix(prefix, "__READ__")
+	return contender{name, prefix, number, isReader}, err == nil && isMarked && len(name)-len(prefix) >= numberDigits
 }
 
 func byNumber(a, b contender) int {
 	return cmp.Compare(a.number, b.number)
 }
 
-// requester makes a request: [Client.request] or [Client.patient].
-type requester func(context.Context, *grovev1.Request) (*grovev1.Response, error)
-
-// listing selects children of a path by their names.
+// listing selects contenders by their names.
 type listing struct {
-	after, before string
-	order         grovev1.ChildOrder
-	wantsOne      bool
+	ListOptions
+	isEnough func(found []contender) bool // If there is one, it says when no further page is needed.
 }
 
 // contenders returns those of the listing, in its order. The path has no slash at its end.
 func contenders(ctx context.Context, request requester, path string, of listing) ([]contender, error) {
+	of.Filter = EphemeralChildren
 	var found []contender
 	for token := ""; ; {
-		list := &grovev1.ListChildrenRequest{
-			Path: cmp.Or(path, "/"), Filter: grovev1.ChildFilter_CHILD_FILTER_EPHEMERAL,
-			After: of.after, Before: of.before, Order: of.order, PageToken: token,
-		}
-		if of.wantsOne {
-			list.PageSize = 1
-		}
+		list := of.request(cmp.Or(path, "/"), token)
 		response, err := request(ctx, &grovev1.Request{Operation: &grovev1.Request_ListChildren{ListChildren: list}})
-		if token != "" && errors.Is(err, errCompacted) {
-			found, token = nil, ""
+		isDenied := of.WithData && errors.Is(err, ErrNoAuth) // A contender that may not be read counts as a writer.
+		if isDenied || (token != "" && errors.Is(err, ErrCompacted)) {
+			found, token, of.WithData = nil, "", of.WithData && !isDenied
 			continue
 		}
 		if err != nil {
 			return nil, err
 		}
-		for _, name := range response.GetListChildren().GetNames() {
+		page := response.GetListChildren()
+		for i, name := range page.GetNames() {
 			if one, is := contenderOf(name); is {
+				if of.WithData && one.prefix == lockPrefix {
+					one.isReader = claimOf(page.Children[i].Data).isShared
+				}
 				found = append(found, one)
 			}
 		}
-		if token = response.GetListChildren().GetNextPageToken(); token == "" || (of.wantsOne && found != nil) {
+		if token = page.GetNextPageToken(); token == "" || (of.isEnough != nil && of.isEnough(found)) {
 			return found, nil
 		}
 	}
 }
 
-// earlier returns contenders before the own one, by number: all with other prefixes, and of those with the same prefix
-// at least the first and the last. So a long queue costs few names, as long as its numbers are sorted like text.
-func (c *Client) earlier(ctx context.Context, path string, own contender) ([]contender, error) {
-	listings := []listing{{}}
-	if len(own.name) == len(own.prefix)+numberDigits {
-		lowest := own.prefix + strings.Repeat("0", numberDigits)
-		below := lowest[:len(lowest)-1]
-		listings = []listing{
-			{before: lowest},
-			{after: own.name[:len(own.prefix)+1] + ":"}, // The colon follows the digits.
-			{after: below, before: own.name, wantsOne: true},
-			{after: below, before: own.name, wantsOne: true, order: grovev1.ChildOrder_CHILD_ORDER_DESCENDING},
-		}
+// listings returns what a contender reads of its queue: all contenders with other prefixes, and of the earlier ones
+// with its own prefix the first ones and the last ones, as far as its turn depends on them. So a long queue costs few
+// names, as long as its numbers are sorted like text.
+func (own contender) listings(claim claim) []listing {
+	if len(own.name) != len(own.prefix)+numberDigits {
+		return []listing{{ListOptions: ListOptions{WithData: claim.isShared}}}
 	}
+	lowest := own.prefix + strings.Repeat("0", numberDigits)
+	places := max(1, claim.permits)
+	count := func(found []contender, skipsReaders bool) (sum int) {
+		for _, other := range found {
+			if other.prefix == own.prefix && (!skipsReaders || !other.isReader) {
+				sum++
+			}
+		}
+		return sum
+	}
+	first := listing{
+		ListOptions{After: lowest[:len(lowest)-1], Before: own.name, PageSize: places, WithData: claim.isShared},
+		func(found []contender) bool { return count(found, false) >= places },
+	}
+	last := listing{first.ListOptions, func(found []contender) bool { return count(found, claim.isShared) > 0 }}
+	last.Descending, last.PageSize = true, 1
+	if claim.isShared {
+		last.PageSize = readersPage
+	}
+	return []listing{
+		{ListOptions: ListOptions{Before: lowest}},
+		{ListOptions: ListOptions{After: own.name[:len(own.prefix)+1] + ":"}}, // The colon follows the digits.
+		first, last,
+	}
+}
+
+// earlier returns the contenders of these listings that are before the own one, by number.
+func (c *Client) earlier(ctx context.Context, path string, own contender, claim claim) ([]contender, error) {
 	var all []contender
-	for _, one := range listings {
+	for _, one := range own.listings(claim) {
 		found, err := contenders(ctx, c.patient, path, one)
 		if err != nil {
 			return nil, err
@@ -119,16 +129,11 @@ func (c *Client) earlier(ctx context.Context, path string, own contender) ([]con
 
 // requireKind fails if one of these contenders belongs to another recipe of Grove. Only its data tells a semaphore from
 // a lock; that of the first and the last one is read.
-func (c *Client) requireKind(ctx context.Context, path string, own kind, others []contender) error {
-	mixed := func(other kind) error {
-		err := failure(ErrBadArguments, "%s is in use as %s, and cannot be used as %s too", cmp.Or(path, "/"), other, own)
-		err.Metadata = map[string]string{"path": cmp.Or(path, "/")}
-		return err
-	}
+func (c *Client) requireKind(ctx context.Context, path string, own claim, others []contender) error {
 	var locks []contender
 	for _, other := range others {
-		if other.prefix == candidatePrefix && own != electionKind {
-			return mixed(electionKind)
+		if other.prefix == candidatePrefix && own.kind != electionKind {
+			return own.conflict(claim{kind: electionKind}, cmp.Or(path, "/"))
 		}
 		if other.prefix == lockPrefix {
 			locks = append(locks[:min(1, len(locks))], other)
@@ -136,14 +141,15 @@ func (c *Client) requireKind(ctx context.Context, path string, own kind, others 
 	}
 	for _, other := range locks {
 		response, err := c.patient(ctx, OpGet(path+"/"+other.name).request)
+		isDenied := errors.Is(err, ErrNoAuth)
 		switch {
-		case errors.Is(err, ErrNoNode):
-		case err != nil && !errors.Is(err, ErrNoAuth):
+		case errors.Is(err, ErrNoNode), isDenied && own.kind != electionKind:
+		case err != nil && !isDenied:
 			return err
-		case bytes.HasPrefix(response.GetGet().GetData(), []byte("slots=")):
-			return mixed(semaphoreKind)
-		case own != lockKind:
-			return mixed(lockKind)
+		default:
+			if err := own.conflict(claimOf(response.GetGet().GetData()), cmp.Or(path, "/")); err != nil {
+				return err
+			}
 		}
 	}
 	return nil

@@ -107,7 +107,7 @@ func TestTheCheckFencesWhenTheNameRepeats(t *testing.T) {
 // The member repeats the first result of a create, whose name belongs to another znode by then.
 func TestARepeatedCreateDoesNotTakeTheTurnOfANamesake(t *testing.T) {
 	ctx := begin(t)
-	line := lineTo(t, ensemble.leader(ctx).address)
+	line := lineTo(t, ensemble.leader(ctx).Address)
 	one, two := openBehind(ctx, t, line), open(ctx, t, ensemble.Servers)
 	created := must(two.Watch(ctx, "/namesake"))(t)
 	line.dropsAnswers.Store(true)

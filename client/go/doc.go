@@ -7,5 +7,8 @@
 // Every call takes a context first and gives up cleanly when that ends. Errors are an [*Error]; compare them with
 // sentinels such as [ErrNoNode] by [errors.Is]. All methods may be called by several goroutines at once.
 //
+// A service sets [Config.Continue], so that its client outlives an expired session. The package
+// [grove/client/go/grovetest] starts real members for tests.
+//
 // The package [grove/client/go/grovev1] has the messages and stubs of the protocol, for programs that need more.
 package grove

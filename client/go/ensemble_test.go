@@ -1,7 +1,6 @@
 package grove_test
 
 import (
-	"bufio"
 	"cmp"
 	"context"
 	"encoding/json"
@@ -10,8 +9,6 @@ import (
 	"io"
 	"net"
 	"os"
-	"os/exec"
-	"path/filepath"
 	"runtime"
 	"strings"
 	"sync"
@@ -20,11 +17,8 @@ import (
 	"testing"
 	"time"
 
-	"google.golang.org/grpc"
-	"google.golang.org/grpc/credentials/insecure"
-
 	grove "grove/client/go"
-	"grove/client/go/grovev1"
+	"grove/client/go/grovetest"
 )
 
 const (
@@ -35,18 +29,13 @@ const (
 
 // members are those of a real ensemble.
 type members struct {
-	Data    string
-	Servers string
-	Members []struct {
-		ID  string
-		PID int
-	}
+	*grovetest.Ensemble
 }
 
 var launcher = cmp.Or(os.Getenv("GROVE"), "../../deploy/grove")
 
 // ensemble has three members for all tests.
-var ensemble *members
+var ensemble members
 
 func TestMain(m *testing.M) {
 	task, argument, _ := strings.Cut(os.Getenv("GROVE_TEST_CHILD"), " ")
@@ -55,39 +44,39 @@ func TestMain(m *testing.M) {
 		holdLock(argument)
 	case "kill":
 		check(json.Unmarshal([]byte(argument), &ensemble))
-		process := ensemble.leader(context.Background()).process
+		process := ensemble.leader(context.Background()).PID
 		check(syscall.Kill(process, syscall.SIGKILL))
 		for isAlive(process) {
 			time.Sleep(5 * time.Millisecond)
 		}
 	default:
-		started, stop := startEnsemble()
-		ensemble = started
+		started, err := grovetest.Launch(context.Background(), optionsOf(3))
+		check(err)
+		ensemble = members{started}
 		check(os.Setenv("GROVE_SERVERS", ensemble.Servers)) // For the examples.
 		code := m.Run()
-		stop()
+		check(ensemble.Close())
 		os.Exit(code)
 	}
 }
 
-func startEnsemble(options ...string) (started *members, stop func()) {
-	folder, err := os.MkdirTemp("", "grove-go")
-	check(err)
-	options = append([]string{"up", "--data", filepath.Join(folder, "data"), "--base-port", "0", "--json",
-		"--set", "election.timeout.min=2s", "--set", "election.timeout.max=5s"}, options...) // Other work delays members, too.
-	up := exec.Command(launcher, options...)
-	up.Stderr = os.Stderr
-	output, err := up.StdoutPipe()
-	check(err)
-	check(up.Start())
-	line, err := bufio.NewReader(output).ReadBytes('\n') // It ends by itself when the members do not start.
-	check(err)
-	check(json.Unmarshal(line, &started))
-	return started, func() {
-		check(up.Process.Signal(syscall.SIGTERM))
-		_ = up.Wait()
-		check(os.RemoveAll(folder))
+func optionsOf(size int, arguments ...string) grovetest.Options {
+	if size > 1 { // Other work delays members, too.
+		arguments = append(arguments, "--set", "election.timeout.min=2s", "--set", "election.timeout.max=5s")
 	}
+	return grovetest.Options{Members: size, Launcher: launcher, Arguments: arguments}
+}
+
+// start starts members for one test.
+func start(t *testing.T, size int, arguments ...string) members {
+	t.Helper()
+	return members{grovetest.Start(t, optionsOf(size, arguments...))}
+}
+
+func (m members) leader(ctx context.Context) grovetest.Member {
+	leader, err := m.Leader(ctx)
+	check(err)
+	return leader
 }
 
 func check(err error) {
@@ -184,40 +173,6 @@ func equal[T comparable](t *testing.T, got, want T) {
 	}
 }
 
-type member struct {
-	address string
-	process int
-}
-
-// leader waits until a majority names the same leader: a member that was paused may still name itself.
-func (m *members) leader(ctx context.Context) member {
-	ctx, cancel := context.WithTimeout(ctx, testLimit)
-	defer cancel()
-	servers := strings.Split(m.Servers, ",")
-	for ; ctx.Err() == nil; time.Sleep(5 * time.Millisecond) {
-		named := map[string]int{}
-		for _, server := range servers {
-			named[leaderAt(ctx, server)]++
-		}
-		for i, candidate := range m.Members {
-			if named[candidate.ID] > len(servers)/2 {
-				return member{servers[i], candidate.PID}
-			}
-		}
-	}
-	panic("there is no leader")
-}
-
-// leaderAt returns the leader that one member knows; nothing when an earlier test has killed that member.
-func leaderAt(ctx context.Context, server string) string {
-	connection, err := grpc.NewClient("passthrough:///"+server,
-		grpc.WithTransportCredentials(insecure.NewCredentials()), grpc.WithNoProxy())
-	check(err)
-	status, _ := grovev1.NewClusterServiceClient(connection).GetStatus(ctx, &grovev1.GetStatusRequest{})
-	check(connection.Close())
-	return status.GetLeader()
-}
-
 func isAlive(process int) bool {
 	stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", process))
 	return err == nil && !strings.Contains(string(stat), ") Z ")
@@ -232,6 +187,7 @@ type line struct {
 	ends    map[net.Conn]bool
 
 	dropsRequests, dropsAnswers atomic.Bool
+	connections                 atomic.Int32
 }
 
 // nearEnd is the end of a line at the client.
@@ -259,13 +215,14 @@ func lineTo(t *testing.T, target string) *line {
 	t.Helper()
 	listener := must(net.Listen("tcp", "127.0.0.1:0"))(t)
 	l := &line{address: listener.Addr().String(), target: target, ends: map[net.Conn]bool{}}
-	var running sync.WaitGroup
+	var running grove.Tasks
 	running.Go(func() {
 		for {
 			near, err := listener.Accept()
 			if err != nil {
 				return
 			}
+			l.connections.Add(1)
 			running.Go(func() { l.serve(nearEnd{near, l}) })
 		}
 	})
@@ -289,7 +246,7 @@ func (l *line) serve(near net.Conn) {
 	}
 	l.ends[near], l.ends[far] = true, true
 	l.mu.Unlock()
-	var both sync.WaitGroup
+	var both grove.Tasks
 	for _, ends := range [][2]net.Conn{{near, far}, {far, near}} {
 		both.Go(func() {
 			_, _ = io.Copy(ends[0], ends[1])

@@ -82,11 +82,18 @@ const (
 	ErrOverloaded = sentinel("OVERLOADED")
 	// ErrTLS means that no member could be reached over TLS: see the certificates.
 	ErrTLS = sentinel("TLS_FAILED")
+	// ErrUnimplemented means that the member does not know the operation, or not at the present feature level.
+	ErrUnimplemented = sentinel("UNIMPLEMENTED")
+	// ErrCompacted means that the member no longer keeps the state of [AtZxid], or that of the first page of a read.
+	ErrCompacted = sentinel("COMPACTED")
+	// ErrNotFree means that a call such as [Client.TryLock] would have had to wait for another contender.
+	ErrNotFree = sentinel("NOT_FREE")
 	// ErrTimeout means that there was no answer in time. The request changes nothing.
 	ErrTimeout = sentinel("REQUEST_TIMEOUT")
 	// ErrOutcomeUnknown means that the caller gave up a write that was already sent. It is applied once or not at all.
 	ErrOutcomeUnknown = sentinel("OUTCOME_UNKNOWN")
-	// ErrSessionExpired means that the session and its ephemerals are gone: open a new client.
+	// ErrSessionExpired means that the session and its ephemerals are gone: open a new client, unless this one has
+	// [Config.Continue].
 	ErrSessionExpired = sentinel("SESSION_EXPIRED")
 	// ErrClosed means that the client is closed.
 	ErrClosed = sentinel("CLOSED")
@@ -96,8 +103,6 @@ const (
 	ErrReleased = sentinel("RELEASED")
 )
 
-const errCompacted = sentinel("COMPACTED")
-
 // endsSession says whether a member has refused a stream because it has no such session.
 func (e *Error) endsSession() bool {
 	return e.Is(ErrSessionExpired) || e.Reason == "WRONG_SECRET"
@@ -106,6 +111,20 @@ func (e *Error) endsSession() bool {
 // notSent is the error of a request whose context has ended before it was sent.
 func notSent(why error) *Error {
 	return &Error{Reason: string(ErrTimeout), Message: "the request was not sent: " + why.Error(), cause: why}
+}
+
+// late is the error of a call whose context has ended while it waited.
+func late(ctx context.Context, format string, arguments ...any) *Error {
+	err := failure(ErrTimeout, format, arguments...)
+	err.cause = ctx.Err()
+	return err
+}
+
+// refusedPath is the error of a recipe that cannot use this path.
+func refusedPath(path, format string, arguments ...any) *Error {
+	err := failure(ErrBadArguments, format, arguments...)
+	err.Metadata = map[string]string{"path": path}
+	return err
 }
 
 func failure(reason sentinel, format string, arguments ...any) *Error {

@@ -13,3 +13,6 @@ func (c *Client) Watches() int {
 	defer c.session.mu.Unlock()
 	return len(c.session.watches.all)
 }
+
+// Tasks are goroutines that can be waited for.
+type Tasks = tasks

@@ -33,6 +33,7 @@ type fakeMember struct {
 	isOutOfContact bool
 	hasNoRoom      bool // It refuses each watch.
 	onClose        func()
+	requests       chan *grovev1.Request // If there is one, it receives each request.
 
 	address    string
 	isSilent   atomic.Bool // It answers no heartbeats.
@@ -80,10 +81,7 @@ func (f *fakeMember) Connect(stream grovev1.SessionService_ConnectServer) error 
 	f.peers.Store(from.Addr.String(), true)
 	f.streams.Add(1)
 	if f.refusal != "" {
-		refusal, err := status.New(codes.FailedPrecondition, "refused").
-			WithDetails(&errdetails.ErrorInfo{Domain: "grove", Reason: f.refusal})
-		check(err)
-		return refusal.Err()
+		return refused(f.refusal)
 	}
 	for {
 		frame, err := stream.Recv()
@@ -134,6 +132,9 @@ func (f *fakeMember) answers(frame *grovev1.ConnectRequest) []*grovev1.ConnectRe
 }
 
 func (f *fakeMember) response(request *grovev1.Request) *grovev1.Response {
+	if f.requests != nil {
+		f.requests <- request
+	}
 	response := &grovev1.Response{Xid: request.Xid, Zxid: fakeZxid}
 	if create := request.GetCreate(); create != nil {
 		response.Result = &grovev1.Response_Create{Create: &grovev1.CreateResponse{
@@ -155,4 +156,49 @@ func (f *fakeMember) response(request *grovev1.Request) *grovev1.Response {
 		f.deletions <- deletion
 	}
 	return response
+}
+
+const restoredZxid = fakeZxid - 4
+
+// forgetful knows no session to which a client attaches, and opens each later one in an earlier state.
+type forgetful struct {
+	fakeMember
+	watches    chan *grovev1.AddWatchRequest
+	isRestored atomic.Bool
+	isFull     atomic.Bool // It opens no session.
+}
+
+func (f *forgetful) Connect(stream grovev1.SessionService_ConnectServer) error {
+	for {
+		frame, err := stream.Recv()
+		switch {
+		case err != nil:
+			return err
+		case frame.GetAttach() != nil:
+			f.isRestored.Store(true)
+			return refused("SESSION_EXPIRED")
+		case frame.GetOpen() != nil && f.isFull.Load():
+			return refused("OVERLOADED")
+		}
+		for _, answer := range f.answers(frame) {
+			if opened := answer.GetOpened(); opened != nil && f.isRestored.Load() {
+				opened.Header.Zxid = restoredZxid
+			}
+			if err := stream.Send(answer); err != nil {
+				return err
+			}
+		}
+		for _, request := range frame.GetRequests().GetRequests() {
+			if add := request.GetAddWatch(); add != nil {
+				f.watches <- add
+			}
+		}
+	}
+}
+
+func refused(reason string) error {
+	refusal, err := status.New(codes.FailedPrecondition, "refused").
+		WithDetails(&errdetails.ErrorInfo{Domain: "grove", Reason: reason})
+	check(err)
+	return refusal.Err()
 }

@@ -21,14 +21,14 @@ func loadUnder(t *testing.T, fault string) {
 	const part = 300
 	ctx, root := begin(t), "/load-"+fault
 	leader := ensemble.leader(ctx)
-	used := lineTo(t, leader.address)
+	used := lineTo(t, leader.Address)
 	config := grove.Config{Servers: used.address, SessionTimeout: sessionTimeout, IgnoreMemberList: true}
 	if fault == "paused" {
 		config.SessionTimeout = 10 * time.Second // A silent member is left after a third and a fifth of it.
 	}
 	var others []*line
 	for server := range strings.SplitSeq(ensemble.Servers, ",") {
-		if server != leader.address {
+		if server != leader.Address {
 			other := lineTo(t, server)
 			other.cut()
 			others = append(others, other)
@@ -58,10 +58,10 @@ func loadUnder(t *testing.T, fault string) {
 	case "cut":
 		used.cut()
 	case "paused":
-		check(syscall.Kill(leader.process, syscall.SIGSTOP))
-		defer func() { check(syscall.Kill(leader.process, syscall.SIGCONT)) }()
+		check(syscall.Kill(leader.PID, syscall.SIGSTOP))
+		defer func() { check(syscall.Kill(leader.PID, syscall.SIGCONT)) }()
 	case "killed":
-		check(syscall.Kill(leader.process, syscall.SIGKILL))
+		check(syscall.Kill(leader.PID, syscall.SIGKILL))
 	}
 	writes(2 * part)
 	history.wait()

@@ -20,9 +20,10 @@ func (c *Client) Group(path string) *Group {
 	return &Group{client: c, path: strings.TrimRight(path, "/")}
 }
 
-// Join adds a member until [Group.Leave] or the end of the session. Errors: [ErrNodeExists] when the name is taken.
+// Join adds a member until [Group.Leave] or the end of the session; with [Config.Continue] the member returns in the
+// next one, see [Client.Keep]. Errors: [ErrNodeExists] when the name is taken.
 func (g *Group) Join(ctx context.Context, name string, data []byte) error {
-	_, err := g.client.Create(ctx, g.path+"/"+name, data, Ephemeral, PersistentParents)
+	_, err := g.client.Keep(ctx, g.path+"/"+name, data)
 	return err
 }
 
@@ -45,35 +46,11 @@ func (g *Group) Members(ctx context.Context) ([]string, error) {
 }
 
 // Changes yields the members now, and again after every change; several quick ones may lead to one list. It ends with
-// an error, that of the context or of the session.
+// an error, that of the context or of the client; with [Config.Continue] it survives an expiry.
 func (g *Group) Changes(ctx context.Context) iter.Seq2[[]string, error] {
 	return func(yield func([]string, error) bool) {
-		ctx, cancel := context.WithCancel(ctx)
-		defer cancel()
-		watch, err := g.client.Watch(ctx, cmp.Or(g.path, "/"))
-		if err != nil {
-			yield(nil, err)
-			return
-		}
-		var known []string
-		for isFirst := true; ; {
-			names, err := g.Members(ctx)
-			if err != nil && !isPassing(err) {
-				yield(nil, err)
-				return
-			}
-			if err != nil {
-				pause(ctx, retryDelay)
-				continue
-			}
-			if isFirst || !slices.Equal(names, known) {
-				known, isFirst = names, false
-				if !yield(slices.Clone(names), nil) {
-					return
-				}
-			}
-			if _, isOpen := <-watch.Changes(); !isOpen {
-				yield(nil, watch.Err())
+		for names, err := range follow(ctx, g.client, cmp.Or(g.path, "/"), g.Members, slices.Equal) {
+			if !yield(slices.Clone(names), err) { // The program may change its list.
 				return
 			}
 		}

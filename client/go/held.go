@@ -6,8 +6,8 @@ import (
 	"time"
 )
 
-// Held is a lock that is held, or a leadership; made by [Client.Lock] and [Client.Campaign]. Safe for several
-// goroutines.
+// Held is a lock or a permit that is held, or a leadership; made by [Client.Lock], [Client.Campaign] and their like. It
+// belongs to one session, and is never taken again by the client itself. Safe for several goroutines.
 type Held struct {
 	// Path of the holder's znode. A later holder may have the same path, so a commit needs [Held.Check].
 	Path string
@@ -15,16 +15,17 @@ type Held struct {
 	FencingToken int64
 
 	client  *Client
+	life    *life
 	own     Node
 	ctx     context.Context
 	cancel  context.CancelCauseFunc
 	removal sync.Once
 }
 
-func (c *Client) newHeld(ctx context.Context, own Node, turn *turn) *Held {
-	h := &Held{Path: own.Path, FencingToken: own.Stat.Czxid, client: c, own: own}
+func (c *Client) newHeld(ctx context.Context, at *place) *Held {
+	h := &Held{Path: at.own.Path, FencingToken: at.own.Stat.Czxid, client: c, life: at.life, own: at.own}
 	h.ctx, h.cancel = context.WithCancelCause(context.WithoutCancel(ctx))
-	if !c.spawn(h.guard) || !c.spawn(func() { h.follow(turn) }) {
+	if !c.spawn(h.guard) || !c.spawn(func() { h.follow(at.turn) }) {
 		h.cancel(ErrLockLost)
 	}
 	return h
@@ -55,12 +56,12 @@ func (h *Held) Release() {
 
 func (h *Held) end(why error) {
 	h.cancel(why)
-	h.removal.Do(func() { h.client.remove(h.own) })
+	h.removal.Do(func() { h.client.remove(h.life, h.own) })
 }
 
 // verify ends the context if the session is not certain now.
 func (h *Held) verify() *term {
-	lease := h.client.session.lease.Load()
+	lease := h.life.lease.Load()
 	if lease.remaining() == 0 {
 		h.cancel(ErrLockLost)
 	}

@@ -8,7 +8,6 @@ import (
 	"os"
 	"os/exec"
 	"strings"
-	"sync"
 	"sync/atomic"
 	"syscall"
 	"testing"
@@ -22,7 +21,7 @@ func TestOneHoldsTheLock(t *testing.T) {
 	clients := []*grove.Client{open(ctx, t, ensemble.Servers), open(ctx, t, ensemble.Servers)}
 	var holders atomic.Int32
 	var last int64
-	var running sync.WaitGroup
+	var running grove.Tasks
 	for i := range 10 {
 		running.Go(func() {
 			held, err := clients[i%2].Lock(ctx, "/locks/a")
@@ -72,7 +71,7 @@ func TestGivingUpLeavesNoContender(t *testing.T) {
 // After a reconnect, no member says any more whose turn it is, or that the znode of a holder was deleted.
 func TestLocksSurviveAReconnect(t *testing.T) {
 	ctx := begin(t)
-	line := lineTo(t, ensemble.leader(ctx).address) // An earlier test has killed one of the others.
+	line := lineTo(t, ensemble.leader(ctx).Address) // An earlier test has killed one of the others.
 	one, two := open(ctx, t, ensemble.Servers), openBehind(ctx, t, line)
 	first := must(one.Lock(ctx, "/locks/d"))(t)
 	holding := make(chan *grove.Held)

@@ -190,7 +190,7 @@ func require(conditions []Condition, version, mzxid **int64) {
 	}
 }
 
-// A ReadOption of reads: a [Consistency] or [MinZxid].
+// A ReadOption of reads: a [Consistency], [MinZxid] or [AtZxid].
 type ReadOption interface {
 	read(options *grovev1.ReadOptions)
 }
@@ -217,6 +217,14 @@ type MinZxid int64
 
 func (z MinZxid) read(options *grovev1.ReadOptions) {
 	options.MinZxid = int64(z)
+}
+
+// AtZxid reads the past state at this zxid; a [ReadOption]. The read fails with [ErrCompacted] when the member no
+// longer keeps that state.
+type AtZxid int64
+
+func (z AtZxid) read(options *grovev1.ReadOptions) {
+	options.AtZxid = proto.Int64(int64(z))
 }
 
 func readOptions(options []ReadOption) *grovev1.ReadOptions {

@@ -35,6 +35,8 @@ type Result struct {
 	Children []string
 	// Deleted is the number of znodes that [OpDeleteTree] has deleted.
 	Deleted int
+	// Value is the sum of [OpAdd].
+	Value int64
 	// Response is the answer to [OpRequest].
 	Response *grovev1.Response
 }
@@ -63,6 +65,12 @@ func OpSet(path string, data []byte, conditions ...Condition) Op {
 	request := &grovev1.SetRequest{Path: path, Data: bytes.Clone(data)}
 	require(conditions, &request.ExpectedVersion, &request.ExpectedMzxid)
 	return Op{request: &grovev1.Request{Operation: &grovev1.Request_Set{Set: request}}}
+}
+
+// OpAdd adds to the number in a znode; see [Client.Add].
+func OpAdd(path string, delta int64) Op {
+	request := &grovev1.AddRequest{Path: path, Delta: delta}
+	return Op{request: &grovev1.Request{Operation: &grovev1.Request_Add{Add: request}}}
 }
 
 // OpDelete deletes a znode without children.
@@ -137,6 +145,8 @@ func commitOf(ops []Op) (*grovev1.Request, error) {
 			to.Operation = &grovev1.CommitOperation_Create{Create: from.Create}
 		case *grovev1.Request_Set:
 			to.Operation = &grovev1.CommitOperation_Set{Set: from.Set}
+		case *grovev1.Request_Add:
+			to.Operation = &grovev1.CommitOperation_Add{Add: from.Add}
 		case *grovev1.Request_Delete:
 			to.Operation = &grovev1.CommitOperation_Delete{Delete: from.Delete}
 		case *grovev1.Request_DeleteTree:
@@ -159,7 +169,13 @@ func commitOf(ops []Op) (*grovev1.Request, error) {
 type answer interface {
 	GetCreate() *grovev1.CreateResponse
 	GetSet() *grovev1.SetResponse
+	GetAdd() *grovev1.AddResponse
 	GetDeleteTree() *grovev1.DeleteTreeResponse
+	readAnswer
+}
+
+// readAnswer has what the result of a read in a batch has in common with them.
+type readAnswer interface {
 	GetGet() *grovev1.GetResponse
 	GetExists() *grovev1.ExistsResponse
 	GetListChildren() *grovev1.ListChildrenResponse
@@ -176,10 +192,19 @@ func resultOf(op Op, from answer) Result {
 		return Result{Node: Node{Path: created.GetPath(), Stat: statOf(created.GetStat())}, Exists: true}
 	case *grovev1.Request_Set:
 		return Result{Node: Node{Path: request.Set.Path, Stat: statOf(from.GetSet().GetStat())}, Exists: true}
+	case *grovev1.Request_Add:
+		node := Node{Path: request.Add.Path, Stat: statOf(from.GetAdd().GetStat())}
+		return Result{Node: node, Exists: true, Value: from.GetAdd().GetValue()}
 	case *grovev1.Request_DeleteTree:
 		return Result{Node: Node{Path: request.DeleteTree.Path}, Deleted: int(from.GetDeleteTree().GetDeleted())}
 	case *grovev1.Request_Delete:
 		return Result{Node: Node{Path: request.Delete.Path}}
+	}
+	return resultOfRead(op, from)
+}
+
+func resultOfRead(op Op, from readAnswer) Result {
+	switch request := op.request.GetOperation().(type) {
 	case *grovev1.Request_Get:
 		node := Node{Path: request.Get.Path, Data: from.GetGet().GetData(), Stat: statOf(from.GetGet().GetStat())}
 		return Result{Node: node, Exists: true}

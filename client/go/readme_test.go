@@ -10,42 +10,53 @@ import (
 	"testing"
 )
 
-// The first example of the README is a program. Each other one is the body of a function with ctx and client.
+// An example of the README is a file, or the body of a function with ctx and client.
 const readmeRest = `package main
 
-import ("context"; "errors"; "fmt"; "log"; "os"; "time"; grove "grove/client/go")
+import ("context"; "errors"; "fmt"; "log"; "log/slog"; "os"; "testing"; "time"; grove "grove/client/go")
 
-func writeReport(context.Context, int64) {}
-func lead(context.Context) {}
-
-func init() {
-	ctx := context.Background()
-	client, err := grove.Open(ctx, grove.Config{Servers: os.Getenv("GROVE_SERVERS")})
+func TestTheExamples(t *testing.T) {
+	main()
+	client, err := grove.Open(t.Context(), grove.Config{Servers: os.Getenv("GROVE_SERVERS")})
 	if err != nil { log.Fatal(err) }
 	defer client.Close()
 	for i, example := range []func(context.Context, *grove.Client) error{%s} {
-		if err := example(ctx, client); err != nil { log.Fatal("example ", i+2, ": ", err) }
+		if err := example(t.Context(), client); err != nil { t.Fatal("fragment ", i+1, ": ", err) }
 	}
 }
 `
 
+// The examples run word for word; only the addresses of members and the paths of files are replaced.
 func TestTheExamplesOfTheREADMERun(t *testing.T) {
-	ctx := begin(t)
-	blocks := regexp.MustCompile("(?s)```go\n(.*?)```").FindAllStringSubmatch(string(must(os.ReadFile("README.md"))(t)), -1)
-	first := regexp.MustCompile(`Servers: ".*"`).ReplaceAllString(blocks[0][1], fmt.Sprintf("Servers: %q", ensemble.Servers))
-	examples := ""
-	for _, block := range blocks[1:] {
-		body := block[1]
-		if strings.Contains(body, "TLSFiles") { // It is only compiled; TestTLS and TestAccess have the members for it.
-			body = "if false {\n" + body + "}\n"
+	key, setting := newIssuer(t)
+	secure := start(t, 1, "--secure", "--set", setting, "--set", "client.tls.client.auth=optional")
+	folder, certificates := t.TempDir(), filepath.Join(secure.Data, "certs")
+	save(filepath.Join(folder, "token"), (&guarded{key: key}).lasting("app"))
+	text := strings.NewReplacer(
+		"127.0.0.1:4101,127.0.0.1:4201,127.0.0.1:4301", ensemble.Servers, "grove.example.com:4101", secure.Servers,
+		"ca.pem", certificates+"/ca.crt", "me.pem", certificates+"/client.crt", "me.key", certificates+"/client.key",
+		"/var/run/secrets/grove", folder,
+	).Replace(string(must(os.ReadFile("README.md"))(t)))
+
+	files, fragments := map[string]string{}, ""
+	for i, block := range regexp.MustCompile("(?s)```go\n(.*?)```").FindAllStringSubmatch(text, -1) {
+		if strings.HasPrefix(block[1], "package ") {
+			files[fmt.Sprintf("example%d_test.go", i)] = block[1]
+		} else {
+			fragments += "func(ctx context.Context, client *grove.Client) error {\n" + block[1] + "return nil\n},"
 		}
-		examples += "func(ctx context.Context, client *grove.Client) error {\n" + body + "return nil\n},"
 	}
-	folder := t.TempDir()
-	program, rest := filepath.Join(folder, "main.go"), filepath.Join(folder, "rest.go")
-	check(os.WriteFile(program, []byte(first), 0o600))
-	check(os.WriteFile(rest, fmt.Appendf(nil, readmeRest, examples), 0o600))
-	if output, err := exec.CommandContext(ctx, "go", "run", program, rest).CombinedOutput(); err != nil {
+	files["rest_test.go"] = fmt.Sprintf(readmeRest, fragments)
+	arguments := []string{"test", "-count=1", "-v"}
+	for name, content := range files {
+		save(filepath.Join(folder, name), content)
+		arguments = append(arguments, filepath.Join(folder, name))
+	}
+	run := exec.CommandContext(t.Context(), "go", arguments...)
+	installed := must(filepath.Abs(must(exec.LookPath(launcher))(t)))(t)
+	run.Env = append(os.Environ(), "GROVE_PASSWORD=secret", "GROVE="+installed)
+	output, err := run.CombinedOutput()
+	if err != nil || strings.Count(string(output), "--- PASS") != 2 {
 		t.Fatalf("%v: %s", err, output)
 	}
 }

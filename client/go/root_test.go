@@ -98,7 +98,7 @@ func TestQuotasAndTheirErrorsBelowARoot(t *testing.T) {
 
 func TestWatchesAndRecipesBelowARootAcrossAReconnect(t *testing.T) {
 	ctx := begin(t)
-	whole, line := open(ctx, t, ensemble.Servers), lineTo(t, ensemble.leader(ctx).address)
+	whole, line := open(ctx, t, ensemble.Servers), lineTo(t, ensemble.leader(ctx).Address)
 	must(whole.Create(ctx, "/rooted", nil))(t)
 	client := openWith(ctx, t, grove.Config{
 		Servers: line.address, Root: "/rooted", SessionTimeout: sessionTimeout, IgnoreMemberList: true,

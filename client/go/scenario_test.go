@@ -12,6 +12,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -35,8 +36,7 @@ func TestScenarios(t *testing.T) {
 	if len(files) == 0 {
 		t.Skip("the scenarios are not part of the module")
 	}
-	members, stop := startEnsemble()
-	defer stop()
+	members := start(t, 3)
 	t.Setenv("GROVE_KILL_LEADER", "exec "+os.Args[0])
 	t.Setenv("GROVE_TEST_CHILD", "kill "+string(must(json.Marshal(members))(t)))
 	for _, file := range files {
@@ -68,6 +68,7 @@ func play(t *testing.T, file, servers string) {
 	must(client.Create(ctx, "/s", nil, grove.PersistentParents))(t)
 	p := &player{
 		servers: servers, clients: map[string]*grove.Client{}, watches: map[string]*grove.Watch{},
+		caches: map[string]*grove.Cache{}, followers: map[string]*atomic.Value{},
 		begun: map[string]chan func() error{}, variables: object{},
 	}
 	defer p.close()
@@ -82,7 +83,9 @@ type player struct {
 	servers   string
 	clients   map[string]*grove.Client
 	watches   map[string]*grove.Watch
-	locks     sync.Map // Those that a begun step acquires are stored by another goroutine.
+	caches    map[string]*grove.Cache
+	followers map[string]*atomic.Value // Each has the last result.
+	locks     sync.Map                 // Those that a begun step acquires are stored by another goroutine.
 	begun     map[string]chan func() error
 	variables object
 }
@@ -139,7 +142,7 @@ func (p *player) judge(step object, result any, err error) error {
 	} else if err != nil {
 		return err
 	}
-	if step["lock"] != nil && errors.Is(err, context.DeadlineExceeded) {
+	if step["lock"] != nil && (errors.Is(err, context.DeadlineExceeded) || errors.Is(err, grove.ErrNotFree)) {
 		outcome["error"] = "TIMEOUT"
 	}
 	expected := object{"error": step["error"]}
@@ -240,12 +243,7 @@ func (p *player) action(ctx context.Context, client *grove.Client, step object) 
 		} else if name := text(step["events"]); name != "" {
 			return p.events(ctx, name, len(step["result"].([]any)))
 		} else if to := arguments("lock"); to != nil {
-			if limit, ok := to["timeoutMs"].(float64); ok {
-				limited, cancel := context.WithTimeout(ctx, time.Duration(limit)*time.Millisecond)
-				defer cancel()
-				ctx = limited
-			}
-			held, err := client.Lock(ctx, text(to["path"]))
+			held, err := lock(ctx, client, to)
 			return p.hold(text(to["as"]), held, err)
 		} else if to := arguments("elect"); to != nil {
 			name, _ := base64.StdEncoding.DecodeString(text(to["name"]))
@@ -254,13 +252,26 @@ func (p *player) action(ctx context.Context, client *grove.Client, step object) 
 		} else if name := text(step["release"]); name != "" {
 			held, _ := p.locks.Load(name)
 			held.(*grove.Held).Release()
-			return nil, nil
+			return client.Sync(ctx) // It takes effect after the release.
 		} else if to := arguments("leader"); to != nil {
 			name, err := client.Leader(ctx, text(to["path"]))
 			if errors.Is(err, grove.ErrNoNode) {
 				return object{"name": nil}, nil
 			}
 			return object{"name": base64.StdEncoding.EncodeToString(name)}, err
+		} else if to := arguments("follow"); to != nil {
+			p.follow(client, text(to["as"]), text(to["path"]))
+			return nil, nil
+		} else if name := text(step["leads"]); name != "" {
+			return p.await(ctx, step, func() (any, error) { return p.followers[name].Load(), nil })
+		} else if to := arguments("cache"); to != nil {
+			cache, err := client.Cache(context.Background(), text(to["path"]))
+			p.caches[text(to["as"])] = cache
+			return nil, err
+		} else if name := text(step["cached"]); name != "" {
+			return p.await(ctx, step, func() (any, error) { return contentOf(p.caches[name]) })
+		} else if to := arguments("count"); to != nil {
+			return count(ctx, client.Counter(text(to["path"])), text(to["delta"]))
 		} else if to := arguments("join"); to != nil {
 			return nil, client.Group(text(to["path"])).Join(ctx, text(to["name"]), nil)
 		} else if to := arguments("leave"); to != nil {
@@ -277,14 +288,6 @@ func (p *player) action(ctx context.Context, client *grove.Client, step object) 
 		}
 		return nil, nil
 	}
-}
-
-func (p *player) hold(name string, held *grove.Held, err error) (any, error) {
-	if err != nil {
-		return nil, err
-	}
-	p.locks.Store(name, held)
-	return object{"znode": held.Path, "fencingToken": strconv.FormatInt(held.FencingToken, 10)}, nil
 }
 
 func (p *player) request(ctx context.Context, client *grove.Client, request, step object) func() (any, error) {

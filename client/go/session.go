@@ -5,6 +5,7 @@ import (
 	"net"
 	"strconv"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"grove/client/go/grovev1"
@@ -17,11 +18,11 @@ import (
 type session struct {
 	config  *Config
 	resolve lookup
-	lease   *lease
+	life    atomic.Pointer[life] // Replaced under the lock.
 	cancel  context.CancelFunc
 	wake    chan struct{} // There may be something to send.
 	opened  chan struct{}
-	done    chan struct{} // Closed when the session has ended and no goroutine of it is left.
+	done    chan struct{} // Closed when the last session has ended and no goroutine of it is left.
 
 	mu          sync.Mutex // Never held while waiting; protects the rest.
 	members     members
@@ -29,6 +30,8 @@ type session struct {
 	window      window
 	watches     watches
 	tokens      tokens
+	kept        kept
+	states      states
 	pulse       pulse // That of the present stream, or of the last one.
 	cluster     string
 	lastZxid    int64
@@ -45,7 +48,6 @@ func newSession(config *Config, addresses []string) *session {
 	s := &session{
 		config:  config,
 		resolve: net.DefaultResolver.LookupNetIP,
-		lease:   newLease(),
 		cancel:  cancel,
 		wake:    make(chan struct{}, 1),
 		opened:  make(chan struct{}),
@@ -54,18 +56,23 @@ func newSession(config *Config, addresses []string) *session {
 		window:  newWindow(),
 		watches: watches{root: root(config.Root), all: map[int64]*Watch{}, turns: map[int64]*turn{}},
 		tokens:  newTokens(),
+		kept:    kept{},
+		states:  states{added: make(chan struct{})},
 		pulse:   pulse{timeout: config.SessionTimeout},
 		problem: failure(ErrTimeout,
 			"no member has answered yet: are the addresses right, and does the client use TLS if the members do?"),
 	}
+	s.life.Store(newLife())
 	go s.run(ctx)
 	return s
 }
 
 // send sends a request when its turn comes.
 func (s *session) send(p *pending) {
+	relative := p.request
 	root(s.config.Root).add(p)
 	s.mu.Lock()
+	p.life = s.life.Load()
 	switch {
 	case p.malformed != nil:
 		p.complete(nil, p.malformed)
@@ -74,6 +81,9 @@ func (s *session) send(p *pending) {
 	case s.isClosing:
 		p.complete(nil, failure(ErrClosed, "the client is being closed"))
 	default:
+		if p.isWrite && s.config.Continue {
+			s.kept.observe(p, relative)
+		}
 		s.window.add(p)
 	}
 	s.mu.Unlock()
@@ -106,61 +116,6 @@ func (s *session) giveUp(p *pending, why error) *Error {
 	return result
 }
 
-// awaitLease returns nil as soon as the session is certain.
-func (s *session) awaitLease(ctx context.Context) error {
-	for lease := s.lease.Load(); lease.remaining() == 0; lease = s.lease.Load() {
-		select {
-		case <-lease.replaced:
-		case <-s.done:
-			return s.end
-		case <-ctx.Done():
-			return ctx.Err()
-		}
-	}
-	return nil
-}
-
-func (s *session) addWatch(w *Watch) {
-	s.mu.Lock()
-	if s.end != nil {
-		w.end(s.end)
-	} else if registration := s.watches.add(w); registration.malformed != nil {
-		delete(s.watches.all, w.request.WatchId)
-		w.end(registration.malformed)
-	} else if s.isConnected {
-		s.window.add(registration)
-	}
-	s.mu.Unlock()
-	s.notify()
-}
-
-// removeWatch forgets a watch without waiting for the answer of the member.
-func (s *session) removeWatch(w *Watch, why error) {
-	s.mu.Lock()
-	if s.watches.all[w.request.WatchId] == w {
-		delete(s.watches.all, w.request.WatchId)
-		w.end(why)
-		if s.isConnected {
-			which := &grovev1.RemoveWatchRequest_WatchId{WatchId: w.request.WatchId}
-			request := &grovev1.Request_RemoveWatch{RemoveWatch: &grovev1.RemoveWatchRequest{Which: which}}
-			removal := newPending(&grovev1.Request{Operation: request})
-			removal.isOfStream = true
-			s.window.add(removal)
-		}
-	}
-	s.mu.Unlock()
-	s.notify()
-}
-
-func (s *session) nextChange(w *Watch) (change Change, isThere bool) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if len(w.unread) == 0 {
-		return change, false
-	}
-	return w.next(), true
-}
-
 // close answers what was sent, closes the session, and ends the goroutines whatever happens, at the latest after the
 // limit or the session's timeout.
 func (s *session) close(limit time.Duration) error {
@@ -188,7 +143,7 @@ func (s *session) close(limit time.Duration) error {
 // run serves the session at one member after the other until it ends.
 func (s *session) run(ctx context.Context) {
 	defer close(s.done)
-	var renewing sync.WaitGroup
+	var renewing tasks
 	defer renewing.Wait()
 	defer s.cancel()
 	if s.config.Token != nil {
@@ -206,7 +161,14 @@ func (s *session) run(ctx context.Context) {
 	for {
 		problem := s.serve(ctx, s.members.current)
 		s.mu.Lock()
-		if end := s.endAfter(ctx, problem); end != nil {
+		end := s.endAfter(ctx, problem)
+		switch {
+		case end == nil && s.states.isConnected():
+			s.states.add(StateChange{StateSuspended, s.credential.GetSessionId(), problem})
+		case end == nil:
+		case end.Is(ErrSessionExpired) && s.config.Continue:
+			s.renew(end)
+		default:
 			s.finish(end)
 			s.mu.Unlock()
 			return
@@ -217,9 +179,13 @@ func (s *session) run(ctx context.Context) {
 		}
 		s.window.broken()
 		s.watches.loseTurns()
-		delay := s.members.failed(s.pulse.timeout, s.lease.Load().remaining())
+		delay := s.members.failed(s.pulse.timeout, s.lease().Load().remaining())
 		s.mu.Unlock()
-		s.config.Logger.Info("grove: stream ended", "reason", problem)
+		if end != nil {
+			s.config.Logger.Warn("grove: session expired, opening a new one", "reason", end)
+		} else {
+			s.config.Logger.Info("grove: stream ended", "reason", problem)
+		}
 		if ms, err := strconv.Atoi(problem.Metadata["retry_after_ms"]); err == nil {
 			delay = max(delay, time.Duration(ms)*time.Millisecond)
 		}
@@ -239,7 +205,7 @@ func (s *session) endAfter(ctx context.Context, problem *Error) *Error {
 	switch {
 	case s.refusal != nil:
 		return s.refusal
-	case problem == nil:
+	case problem == nil, s.isClosing && s.config.Continue && problem.endsSession():
 		return failure(ErrClosed, "the client is closed")
 	case ctx.Err() != nil, s.isClosing && s.members.rounds() > 0:
 		if s.credential == nil {
@@ -252,6 +218,8 @@ func (s *session) endAfter(ctx context.Context, problem *Error) *Error {
 		if problem.endsSession() {
 			return failure(ErrSessionExpired, "%s", problem.Message)
 		}
+		return nil
+	case isSignaled(s.opened): // The configuration has worked before, so the client waits for a new session.
 		return nil
 	}
 	if problem.Reason != string(ErrTLS) {
@@ -267,13 +235,17 @@ func (s *session) endAfter(ctx context.Context, problem *Error) *Error {
 
 func (s *session) finish(end *Error) {
 	s.end = end
-	s.lease.end()
 	why := end
 	if end.Reason == string(ErrTimeout) {
 		why = failure(ErrClosed, "the client is closed")
 	}
+	s.life.Load().end(why)
 	s.window.end(why)
 	s.watches.end(why)
+	if end.Is(ErrSessionExpired) {
+		s.states.add(StateChange{StateExpired, s.credential.GetSessionId(), end})
+	}
+	s.states.add(StateChange{StateClosed, s.credential.GetSessionId(), why})
 }
 
 // take processes a frame from the member. An error ends the stream.
@@ -298,7 +270,7 @@ func (s *session) take(frame *grovev1.ConnectResponse) *Error {
 			s.watches.completeUpTo(content.HeartbeatAck.Zxid)
 		}
 		if sent, counts := s.pulse.answered(); counts {
-			s.lease.extend(sent, s.pulse.timeout)
+			s.lease().extend(sent, s.pulse.timeout)
 		}
 		s.members.learn(content.HeartbeatAck.Members)
 	case *grovev1.ConnectResponse_ContactChanged:
@@ -346,10 +318,10 @@ func (s *session) attached(answer *grovev1.Opened, asked time.Time, isLocal bool
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.credential == nil {
-		s.credential, s.cluster = answer.Session, answer.Header.GetCluster()
+		s.begin(answer)
 	}
 	s.pulse = newPulse(answer, asked, time.Now())
-	s.lease.extend(asked, s.pulse.timeout)
+	s.lease().extend(asked, s.pulse.timeout)
 	s.window.writesMax = max(1, int(answer.WritesInFlightMax))
 	s.window.requestBytesMax = int(answer.RequestBytesMax)
 	s.members.attached(isLocal)
@@ -368,6 +340,7 @@ func (s *session) ready() {
 	if !s.isConnected && s.refusal == nil {
 		s.window.outgoing = append(s.watches.carryOver(), s.window.outgoing...)
 		s.isConnected = true
+		s.states.add(StateChange{State: StateConnected, SessionID: s.credential.GetSessionId()})
 		signal(s.opened)
 	}
 }

@@ -2,7 +2,6 @@ package grove
 
 import (
 	"context"
-	"sync"
 	"time"
 
 	"google.golang.org/grpc"
@@ -22,7 +21,7 @@ func (s *session) serve(ctx context.Context, member *address) *Error {
 	leave := func(why string) { cancel(failure(ErrTimeout, "member %s %s", member.name, why)) }
 
 	s.mu.Lock()
-	connectLimit, openLimit := s.members.limits(s.pulse.timeout, s.credential != nil, s.lease.Load().remaining())
+	connectLimit, openLimit := s.members.limits(s.pulse.timeout, s.credential != nil, s.lease().Load().remaining())
 	s.mu.Unlock()
 	limit := time.AfterFunc(connectLimit, func() { leave("does not answer") })
 	defer limit.Stop()
@@ -63,7 +62,7 @@ func (s *session) serve(ctx context.Context, member *address) *Error {
 	}
 	s.attached(opened, asked, isLocal(socket.RemoteAddr().String()))
 
-	var running sync.WaitGroup
+	var running tasks
 	running.Go(func() { s.write(ctx, stream) })
 	running.Go(func() {
 		if s.awaitSilence(ctx) {
@@ -97,7 +96,7 @@ func (s *session) believes(ctx context.Context, refusal *Error, connection *grpc
 	if refusal.Is(ErrAuthFailed) { // The member would refuse to tell its status, too.
 		s.mu.Lock()
 		defer s.mu.Unlock()
-		return s.members.denied() && s.lease.Load().remaining() == 0
+		return s.members.denied() && s.lease().Load().remaining() == 0
 	}
 	if !refusal.Is(ErrSessionExpired) {
 		return false
@@ -108,7 +107,7 @@ func (s *session) believes(ctx context.Context, refusal *Error, connection *grpc
 	if err != nil || status.Header.GetCluster() != s.cluster || status.Header.GetZxid() < s.lastZxid {
 		return false
 	}
-	return s.members.denied() && s.lease.Load().remaining() == 0
+	return s.members.denied() && s.lease().Load().remaining() == 0
 }
 
 // read processes the frames of the member until it closes the session, or the stream ends.
@@ -206,7 +205,7 @@ func (s *session) nextFrame() *grovev1.ConnectRequest {
 	}
 	isRefused := !s.isConnected && s.tokens.xid == 0 // What waits for a valid token fails.
 	if s.isClosing && (isRefused || len(s.window.outgoing)+len(s.window.inFlight) == 0) {
-		s.lease.end() // Another client may get a lock before the answer arrives.
+		s.lease().end() // Another client may get a lock before the answer arrives.
 		return &grovev1.ConnectRequest{Frame: &grovev1.ConnectRequest_Close{Close: &grovev1.Close{}}}
 	}
 	return nil

@@ -12,8 +12,7 @@ import (
 
 func TestTLS(t *testing.T) {
 	ctx := begin(t)
-	secure, stop := startEnsemble("--secure", "--members", "1")
-	defer stop()
+	secure := start(t, 1, "--secure")
 	file := func(name string) string { return filepath.Join(secure.Data, "certs", name) }
 	config := grove.Config{Servers: secure.Servers, RequestTimeout: 10 * time.Second}
 

@@ -30,23 +30,28 @@ var (
 	adminSecret = "grove-secret-" + encode(make([]byte, 32))
 )
 
-// guarded is a member that accepts the tokens of a test's key. Only the group team may use /team and /revoked.
+// guarded is a member that accepts the tokens of a test's key. Only the group team may use its closed paths.
 type guarded struct {
 	servers string
 	key     *ecdsa.PrivateKey
 }
 
-func startGuarded(ctx context.Context, t *testing.T) *guarded {
+// newIssuer returns a key for tokens, and the setting with which members accept these.
+func newIssuer(t *testing.T) (key *ecdsa.PrivateKey, setting string) {
 	t.Helper()
-	key := must(ecdsa.GenerateKey(elliptic.P256(), rand.Reader))(t)
-	point, folder := must(key.PublicKey.Bytes())(t), t.TempDir()
+	key = must(ecdsa.GenerateKey(elliptic.P256(), rand.Reader))(t)
+	point, folder := must(key.PublicKey.ECDH())(t).Bytes(), t.TempDir()
 	save(filepath.Join(folder, "keys.json"), fmt.Sprintf(
 		`{"keys": [{"kty": "EC", "crv": "P-256", "kid": "1", "x": %q, "y": %q}]}`, encode(point[1:33]), encode(point[33:])))
 	issuers := filepath.Join(folder, "issuers.properties")
 	save(issuers, "test.issuer=https://issuer.example\ntest.audience=grove\ntest.keys=keys.json\n")
-	started, stop := startEnsemble("--members", "1", "--set", "jwt.issuers.file="+issuers)
-	t.Cleanup(stop)
-	g := &guarded{started.Servers, key}
+	return key, "jwt.issuers.file=" + issuers
+}
+
+func startGuarded(ctx context.Context, t *testing.T) *guarded {
+	t.Helper()
+	key, setting := newIssuer(t)
+	g := &guarded{start(t, 1, "--set", setting).Servers, key}
 
 	hash := sha256.Sum256([]byte(adminSecret))
 	secret := &grovev1.AddSecret{User: "admin", Sha256: hash[:]}
@@ -64,7 +69,7 @@ func startGuarded(ctx context.Context, t *testing.T) *guarded {
 	}
 	all := []grovev1.Permission{grovev1.Permission_PERMISSION_READ, grovev1.Permission_PERMISSION_WRITE,
 		grovev1.Permission_PERMISSION_CREATE, grovev1.Permission_PERMISSION_DELETE}
-	for _, path := range []string{"/team", "/revoked"} {
+	for _, path := range []string{"/team", "/revoked", "/limited"} {
 		must(admin.Create(ctx, path, nil))(t)
 		closed := &grovev1.ClosedPath{Path: path, Mode: grovev1.PathMode_PATH_MODE_CLOSED}
 		g.change(ctx, t, grant("admins", path, all), grant("team", path, all),
@@ -121,9 +126,8 @@ func save(file, text string) {
 
 func has(ctx context.Context, t *testing.T, client *grove.Client, identity string) bool {
 	t.Helper()
-	request := &grovev1.Request{Operation: &grovev1.Request_WhoAmI{WhoAmI: &grovev1.WhoAmIRequest{}}}
-	identities := must(client.Do(ctx, grove.OpRequest(request)))(t).Response.GetWhoAmI().GetIdentities()
-	return slices.ContainsFunc(identities, func(one *grovev1.Identity) bool { return one.Scheme+":"+one.Id == identity })
+	scheme, id, _ := strings.Cut(identity, ":")
+	return slices.Contains(must(client.Identities(ctx))(t), grove.Identity{Scheme: scheme, ID: id})
 }
 
 func TestAccess(t *testing.T) {
@@ -132,6 +136,7 @@ func TestAccess(t *testing.T) {
 	t.Run("Open fails at once without a valid token", g.testRefusals)
 	t.Run("a session outlives its tokens", g.testRenewal)
 	t.Run("watches and waiters end with their grant", g.testRevocation)
+	t.Run("a write beyond the limit of a tenant fails once", g.testRequestLimit)
 }
 
 func (g *guarded) testSecret(t *testing.T) {
@@ -203,6 +208,7 @@ func (g *guarded) testRevocation(t *testing.T) {
 	admin, watcher, waiter := openWith(ctx, t, g.admin()), openWith(ctx, t, config), openWith(ctx, t, config)
 	must(admin.Lock(ctx, "/revoked/lock"))(t)
 	watch := must(watcher.Watch(ctx, "/revoked"))(t)
+	cache := must(watcher.Cache(ctx, "/revoked"))(t)
 	outcome := make(chan error, 1)
 	go func() {
 		_, err := waiter.Lock(ctx, "/revoked/lock")
@@ -213,6 +219,7 @@ func (g *guarded) testRevocation(t *testing.T) {
 	g.change(asAdmin(ctx), t, grant("team", "/revoked", nil))
 	fails(t, watch.Err(), grove.ErrNoAuth)
 	fails(t, <-outcome, grove.ErrNoAuth)
+	until(t, "the cache has ended", func() bool { return errors.Is(cache.Err(), grove.ErrNoAuth) })
 	must(watcher.Get(ctx, "/team"))(t)
 }
 

@@ -6,22 +6,24 @@ import "grove/client/go/grovev1"
 // one stream.
 type turn struct {
 	come   chan struct{} // Closed when it is the contender's turn.
+	taken  chan struct{} // Closed when it is the turn of others, and the contender does not wait.
 	untold chan struct{} // Closed when the member does not say when that is: read the children.
 	gone   chan struct{} // Closed when its znode is deleted.
 	lost   chan struct{} // Closed when the member does not say that either.
 }
 
 // newTurn lets a request that creates a contender ask for its turn.
-func (s *session) newTurn(request *grovev1.Request) (*pending, *turn) {
+func (s *session) newTurn(request *grovev1.Request, claim claim) (*pending, *turn) {
 	t := &turn{
-		come: make(chan struct{}), untold: make(chan struct{}), gone: make(chan struct{}), lost: make(chan struct{}),
+		come: make(chan struct{}), taken: make(chan struct{}), untold: make(chan struct{}),
+		gone: make(chan struct{}), lost: make(chan struct{}),
 	}
 	s.mu.Lock()
 	s.watches.lastID++
 	id := s.watches.lastID
 	s.watches.turns[id] = t
 	s.mu.Unlock()
-	request.GetCreate().Turn = &grovev1.TurnWatch{WatchId: id}
+	request.GetCreate().Turn = &grovev1.TurnWatch{WatchId: id, Places: int32(claim.permits)}
 	p := newPending(request)
 	p.then = func(answer *grovev1.Response) {
 		switch told := answer.GetCreate().GetTurn(); {
@@ -33,6 +35,10 @@ func (s *session) newTurn(request *grovev1.Request) (*pending, *turn) {
 			signal(t.untold)
 		case told == grovev1.Turn_TURN_COME:
 			signal(t.come)
+		case claim.isShared: // The member does not know that a reader passes other readers.
+			signal(t.untold)
+		case claim.isTrial:
+			signal(t.taken)
 		}
 	}
 	return p, t

@@ -29,7 +29,7 @@ func TestAnOpCanBeUsedAgain(t *testing.T) {
 
 func TestAWriteIsSentAgainWithItsFirstValues(t *testing.T) {
 	ctx := begin(t)
-	line := lineTo(t, ensemble.leader(ctx).address)
+	line := lineTo(t, ensemble.leader(ctx).Address)
 	client := openBehind(ctx, t, line)
 	must(client.Create(ctx, "/kept", nil))(t)
 	before := client.Requests()

@@ -1,10 +1,8 @@
 package grove
 
 import (
-	"bytes"
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 
 	"google.golang.org/protobuf/proto"
@@ -86,6 +84,16 @@ func WithData() WatchOption {
 	return func(request *grovev1.AddWatchRequest) { request.Filter.WithData = true }
 }
 
+// Depth limits a [Recursive] watch to the znodes at most this number of levels below the watched one.
+func Depth(levels int) WatchOption {
+	return func(request *grovev1.AddWatchRequest) { request.Filter.Depth = proto.Int32(clamped(levels)) }
+}
+
+// FromZxid first delivers the changes after this zxid, or a [Resync] if the member no longer has them.
+func FromZxid(zxid int64) WatchOption {
+	return func(request *grovev1.AddWatchRequest) { request.FromZxid = proto.Int64(zxid) }
+}
+
 // Only selects types of changes. [Resync] is always delivered.
 func Only(types ...ChangeType) WatchOption {
 	types = slices.Clone(types)
@@ -120,7 +128,7 @@ type Watch struct {
 	toSkip   int
 }
 
-// Changes returns the channel of the changes. It is closed when the context of the watch or the session ends; then Err
+// Changes returns the channel of the changes. It is closed when the context of the watch or the client ends; then Err
 // says why.
 func (w *Watch) Changes() <-chan Change {
 	return w.changes
@@ -139,13 +147,23 @@ func newWatch(path string, options []WatchOption) *Watch {
 	for _, option := range options {
 		option(request)
 	}
-	return &Watch{
+	w := &Watch{
 		request:    proto.CloneOf(request), // An option of the program may have put its own values into it.
 		changes:    make(chan Change),
 		registered: make(chan struct{}),
 		ended:      make(chan struct{}),
 		news:       make(chan struct{}, 1),
 	}
+	if request.FromZxid != nil {
+		w.resumeAfter(*request.FromZxid)
+	}
+	return w
+}
+
+// resumeAfter lets the next registration ask for the changes after this zxid.
+func (w *Watch) resumeAfter(zxid int64) {
+	w.isMoving, w.fromZxid = true, zxid
+	w.zxid, w.atZxid, w.toSkip = zxid+1, 0, 0
 }
 
 // deliver passes the changes on until the watch ends, so that a program which does not read them delays nothing else.
@@ -216,110 +234,4 @@ func (w *Watch) wasDelivered(zxid int64) bool {
 	}
 	w.atZxid++
 	return false
-}
-
-// watches are those of one session; its lock protects them.
-//
-// No change is missed: all events up to complete were received, since answers come after the events before them. An
-// event does not prove that much, because several may have the same zxid and the stream may break between them. So a
-// watch resumes from there, and skips what it has delivered of the next zxid.
-type watches struct {
-	root     root
-	all      map[int64]*Watch
-	turns    map[int64]*turn
-	lastID   int64
-	complete int64
-}
-
-func (ws *watches) add(w *Watch) *pending {
-	ws.lastID++
-	w.request.WatchId = ws.lastID
-	ws.all[ws.lastID] = w
-	return ws.registration(w, w.request)
-}
-
-func (ws *watches) registration(w *Watch, request *grovev1.AddWatchRequest) *pending {
-	p := newPending(&grovev1.Request{Operation: &grovev1.Request_AddWatch{AddWatch: request}})
-	ws.root.add(p)
-	p.isOfStream = true
-	p.then = func(answer *grovev1.Response) {
-		if refusal := answer.GetError(); refusal != nil {
-			delete(ws.all, w.request.WatchId)
-			w.end(ofAnswer(refusal))
-			return
-		}
-		w.isMoving = false
-		if !w.isRegistered {
-			w.isRegistered = true
-			close(w.registered)
-		}
-	}
-	return p
-}
-
-// isExcess says whether a member has no room for a new watch. Only that watch fails: each new stream would end alike.
-func (ws *watches) isExcess(p *pending, refusal *grovev1.Error) bool {
-	w, limit := ws.all[p.request.GetAddWatch().GetWatchId()], refusal.Metadata["limited_by"]
-	return (w == nil || !w.isRegistered) &&
-		(limit == "watches" || limit == "watches_bytes" || refusal.Metadata["tenant"] != "")
-}
-
-func (ws *watches) completeUpTo(zxid int64) {
-	ws.complete = max(ws.complete, zxid)
-}
-
-// take passes an event to its watches.
-func (ws *watches) take(event *grovev1.WatchEvent) {
-	kind := ChangeType(event.Type)
-	if kind != Resync {
-		ws.completeUpTo(event.Zxid - 1)
-	}
-	for _, id := range event.WatchIds {
-		w := ws.all[id]
-		if w == nil {
-			ws.takeTurn(id, event.Type)
-			continue
-		}
-		if kind == Resync {
-			w.zxid, w.atZxid, w.toSkip = event.Zxid+1, 0, 0
-		} else if w.wasDelivered(event.Zxid) {
-			continue
-		}
-		change := Change{Type: kind, Path: event.Path, Zxid: event.Zxid}
-		if filter := w.request.Filter; event.Node != nil && (filter.GetWithData() || filter.GetWithStat()) {
-			// Each watch gets its own data, which the program may change.
-			change.Node = &Node{Path: event.Path, Data: bytes.Clone(event.Node.Data), Stat: statOf(event.Node.Stat)}
-		}
-		w.put(change)
-	}
-}
-
-// carryOver returns the requests that register the watches at a new stream. The oldest get the member's room first.
-func (ws *watches) carryOver() []*pending {
-	requests := make([]*pending, 0, len(ws.all))
-	for _, id := range slices.Sorted(maps.Keys(ws.all)) {
-		w := ws.all[id]
-		request := proto.CloneOf(w.request)
-		if w.isRegistered {
-			from := ws.complete
-			if w.isMoving {
-				from = max(w.fromZxid, w.zxid-1)
-			}
-			w.fromZxid, w.isMoving, w.toSkip = from, true, 0
-			if w.zxid > from {
-				w.toSkip = w.atZxid
-			}
-			request.FromZxid = proto.Int64(from)
-		}
-		requests = append(requests, ws.registration(w, request))
-	}
-	return requests
-}
-
-func (ws *watches) end(why error) {
-	for _, w := range ws.all {
-		w.end(why)
-	}
-	clear(ws.all)
-	ws.loseTurns()
 }

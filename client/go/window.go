@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"unicode/utf8"
 
 	"google.golang.org/protobuf/proto"
 
@@ -14,6 +15,7 @@ const (
 	frameBytesMax    = 256 << 10
 	readsInFlightMax = 1_000
 	inFlightMax      = 100_000
+	traceBytesMax    = 4 << 10
 )
 
 // pending is a request that has no answer yet. The lock of the session protects all fields but done; response and err
@@ -28,6 +30,9 @@ type pending struct {
 	caller     context.Context // If there is one: it is not sent for the first time after this has ended.
 	room       <-chan struct{}
 	then       func(*grovev1.Response) // Called with the answer, under the lock.
+	settled    func()                  // Called with any outcome, under the lock.
+	isKept     bool                    // It creates a znode for [Client.Keep].
+	life       *life                   // The only session in which it may be sent.
 	done       chan struct{}
 	response   *grovev1.Response
 	err        *Error
@@ -43,10 +48,20 @@ func newPending(request *grovev1.Request) *pending {
 	}
 	switch request.Operation.(type) {
 	case *grovev1.Request_Create, *grovev1.Request_Delete, *grovev1.Request_DeleteTree, *grovev1.Request_Set,
-		*grovev1.Request_SetAcl, *grovev1.Request_SetQuota, *grovev1.Request_Commit:
+		*grovev1.Request_Add, *grovev1.Request_SetAcl, *grovev1.Request_SetQuota, *grovev1.Request_Commit:
 		p.isWrite = true
 	}
 	return p
+}
+
+// joinTrace gives a request the trace context of its caller, unless it has one. A value that could not be sent is
+// ignored, as members ignore one that is not valid.
+func (p *pending) joinTrace(parent, state string) {
+	isSendable := len(parent)+len(state) <= traceBytesMax && utf8.ValidString(parent) && utf8.ValidString(state)
+	if parent != "" && isSendable && p.request.Traceparent == "" {
+		p.request.Traceparent, p.request.Tracestate = parent, state
+		p.size = proto.Size(p.request)
+	}
 }
 
 func (p *pending) complete(response *grovev1.Response, why *Error) {
@@ -63,6 +78,9 @@ func (p *pending) complete(response *grovev1.Response, why *Error) {
 	close(p.done)
 	if p.then != nil && response != nil {
 		p.then(response)
+	}
+	if p.settled != nil {
+		p.settled()
 	}
 }
 

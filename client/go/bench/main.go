@@ -62,13 +62,15 @@ func repeat(operation operation, callers int, until time.Time) int64 {
 	var count atomic.Int64
 	var running sync.WaitGroup
 	for i := range callers {
-		running.Go(func() {
+		running.Add(1)
+		go func() {
+			defer running.Done()
 			key := fmt.Sprintf("/bench-%d", i)
 			for again := true; again; again = time.Now().Before(until) {
 				operation(ctx, key)
 				count.Add(1)
 			}
-		})
+		}()
 	}
 	running.Wait()
 	return count.Load()

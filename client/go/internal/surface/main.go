@@ -1,4 +1,4 @@
-// Surface prints the exported names of the package in the current folder, one in each line, for .ci/released.
+// Surface prints the exported names of the package with the given path, one in each line, for .ci/released.
 package main
 
 import (
@@ -14,7 +14,7 @@ import (
 )
 
 func main() {
-	client, err := importer.ForCompiler(token.NewFileSet(), "gc", compiled).Import("grove/client/go")
+	client, err := importer.ForCompiler(token.NewFileSet(), "gc", compiled).Import(os.Args[1])
 	if err != nil {
 		log.Fatal(err)
 	}

@@ -1,0 +1,240 @@
+package grove
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"iter"
+	"slices"
+	"strings"
+	"sync"
+
+	"grove/client/go/grovev1"
+)
+
+// Cache has a copy of a subtree, and follows its changes; made by [Client.Cache]. Safe for several goroutines.
+//
+// Its content is always a state that the subtree has had, so the parts of a commit appear together. While the client
+// is not connected, the cache keeps its last state. The [Stat] of a znode is that of the last write to its data, or
+// later: its numbers about children may be outdated.
+type Cache struct {
+	mu      sync.RWMutex
+	nodes   map[string]Node
+	err     error
+	changed chan struct{} // Closed and replaced with each change, and at the end.
+}
+
+// Cache reads a znode, which need not exist, with all descendants, and returns a cache of them. The cache ends with the
+// context or the client; with [Config.Continue] it survives an expiry.
+func (c *Client) Cache(ctx context.Context, path string) (*Cache, error) {
+	limit, cancelLimit := c.limited(ctx)
+	defer cancelLimit()
+	cache := &Cache{changed: make(chan struct{})}
+	loaded := cache.changed
+	ctx, cancel := context.WithCancel(ctx)
+	f := &cacheFeed{client: c, cache: cache, path: path, watch: newWatch(path, []WatchOption{Recursive(), WithData()})}
+	c.session.addWatch(f.watch)
+	isRunning := c.spawn(func() {
+		defer cancel()
+		err := f.run(ctx)
+		c.session.removeWatch(f.watch, err)
+		cache.change(func() { cache.nodes, cache.err = nil, err })
+	})
+	if !isRunning {
+		cancel()
+		return nil, f.watch.Err()
+	}
+	select {
+	case <-loaded:
+	case <-limit.Done():
+	}
+	if err := cache.Err(); limit.Err() != nil && (err != nil || !isSignaled(loaded)) {
+		cancel()
+		return nil, late(limit, "the cache of %s was not loaded in time", path)
+	} else if err != nil {
+		return nil, err
+	}
+	return cache, nil
+}
+
+// Err returns why the cache has ended, and nil until then.
+func (c *Cache) Err() error {
+	c.mu.RLock()
+	defer c.mu.RUnlock()
+	return c.err
+}
+
+// Get returns a znode by its path, without a request. Errors: [ErrNoNode], and that of [Cache.Err].
+func (c *Cache) Get(path string) (Node, error) {
+	c.mu.RLock()
+	defer c.mu.RUnlock()
+	if c.err != nil {
+		return Node{}, c.err
+	}
+	node, exists := c.nodes[path]
+	if !exists {
+		return Node{}, failure(ErrNoNode, "the cache has no znode %s", path)
+	}
+	node.Data = bytes.Clone(node.Data)
+	return node, nil
+}
+
+// Nodes returns all znodes, sorted by path. Errors: that of [Cache.Err].
+func (c *Cache) Nodes() ([]Node, error) {
+	nodes, _, err := c.content()
+	return nodes, err
+}
+
+// Changes yields all znodes now, and again after every change; several quick ones may lead to one list. It ends with
+// an error, that of the context or of the cache.
+func (c *Cache) Changes(ctx context.Context) iter.Seq2[[]Node, error] {
+	return func(yield func([]Node, error) bool) {
+		for ctx.Err() == nil {
+			nodes, changed, err := c.content()
+			if !yield(nodes, err) || err != nil {
+				return
+			}
+			select {
+			case <-changed:
+			case <-ctx.Done():
+			}
+		}
+		yield(nil, context.Cause(ctx))
+	}
+}
+
+func (c *Cache) content() (nodes []Node, changed <-chan struct{}, err error) {
+	c.mu.RLock()
+	for _, node := range c.nodes {
+		nodes = append(nodes, node)
+	}
+	changed, err = c.changed, c.err
+	c.mu.RUnlock()
+	for i := range nodes {
+		nodes[i].Data = bytes.Clone(nodes[i].Data)
+	}
+	slices.SortFunc(nodes, func(a, b Node) int { return strings.Compare(a.Path, b.Path) })
+	return nodes, changed, err
+}
+
+func (c *Cache) change(apply func()) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	apply()
+	close(c.changed)
+	c.changed = make(chan struct{})
+}
+
+// cacheFeed applies the changes of a watch to a cache.
+//
+// After a change it makes a small read. Events come before each answer that reflects them, so the answer says up to
+// which zxid the changes are complete. When changes or their data are missing, it reads the subtree again.
+type cacheFeed struct {
+	client  *Client
+	cache   *Cache
+	path    string
+	watch   *Watch
+	zxid    int64    // That of the cache's state.
+	waiting []Change // Taken from the watch, but perhaps not all of their write.
+}
+
+// run returns why the cache ends.
+func (f *cacheFeed) run(ctx context.Context) error {
+	err := f.await(ctx, f.watch.registered)
+	for isIntact := false; err == nil; {
+		if isIntact {
+			isIntact, err = f.advance(ctx)
+		} else {
+			err = f.load(ctx)
+			isIntact = err == nil
+		}
+		if !isSignaled(f.watch.ended) && (errors.Is(err, ErrCompacted) || f.client.awaitRetry(ctx, err)) {
+			err = nil
+		}
+	}
+	if ctx.Err() != nil {
+		return context.Cause(ctx)
+	}
+	return err
+}
+
+func (f *cacheFeed) await(ctx context.Context, event <-chan struct{}) error {
+	select {
+	case <-event:
+		return nil
+	case <-f.watch.ended:
+		return f.watch.err
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}
+
+// load replaces the content by the present state.
+func (f *cacheFeed) load(ctx context.Context) error {
+	f.client.session.takeChanges(f.watch)
+	f.waiting = nil
+	nodes, zxid := map[string]Node{}, int64(0)
+	request := func(ctx context.Context, request *grovev1.Request) (*grovev1.Response, error) {
+		response, err := f.client.patient(ctx, request)
+		if request.GetScan().PageToken == "" {
+			zxid = response.GetZxid()
+		}
+		return response, err
+	}
+	for node, err := range scan(ctx, request, &grovev1.ScanRequest{Path: f.path, WithData: true}) {
+		if err == nil {
+			nodes[node.Path] = node
+		} else if !errors.Is(err, ErrNoNode) {
+			return err
+		}
+	}
+	f.zxid = zxid
+	f.cache.change(func() { f.cache.nodes = nodes })
+	return nil
+}
+
+// advance waits for changes and applies them. It returns false when the subtree has to be read again.
+func (f *cacheFeed) advance(ctx context.Context) (isIntact bool, err error) {
+	if len(f.waiting) == 0 {
+		if err := f.await(ctx, f.watch.news); err != nil {
+			return false, err
+		}
+	}
+	response, err := f.client.patient(ctx, OpExists(f.path).request)
+	if err != nil {
+		return false, err
+	}
+	changes := append(f.waiting, f.client.session.takeChanges(f.watch)...)
+	f.waiting = nil
+	last := map[string]Change{}
+	for _, change := range changes {
+		switch {
+		case change.Type == Resync:
+			return false, nil
+		case change.Zxid > response.Zxid:
+			f.waiting = append(f.waiting, change)
+		case change.Zxid > f.zxid:
+			last[change.Path] = change
+		}
+	}
+	for _, change := range last {
+		if change.Type != NodeDeleted && change.Node == nil {
+			return false, nil
+		}
+	}
+	if len(last) > 0 {
+		f.zxid = response.Zxid
+		f.cache.change(func() { f.apply(last) })
+	}
+	return true, nil
+}
+
+func (f *cacheFeed) apply(changes map[string]Change) {
+	for path, change := range changes {
+		if change.Type == NodeDeleted {
+			delete(f.cache.nodes, path)
+		} else {
+			f.cache.nodes[path] = *change.Node
+		}
+	}
+}

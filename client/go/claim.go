@@ -1,0 +1,98 @@
+package grove
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+)
+
+const (
+	permitsMax = 1_000
+	sharedWord = "shared"
+)
+
+// The data of a lock's znode begins with a word that says how many may hold the lock. Any other data means one.
+var (
+	sharedNote  = regexp.MustCompile(`^` + sharedWord + `( |$)`)
+	permitsNote = regexp.MustCompile(`^slots=([1-9][0-9]{0,3})( |$)`)
+)
+
+// kind is a recipe of Grove, as messages name it. Different kinds must not share a path.
+type kind string
+
+const (
+	lockKind      kind = "a lock"
+	electionKind  kind = "an election"
+	semaphoreKind kind = "a semaphore"
+)
+
+// claim is what a contender asks for, and so decides for which others it waits.
+type claim struct {
+	kind     kind
+	naming   Naming
+	data     []byte
+	permits  int  // Those of a semaphore, at least 2; otherwise 0.
+	isShared bool // It is a reader.
+	isTrial  bool // It does not wait for other contenders.
+}
+
+func readerClaim() claim {
+	return claim{kind: lockKind, data: []byte(sharedWord), isShared: true}
+}
+
+func permitClaim(permits int) claim {
+	if permits == 1 {
+		return claim{kind: lockKind}
+	}
+	return claim{kind: semaphoreKind, data: fmt.Appendf(nil, "slots=%d", permits), permits: permits}
+}
+
+// claimOf returns the claim of a contender with the prefix of locks and this data.
+func claimOf(data []byte) claim {
+	if sharedNote.Match(data) {
+		return readerClaim()
+	}
+	permits := 1
+	if parts := permitsNote.FindSubmatch(data); parts != nil {
+		permits, _ = strconv.Atoi(string(parts[1]))
+	}
+	return permitClaim(permits)
+}
+
+func (c claim) asTrial() claim {
+	c.isTrial = true
+	return c
+}
+
+// prefix returns the name of its znode without the number, or why the claim is not valid.
+func (c claim) prefix() (string, error) {
+	if c.kind == semaphoreKind && (c.permits < 1 || c.permits > permitsMax) {
+		return "", failure(ErrBadArguments, "a semaphore has 1 to %d permits, not %d", permitsMax, c.permits)
+	}
+	prefix, isKnown := prefixes[c.kind][c.naming]
+	if !isKnown {
+		return "", failure(ErrBadArguments, "%d is no naming", c.naming)
+	}
+	return prefix, nil
+}
+
+// blockers returns those of the earlier contenders that keep this one from its turn.
+func (c claim) blockers(earlier []contender) []contender {
+	hasFreePermit := len(earlier) < c.permits
+	return slices.DeleteFunc(slices.Clone(earlier), func(other contender) bool {
+		return (c.isShared && other.isReader) || (hasFreePermit && other.prefix == lockPrefix)
+	})
+}
+
+// conflict returns an error if the other claim belongs to another recipe.
+func (c claim) conflict(other claim, path string) error {
+	theirs, own := string(other.kind), string(c.kind)
+	if other.kind == c.kind {
+		if other.permits == c.permits {
+			return nil
+		}
+		theirs, own = fmt.Sprintf("%s with %d permits", theirs, other.permits), fmt.Sprintf("one with %d", c.permits)
+	}
+	return refusedPath(path, "%s is in use as %s, and cannot be used as %s too", path, theirs, own)
+}

@@ -1,0 +1,87 @@
+package grove
+
+import (
+	"context"
+	"errors"
+	"strconv"
+	"strings"
+)
+
+// Counter is a number that many clients change, each change exactly once; made by [Client.Counter]. Its znode has it as
+// decimal text; a missing znode, or one without data, counts as 0. Safe for several goroutines.
+type Counter struct {
+	client *Client
+	path   string
+}
+
+// Counter returns the counter at this path.
+func (c *Client) Counter(path string) *Counter {
+	return &Counter{client: c, path: path}
+}
+
+// Get returns the number, with all changes that were acknowledged to any client before.
+func (n *Counter) Get(ctx context.Context) (int64, error) {
+	node, err := n.client.Get(ctx, n.path, Linearizable)
+	if errors.Is(err, ErrNoNode) {
+		return 0, nil
+	} else if err != nil {
+		return 0, err
+	}
+	return n.parse(node.Data)
+}
+
+// Add adds to the number and returns the sum. The first change creates the znode with its parents. A change is one
+// write; before feature level 2 the counter reads and sets the number. Errors: [ErrBadArguments] when the znode has no
+// number, or the sum does not fit in 64 bits.
+func (n *Counter) Add(ctx context.Context, delta int64) (int64, error) {
+	ctx, cancel := n.client.limited(ctx)
+	defer cancel()
+	for {
+		sum, err := n.client.Add(ctx, n.path, delta)
+		if errors.Is(err, ErrUnimplemented) || errors.Is(err, ErrBadArguments) { // The ensemble reads fewer forms.
+			sum, err = n.readAndSet(ctx, delta)
+		}
+		if !errors.Is(err, ErrNoNode) {
+			return sum, err
+		}
+		if _, err = n.client.Create(ctx, n.path, strconv.AppendInt(nil, delta, 10), PersistentParents); err == nil {
+			return delta, nil
+		} else if !errors.Is(err, ErrNodeExists) {
+			return 0, err
+		}
+	}
+}
+
+func (n *Counter) readAndSet(ctx context.Context, delta int64) (int64, error) {
+	for {
+		node, err := n.client.Get(ctx, n.path)
+		if err != nil {
+			return 0, err
+		}
+		number, err := n.parse(node.Data)
+		if err != nil {
+			return 0, err
+		}
+		sum := number + delta
+		if (sum > number) != (delta > 0) {
+			return 0, refusedPath(n.path, "the counter %s: %d + %d does not fit in 64 bits", n.path, number, delta)
+		}
+		if _, err = n.client.Set(ctx, n.path, strconv.AppendInt(nil, sum, 10), IfMzxid(node.Stat.Mzxid)); err == nil {
+			return sum, nil
+		} else if !errors.Is(err, ErrBadVersion) {
+			return 0, err
+		}
+	}
+}
+
+func (n *Counter) parse(data []byte) (int64, error) {
+	text := strings.TrimSpace(strings.TrimPrefix(string(data), "\ufeff"))
+	if text == "" {
+		return 0, nil
+	}
+	number, err := strconv.ParseInt(text, 10, 64)
+	if err != nil {
+		return 0, refusedPath(n.path, "the counter %s: %.40q is not a whole number of 64 bits", n.path, text)
+	}
+	return number, nil
+}

@@ -1,0 +1,54 @@
+package grove
+
+import (
+	"context"
+	"errors"
+	"iter"
+)
+
+// follow yields what read returns, now and whenever that differs after a change of the znode or its children.
+func follow[T any](
+	ctx context.Context, c *Client, path string, read func(context.Context) (T, error), isSame func(a, b T) bool,
+) iter.Seq2[T, error] {
+	return func(yield func(T, error) bool) {
+		ctx, cancel := context.WithCancel(ctx)
+		defer cancel()
+		var none, known T
+		watch, err := c.Watch(ctx, path)
+		if err != nil {
+			yield(none, err)
+			return
+		}
+		for isFirst := true; ; isFirst = false {
+			value, err := read(ctx)
+			for c.awaitRetry(ctx, err) {
+				value, err = read(ctx)
+			}
+			if err != nil {
+				yield(none, err)
+				return
+			}
+			if (isFirst || !isSame(value, known)) && !yield(value, nil) {
+				return
+			}
+			known = value
+			if _, isOpen := <-watch.Changes(); !isOpen {
+				yield(none, watch.Err())
+				return
+			}
+		}
+	}
+}
+
+// awaitRetry says whether a follower repeats its read after this outcome, and waits until it may.
+func (c *Client) awaitRetry(ctx context.Context, err error) bool {
+	switch {
+	case err == nil || ctx.Err() != nil:
+		return false
+	case isPassing(err):
+		pause(ctx, retryDelay)
+		return true
+	}
+	isOutage := errors.Is(err, ErrSessionExpired) || errors.Is(err, ErrTimeout) || errors.Is(err, ErrOverloaded)
+	return isOutage && c.session.config.Continue && c.work.Err() == nil
+}

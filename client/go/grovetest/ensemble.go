@@ -1,0 +1,176 @@
+// Package grovetest starts real members of Grove for tests, and causes the faults that a program must survive.
+//
+// It needs an installed Grove: the launcher that the environment variable GROVE names, or grove on the PATH. The
+// members listen on free ports of the loopback interface.
+package grovetest
+
+import (
+	"bufio"
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"strconv"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	grove "grove/client/go"
+)
+
+// limit is the longest time for each step, such as the start of the members.
+const limit = 2 * time.Minute
+
+// Options are those of an ensemble. The zero value starts one member.
+type Options struct {
+	// Members is their number: 1, 3 or 5. 0 means 1.
+	Members int
+	// Launcher is the program grove. Empty means that of the environment variable GROVE, or grove on the PATH.
+	Launcher string
+	// Arguments are further ones for grove up, such as --set and tick=100ms.
+	Arguments []string
+}
+
+// Member is one process of an [Ensemble].
+type Member struct {
+	// ID is its name, such as m1.
+	ID string
+	// Address is the one for clients, host:port.
+	Address string
+	// PID is the id of its process.
+	PID int
+}
+
+// Ensemble has running members.
+type Ensemble struct {
+	// Servers has the addresses of all members, for [grove.Config].
+	Servers string
+	// Members has each member, also those that were killed.
+	Members []Member
+	// Data is the folder with the data and the logs of the members.
+	Data string
+
+	folder string
+	up     *exec.Cmd
+	exited chan struct{}
+}
+
+// Start starts an ensemble that ends with the test.
+func Start(t testing.TB, options Options) *Ensemble {
+	t.Helper()
+	ensemble, err := Launch(t.Context(), options)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() {
+		if err := ensemble.Close(); err != nil {
+			t.Error(err)
+		}
+	})
+	return ensemble
+}
+
+// Launch starts an ensemble that several tests share, as in TestMain; [Ensemble.Close] ends it. The context limits only
+// the start. On Linux the members also end when the process of the tests is killed.
+func Launch(ctx context.Context, options Options) (*Ensemble, error) {
+	launcher, err := exec.LookPath(cmp.Or(options.Launcher, os.Getenv("GROVE"), "grove"))
+	if err != nil {
+		return nil, fmt.Errorf("grovetest: put grove on the PATH, or set the environment variable GROVE: %w", err)
+	}
+	folder, err := os.MkdirTemp("", "grovetest")
+	if err != nil {
+		return nil, fmt.Errorf("grovetest: %w", err)
+	}
+	arguments := []string{"up", "--json", "--base-port", "0", "--data", filepath.Join(folder, "data"),
+		"--members", strconv.Itoa(cmp.Or(options.Members, 1))}
+	e := &Ensemble{folder: folder, exited: make(chan struct{})}
+	e.up = exec.Command(launcher, append(arguments, options.Arguments...)...)
+	var complaints strings.Builder
+	e.up.Stderr, e.up.WaitDelay = &complaints, time.Second
+	if err := e.start(ctx); err != nil {
+		err = errors.Join(err, e.Close())
+		return nil, fmt.Errorf("grovetest: %s up has started no ensemble: %w\n%s", launcher, err, &complaints)
+	}
+	return e, nil
+}
+
+// start runs the launcher, and reads the line in which it describes the running members.
+func (e *Ensemble) start(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, limit)
+	defer cancel()
+	started, lines := make(chan error, 1), make(chan []byte, 1)
+	go e.run(started, lines)
+	if err := <-started; err != nil {
+		return err
+	}
+	select {
+	case line := <-lines:
+		if len(line) == 0 {
+			return errors.New("it has ended")
+		}
+		if err := json.Unmarshal(line, e); err != nil {
+			return err
+		}
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+	addresses := strings.Split(e.Servers, ",")
+	if len(addresses) != len(e.Members) {
+		return fmt.Errorf("it names %d members with the addresses %q", len(e.Members), e.Servers)
+	}
+	for i, address := range addresses {
+		e.Members[i].Address = address
+	}
+	return nil
+}
+
+func (e *Ensemble) run(started chan<- error, lines chan<- []byte) {
+	defer close(e.exited)
+	runtime.LockOSThread() // The launcher ends with the thread that has started it.
+	defer runtime.UnlockOSThread()
+	endWithParent(e.up)
+	output, err := e.up.StdoutPipe()
+	if err == nil {
+		err = e.up.Start()
+	}
+	if started <- err; err != nil {
+		return
+	}
+	go func() {
+		line, _ := bufio.NewReader(output).ReadBytes('\n')
+		lines <- line
+	}()
+	_ = e.up.Wait() // A signal ends it, so its exit code says nothing.
+}
+
+// Close ends the members and deletes their data. May be called repeatedly.
+func (e *Ensemble) Close() error {
+	if process := e.up.Process; process != nil {
+		if process.Signal(syscall.SIGTERM) != nil {
+			_ = process.Kill()
+		}
+		timer := time.AfterFunc(limit, func() { _ = process.Kill() })
+		defer timer.Stop()
+	}
+	<-e.exited
+	return os.RemoveAll(e.folder)
+}
+
+// Open connects a client that is closed at the end of the test. Without Servers in the configuration, it uses those of
+// this ensemble.
+func (e *Ensemble) Open(t testing.TB, config grove.Config) *grove.Client {
+	t.Helper()
+	config.Servers = cmp.Or(config.Servers, e.Servers)
+	client, err := grove.Open(t.Context(), config)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = client.Close() }) // The test may have killed its members.
+	return client
+}

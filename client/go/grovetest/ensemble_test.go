@@ -1,0 +1,55 @@
+package grovetest_test
+
+import (
+	"context"
+	"errors"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"grove/client/go/grovetest"
+)
+
+// The tests of the client, of its README and of the example use this package with real members.
+
+func TestAFailedStartSaysWhyAndLeavesNothing(t *testing.T) {
+	scripts, folders := t.TempDir(), t.TempDir()
+	t.Setenv("TMPDIR", folders)
+	for name, trial := range map[string]struct{ script, want string }{
+		"missing": {"", "environment variable GROVE"},
+		"failing": {"echo no Java >&2; exit 4", "no Java"},
+		"other":   {"echo hello; exec sleep 600", "invalid character"},
+	} {
+		launcher := filepath.Join(scripts, name)
+		if trial.script != "" {
+			writeScript(t, launcher, trial.script)
+		}
+		_, err := grovetest.Launch(t.Context(), grovetest.Options{Launcher: launcher})
+		if err == nil || !strings.Contains(err.Error(), trial.want) {
+			t.Errorf("%s: %v", name, err)
+		}
+	}
+	if left, err := os.ReadDir(folders); err != nil || len(left) != 0 {
+		t.Error(left, err)
+	}
+}
+
+func TestTheContextLimitsTheStart(t *testing.T) {
+	launcher := filepath.Join(t.TempDir(), "silent")
+	writeScript(t, launcher, "exec sleep 600")
+	ctx, cancel := context.WithTimeout(t.Context(), 50*time.Millisecond)
+	defer cancel()
+	_, err := grovetest.Launch(ctx, grovetest.Options{Launcher: launcher})
+	if !errors.Is(err, context.DeadlineExceeded) {
+		t.Error(err)
+	}
+}
+
+func writeScript(t *testing.T, file, commands string) {
+	t.Helper()
+	if err := os.WriteFile(file, []byte("#!/bin/sh\n"+commands+"\n"), 0o700); err != nil {
+		t.Fatal(err)
+	}
+}

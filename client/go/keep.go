@@ -1,0 +1,176 @@
+package grove
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+
+	"google.golang.org/protobuf/proto"
+
+	"grove/client/go/grovev1"
+)
+
+// Keep creates an ephemeral znode, and missing parents as persistent ones. A client with [Config.Continue] creates it
+// again in each new session, before any other request and with the data that this client has last set. While the path
+// is taken, by the expired session or by another client, it waits for the deletion of that znode.
+//
+// The znode does not return once this client has deleted it, by any call. The options may be [Parents] and an [ACL].
+func (c *Client) Keep(ctx context.Context, path string, data []byte, options ...CreateOption) (Node, error) {
+	op := OpCreate(path, data, append([]CreateOption{Ephemeral, PersistentParents}, options...)...)
+	if op.err != nil {
+		return Node{}, op.err
+	}
+	if create := op.request.GetCreate(); Mode(create.Mode) != Ephemeral || create.IfExists != 0 {
+		return Node{}, failure(ErrBadArguments, "a kept znode is new and ephemeral, and has no sequence number")
+	}
+	p := newPending(op.request)
+	p.isKept = true
+	response, err := c.perform(ctx, p)
+	if err != nil {
+		return Node{}, err
+	}
+	return resultOf(op, response).Node, nil
+}
+
+// keptNode is an ephemeral that returns in each session.
+type keptNode struct {
+	create    *grovev1.CreateRequest // Replaced, never changed: a request may refer to it.
+	deletions int                    // Requests without an answer that would delete it.
+}
+
+// kept has the kept ephemerals by their relative paths. The lock of the session protects it.
+type kept map[string]*keptNode
+
+func (k kept) all() []*keptNode {
+	nodes := make([]*keptNode, 0, len(k))
+	for _, path := range slices.Sorted(maps.Keys(k)) {
+		nodes = append(nodes, k[path])
+	}
+	return nodes
+}
+
+// write is what a request and an operation of a commit have in common.
+type write interface {
+	GetSet() *grovev1.SetRequest
+	GetDelete() *grovev1.DeleteRequest
+	GetDeleteTree() *grovev1.DeleteTreeRequest
+}
+
+func writesOf(request *grovev1.Request) []write {
+	writes := []write{request}
+	for _, operation := range request.GetCommit().GetOperations() {
+		writes = append(writes, operation)
+	}
+	return writes
+}
+
+// deletedBy returns the znodes that these writes delete.
+func (k kept) deletedBy(writes []write) (nodes []*keptNode) {
+	for _, one := range writes {
+		if node := k[one.GetDelete().GetPath()]; node != nil {
+			nodes = append(nodes, node)
+		} else if tree := one.GetDeleteTree(); tree != nil {
+			for path, node := range k {
+				if strings.HasPrefix(path+"/", tree.Path+"/") {
+					nodes = append(nodes, node)
+				}
+			}
+		}
+	}
+	return nodes
+}
+
+// observe lets the outcome of a write change what is kept. The request is that of p with relative paths.
+func (k kept) observe(p *pending, request *grovev1.Request) {
+	writes := writesOf(request)
+	doomed := k.deletedBy(writes)
+	for _, node := range doomed {
+		node.deletions++
+	}
+	p.settled = func() {
+		for _, node := range doomed {
+			node.deletions--
+		}
+		refusal := p.response.GetError()
+		isApplied := p.err == nil && refusal == nil
+		if isApplied && p.isKept {
+			k[request.GetCreate().Path] = &keptNode{create: request.GetCreate()}
+		}
+		for _, one := range writes {
+			if node := k[one.GetSet().GetPath()]; node != nil && isApplied {
+				node.create = proto.CloneOf(node.create)
+				node.create.Data = one.GetSet().Data
+			}
+		}
+		// A deletion also counts when its znode is gone without it.
+		isMissing := refusal.GetReason() == grovev1.ErrorReason_ERROR_REASON_NO_NODE && request.GetCommit() == nil
+		if isApplied || isMissing || (p.err != nil && p.err.Is(ErrSessionExpired)) {
+			for _, node := range k.deletedBy(writes) {
+				delete(k, node.create.Path)
+			}
+		}
+	}
+}
+
+// attempt is a request that puts a kept ephemeral back.
+type attempt struct {
+	node    *keptNode
+	path    string
+	pending *pending
+}
+
+// putBack sends the request that creates the znode. The caller has the lock.
+func (s *session) putBack(node *keptNode) attempt {
+	p := newPending(&grovev1.Request{Operation: &grovev1.Request_Create{Create: node.create}})
+	root(s.config.Root).add(p)
+	s.window.add(p)
+	return attempt{node, node.create.Path, p}
+}
+
+// repeat returns the attempt after a failed one. That is the same while a deletion by the program has no answer, since
+// the new request would take effect after it.
+func (s *session) repeat(in *life, failed attempt) (next attempt, isNeeded bool) {
+	defer s.notify()
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if in.ctx.Err() != nil || s.isClosing || s.kept[failed.path] != failed.node {
+		return attempt{}, false
+	}
+	if failed.node.deletions > 0 {
+		return failed, true
+	}
+	return s.putBack(failed.node), true
+}
+
+// restoreKept sees to the kept ephemerals in each session after this one, until the client ends.
+func (c *Client) restoreKept(present *life) {
+	for {
+		<-present.ctx.Done()
+		next := c.session.life.Load()
+		if next == present {
+			return
+		}
+		for _, first := range next.returning {
+			c.spawn(func() { c.restore(next, first) })
+		}
+		present = next
+	}
+}
+
+func (c *Client) restore(in *life, try attempt) {
+	var previous *pending
+	for isNeeded := true; isNeeded; try, isNeeded = c.session.repeat(in, try) {
+		_, err := c.await(in.ctx, try.pending)
+		if err == nil || in.ctx.Err() != nil {
+			return
+		}
+		c.session.config.Logger.Warn("grove: kept znode not created yet", "path", try.path, "reason", err)
+		isTaken := errors.Is(err, ErrNodeExists) && try.pending != previous
+		if !isTaken || c.whileThere(in.ctx, try.path, 0) != nil {
+			pause(in.ctx, retryDelay)
+		}
+		previous = try.pending
+	}
+}

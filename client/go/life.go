@@ -1,0 +1,80 @@
+package grove
+
+import (
+	"context"
+
+	"grove/client/go/grovev1"
+)
+
+// life is one session at the ensemble, from before its opening to its end. Only a client that continues has several,
+// one after the other. What must not outlast a session, such as a lock, refers to its life.
+type life struct {
+	lease     *lease
+	ctx       context.Context // Its cause says why the session has ended.
+	cancel    context.CancelCauseFunc
+	returning []attempt // The first requests of the session, which put the kept ephemerals back.
+}
+
+func newLife() *life {
+	l := &life{lease: newLease()}
+	l.ctx, l.cancel = context.WithCancelCause(context.Background())
+	return l
+}
+
+func (l *life) end(why *Error) {
+	l.lease.end()
+	l.cancel(why)
+}
+
+// within returns a context that also ends with the session.
+func (l *life) within(ctx context.Context) (context.Context, context.CancelFunc) {
+	ctx, cancel := context.WithCancel(ctx)
+	stop := context.AfterFunc(l.ctx, cancel)
+	return ctx, func() {
+		stop()
+		cancel()
+	}
+}
+
+// awaitLease returns nil as soon as the session is certain.
+func (l *life) awaitLease(ctx context.Context) error {
+	for lease := l.lease.Load(); lease.remaining() == 0; lease = l.lease.Load() {
+		select {
+		case <-lease.replaced:
+		case <-l.ctx.Done():
+			return context.Cause(l.ctx)
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+	}
+	return nil
+}
+
+// lease returns that of the present session.
+func (s *session) lease() *lease {
+	return s.life.Load().lease
+}
+
+// renew lets the next stream open a new session. All requests of the expired one fail, also those that were never sent:
+// they may depend on an earlier write, or on a lock. The watches stay, and resume as after any reconnect.
+func (s *session) renew(why *Error) {
+	s.states.add(StateChange{StateExpired, s.credential.GetSessionId(), why})
+	s.window.end(why)
+	s.window, s.credential = newWindow(), nil
+	next := newLife()
+	for _, node := range s.kept.all() {
+		next.returning = append(next.returning, s.putBack(node))
+	}
+	s.life.Swap(next).end(why)
+}
+
+// begin notes that a member has opened a session. After an expiry that may be in an ensemble with another history, such
+// as one that was restored from a backup, where the zxids that the client has seen mean nothing.
+func (s *session) begin(answer *grovev1.Opened) {
+	cluster, zxid := answer.Header.GetCluster(), answer.Header.GetZxid()
+	if isSignaled(s.opened) && (cluster != s.cluster || zxid < s.lastZxid) {
+		s.lastZxid = zxid
+		s.watches.restartAt(zxid)
+	}
+	s.credential, s.cluster = answer.Session, cluster
+}

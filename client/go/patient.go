@@ -1,0 +1,110 @@
+package grove
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"grove/client/go/grovev1"
+)
+
+const retryDelay = time.Second
+
+// whileThere returns nil when the znode is gone; with a czxid, also when it is another one of the same name.
+func (c *Client) whileThere(ctx context.Context, path string, czxid int64) error {
+	for {
+		if err := c.watchUntilGone(ctx, path, czxid); !isPassing(err) || !pause(ctx, retryDelay) {
+			return err
+		}
+	}
+}
+
+func (c *Client) watchUntilGone(ctx context.Context, path string, czxid int64) error {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	w := c.watch(ctx, path, Only(NodeDeleted))
+	select {
+	case <-w.registered:
+	case <-w.ended:
+		if errors.Is(w.err, ErrOverloaded) { // The member has no room for a watch, so each attempt reads the znode.
+			if isThere, err := c.isThere(ctx, path, czxid); err != nil || !isThere {
+				return err
+			}
+		}
+		return w.err
+	}
+	for {
+		if isThere, err := c.isThere(ctx, path, czxid); err != nil || !isThere {
+			return err
+		}
+		if change, isOpen := <-w.Changes(); !isOpen {
+			return w.Err()
+		} else if change.Type == NodeDeleted {
+			return nil
+		}
+	}
+}
+
+func (c *Client) isThere(ctx context.Context, path string, czxid int64) (bool, error) {
+	response, err := c.patient(ctx, OpExists(path).request)
+	if err != nil {
+		return false, err
+	}
+	stat := response.GetExists().GetStat()
+	return stat != nil && (czxid == 0 || stat.Czxid == czxid), nil
+}
+
+// patient makes a request of a recipe. It depends neither on the request timeout nor on the room that other requests
+// leave, and is repeated after a refusal that says nothing about the request.
+func (c *Client) patient(ctx context.Context, request *grovev1.Request) (*grovev1.Response, error) {
+	for {
+		p := newPending(request)
+		c.send(ctx, p)
+		response, err := c.await(ctx, p)
+		if !isPassing(err) || !pause(ctx, retryDelay) {
+			return response, err
+		}
+	}
+}
+
+// remove deletes an own znode, even if another client has set its data. Only the end of the session can be earlier. The
+// first request is made before remove returns; the channel is closed with its outcome.
+func (c *Client) remove(in *life, own Node) (answered <-chan struct{}) {
+	if in.ctx.Err() != nil {
+		return in.ctx.Done()
+	}
+	path, czxid := own.Path, own.Stat.Czxid
+	first := newPending(OpDelete(path, IfMzxid(czxid)).request)
+	c.session.send(first)
+	c.spawn(func() {
+		_, err := c.await(in.ctx, first)
+		for err != nil && !errors.Is(err, ErrNoNode) && !errors.Is(err, ErrClosed) && in.ctx.Err() == nil {
+			mzxid := czxid
+			if errors.Is(err, ErrBadVersion) {
+				var response *grovev1.Response
+				if response, err = c.patient(in.ctx, OpExists(path).request); err != nil {
+					continue
+				}
+				stat := response.GetExists().GetStat()
+				if stat.GetCzxid() != czxid {
+					return
+				}
+				mzxid = stat.GetMzxid()
+			} else {
+				c.session.config.Logger.Warn("grove: znode not deleted yet", "path", path, "reason", err)
+				if !pause(in.ctx, retryDelay) {
+					return
+				}
+			}
+			_, err = c.patient(in.ctx, OpDelete(path, IfMzxid(mzxid)).request)
+		}
+	})
+	return first.done
+}
+
+// isPassing says whether a refusal is about the state of the member, not about the request.
+func isPassing(err error) bool {
+	var known *Error
+	return errors.As(err, &known) && known.cause == nil &&
+		(known.Is(ErrOverloaded) || known.Reason == "NO_LEADER" || known.Reason == "STALE_READ_REFUSED")
+}

@@ -1,0 +1,152 @@
+package grove
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"strings"
+)
+
+// place is that of a contender in the queue of a lock, a semaphore or an election.
+type place struct {
+	queue string // The path, without a slash at its end.
+	claim claim
+	own   Node
+	turn  *turn
+	life  *life
+}
+
+func (c *Client) contend(ctx context.Context, path string, claim claim) (*Held, error) {
+	if claim.isTrial {
+		var cancel context.CancelFunc
+		ctx, cancel = c.limited(ctx)
+		defer cancel()
+	}
+	at, err := c.enqueue(ctx, strings.TrimRight(path, "/"), claim)
+	if err != nil {
+		return nil, err
+	}
+	if err = c.awaitTurn(ctx, at); err == nil {
+		return c.newHeld(ctx, at), nil
+	}
+	removed := c.remove(at.life, at.own)
+	switch {
+	case errors.Is(err, ErrNotFree): // The znode must not make the next trial of another client fail.
+		select {
+		case <-removed:
+		case <-ctx.Done():
+		}
+	case ctx.Err() != nil:
+		return nil, late(ctx, "%s was not free in time: %v", at.queue, ctx.Err())
+	case at.life.ctx.Err() != nil:
+		return nil, context.Cause(at.life.ctx)
+	}
+	return nil, err
+}
+
+// enqueue creates the own znode. When the caller gives up meanwhile, it is deleted as soon as it exists.
+func (c *Client) enqueue(ctx context.Context, queue string, claim claim) (*place, error) {
+	prefix, err := claim.prefix()
+	if err != nil {
+		return nil, err
+	}
+	if err := ctx.Err(); err != nil {
+		return nil, notSent(err)
+	}
+	op := OpCreate(queue+"/"+prefix, claim.data, EphemeralSequential, ContainerParents)
+	p, turn := c.session.newTurn(op.request, claim)
+	c.send(ctx, p)
+	response, err := c.await(ctx, p)
+	if err == nil {
+		return &place{queue: queue, claim: claim, own: resultOf(op, response).Node, turn: turn, life: p.life}, nil
+	}
+	if ctx.Err() != nil {
+		c.spawn(func() {
+			if response, err := c.await(c.work, p); err == nil {
+				c.remove(p.life, resultOf(op, response).Node)
+			}
+		})
+	}
+	return nil, err
+}
+
+// awaitTurn returns nil when it is the turn of this place, and its session is certain.
+func (c *Client) awaitTurn(ctx context.Context, at *place) error {
+	ctx, cancel := at.life.within(ctx)
+	defer cancel()
+	select {
+	case <-at.turn.come:
+	case <-at.turn.taken:
+		return at.notFree()
+	case <-at.turn.gone:
+		// The deletion may be the first sign that the session has ended. Then this read fails with the better reason.
+		if _, err := c.isThere(ctx, at.own.Path, 0); err != nil {
+			return err
+		}
+		return at.deleted()
+	case <-at.turn.untold:
+		for hasCome := false; !hasCome; {
+			var err error
+			if hasCome, err = c.look(ctx, at); err != nil {
+				return err
+			}
+		}
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+	return at.life.awaitLease(ctx)
+}
+
+// look reads the queue, and says whether it is the turn of this place. If not, it waits until that may have changed.
+func (c *Client) look(ctx context.Context, at *place) (hasCome bool, err error) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	var departures *Watch // The end of any earlier contender can free a permit.
+	if at.claim.kind == semaphoreKind && !at.claim.isTrial {
+		departures = c.watch(ctx, cmp.Or(at.queue, "/"), Recursive(), Depth(1), Only(NodeDeleted))
+		select {
+		case <-departures.registered:
+		case <-departures.ended:
+		}
+	}
+	blockers, err := c.blockers(ctx, at)
+	switch {
+	case err != nil || len(blockers) == 0:
+		return err == nil, err
+	case at.claim.isTrial:
+		return false, at.notFree()
+	case departures == nil:
+		return false, c.whileThere(ctx, at.queue+"/"+blockers[len(blockers)-1].name, 0)
+	}
+	if _, isOpen := <-departures.Changes(); isOpen || (isPassing(departures.Err()) && pause(ctx, retryDelay)) {
+		return false, nil
+	}
+	return false, departures.Err()
+}
+
+// blockers reads the contenders that keep this place from its turn, or enough of them; the nearest is the last.
+func (c *Client) blockers(ctx context.Context, at *place) ([]contender, error) {
+	self, _ := contenderOf(strings.TrimPrefix(at.own.Path, at.queue+"/"))
+	earlier, err := c.earlier(ctx, at.queue, self, at.claim)
+	if err != nil {
+		return nil, err
+	}
+	// The names count only if the own znode has outlasted their reading: a new parent begins with new numbers.
+	if isThere, err := c.isThere(ctx, at.own.Path, at.own.Stat.Czxid); err != nil {
+		return nil, err
+	} else if !isThere {
+		return nil, at.deleted()
+	}
+	if err := c.requireKind(ctx, at.queue, at.claim, earlier); err != nil {
+		return nil, err
+	}
+	return at.claim.blockers(earlier), nil
+}
+
+func (at *place) deleted() error {
+	return failure(ErrNoNode, "the znode %s was deleted by another client", at.own.Path)
+}
+
+func (at *place) notFree() error {
+	return failure(ErrNotFree, "%s is not free", cmp.Or(at.queue, "/"))
+}

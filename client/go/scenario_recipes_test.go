@@ -1,0 +1,88 @@
+package grove_test
+
+import (
+	"context"
+	"encoding/base64"
+	"strconv"
+	"sync/atomic"
+	"time"
+
+	grove "grove/client/go"
+)
+
+func lock(ctx context.Context, client *grove.Client, arguments object) (*grove.Held, error) {
+	limit, isLimited := arguments["timeoutMs"].(float64)
+	if limit > 0 {
+		limited, cancel := context.WithTimeout(ctx, time.Duration(limit)*time.Millisecond)
+		defer cancel()
+		ctx = limited
+	}
+	exclusive, shared, permit := client.Lock, client.RLock, client.Acquire
+	if isLimited && limit == 0 {
+		exclusive, shared, permit = client.TryLock, client.TryRLock, client.TryAcquire
+	}
+	path := arguments["path"].(string)
+	if permits, has := arguments["permits"].(float64); has {
+		return permit(ctx, path, int(permits))
+	} else if arguments["side"] == "read" {
+		return shared(ctx, path)
+	}
+	return exclusive(ctx, path)
+}
+
+func (p *player) hold(name string, held *grove.Held, err error) (any, error) {
+	if err != nil {
+		return nil, err
+	}
+	p.locks.Store(name, held)
+	return object{"znode": held.Path, "fencingToken": strconv.FormatInt(held.FencingToken, 10)}, nil
+}
+
+// follow notes each leader until the client is closed.
+func (p *player) follow(client *grove.Client, name, path string) {
+	last := &atomic.Value{}
+	p.followers[name] = last
+	go func() {
+		for leader, err := range client.FollowLeader(context.Background(), path) {
+			switch {
+			case err != nil:
+				last.Store(object{"name": err.Error()})
+			case leader.FencingToken == 0:
+				last.Store(object{"name": nil})
+			default:
+				last.Store(object{"name": base64.StdEncoding.EncodeToString(leader.Name)})
+			}
+		}
+	}()
+}
+
+// await returns the first result that the step expects, or the last one.
+func (p *player) await(ctx context.Context, step object, read func() (any, error)) (any, error) {
+	for ; ; time.Sleep(time.Millisecond) {
+		if result, err := read(); err != nil || ctx.Err() != nil || p.compare(step["result"], result, "") == nil {
+			return result, err
+		}
+	}
+}
+
+func contentOf(cache *grove.Cache) (any, error) {
+	nodes, err := cache.Nodes()
+	content := []any{}
+	for _, node := range nodes {
+		if node.Data != nil {
+			content = append(content, object{"path": node.Path, "data": base64.StdEncoding.EncodeToString(node.Data)})
+		}
+	}
+	return object{"nodes": content}, err
+}
+
+func count(ctx context.Context, counter *grove.Counter, delta string) (any, error) {
+	var value int64
+	var err error
+	if delta == "" {
+		value, err = counter.Get(ctx)
+	} else if value, err = strconv.ParseInt(delta, 10, 64); err == nil {
+		value, err = counter.Add(ctx, value)
+	}
+	return object{"value": strconv.FormatInt(value, 10)}, err
+}

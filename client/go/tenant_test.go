@@ -1,0 +1,36 @@
+package grove_test
+
+import (
+	"testing"
+
+	grove "grove/client/go"
+	"grove/client/go/grovev1"
+)
+
+// A member refuses a write beyond the limit for good. If the client sent it again, it would get QUOTA_EXCEEDED.
+func (g *guarded) testRequestLimit(t *testing.T) {
+	ctx := begin(t)
+	limits := &grovev1.TenantLimits{RequestsPerSecond: 20, Burst: 20}
+	setTenant := func() {
+		tenant := &grovev1.Tenant{Name: "limited", Root: "/limited", Limits: limits}
+		g.change(asAdmin(ctx), t, &grovev1.AccessEdit{Edit: &grovev1.AccessEdit_SetTenant{SetTenant: tenant}})
+	}
+	g.change(asAdmin(ctx), t, &grovev1.AccessEdit{Edit: &grovev1.AccessEdit_AddRole{AddRole: "limited.owner"}})
+	setTenant()
+	line, config := lineTo(t, g.servers), g.with(g.lasting("app"))
+	config.Servers, config.IgnoreMemberList = line.address, true
+	client := openWith(ctx, t, config)
+	must(client.Set(ctx, "/limited", make([]byte, 500<<10)))(t) // It uses up the requests of 25 s.
+
+	_, err := client.Create(ctx, "/limited/refused", nil)
+	refusal := fails(t, err, grove.ErrOverloaded)
+	equal(t, refusal.Metadata["tenant"]+" "+refusal.Metadata["limited_by"], "limited tenant_requests")
+	equal(t, refusal.MayBeApplied, false)
+
+	limits = nil
+	setTenant()
+	must(client.Create(ctx, "/limited/later", nil))(t)
+	_, err = client.Get(ctx, "/limited/refused")
+	fails(t, err, grove.ErrNoNode)
+	equal(t, line.connections.Load(), 1)
+}

@@ -1,0 +1,182 @@
+package grove
+
+import (
+	"bytes"
+	"maps"
+	"slices"
+
+	"google.golang.org/protobuf/proto"
+
+	"grove/client/go/grovev1"
+)
+
+// watches are those of one client; the lock of the session protects them.
+//
+// No change is missed: all events up to complete were received, since answers come after the events before them. An
+// event does not prove that much, because several may have the same zxid and the stream may break between them. So a
+// watch resumes from there, and skips what it has delivered of the next zxid.
+type watches struct {
+	root     root
+	all      map[int64]*Watch
+	turns    map[int64]*turn
+	lastID   int64
+	complete int64
+}
+
+func (ws *watches) add(w *Watch) *pending {
+	ws.lastID++
+	w.request.WatchId = ws.lastID
+	ws.all[ws.lastID] = w
+	return ws.registration(w, w.request)
+}
+
+func (ws *watches) registration(w *Watch, request *grovev1.AddWatchRequest) *pending {
+	p := newPending(&grovev1.Request{Operation: &grovev1.Request_AddWatch{AddWatch: request}})
+	ws.root.add(p)
+	p.isOfStream = true
+	p.then = func(answer *grovev1.Response) {
+		if refusal := answer.GetError(); refusal != nil {
+			delete(ws.all, w.request.WatchId)
+			w.end(ofAnswer(refusal))
+			return
+		}
+		w.isMoving = false
+		if !w.isRegistered {
+			w.isRegistered = true
+			close(w.registered)
+		}
+	}
+	return p
+}
+
+// isExcess says whether a member has no room for a new watch. Only that watch fails: each new stream would end alike.
+func (ws *watches) isExcess(p *pending, refusal *grovev1.Error) bool {
+	w, limit := ws.all[p.request.GetAddWatch().GetWatchId()], refusal.Metadata["limited_by"]
+	return (w == nil || !w.isRegistered) &&
+		(limit == "watches" || limit == "watches_bytes" || refusal.Metadata["tenant"] != "")
+}
+
+func (ws *watches) completeUpTo(zxid int64) {
+	ws.complete = max(ws.complete, zxid)
+}
+
+// take passes an event to its watches.
+func (ws *watches) take(event *grovev1.WatchEvent) {
+	kind := ChangeType(event.Type)
+	if kind != Resync {
+		ws.completeUpTo(event.Zxid - 1)
+	}
+	for _, id := range event.WatchIds {
+		w := ws.all[id]
+		if w == nil {
+			ws.takeTurn(id, event.Type)
+			continue
+		}
+		if kind == Resync {
+			w.zxid, w.atZxid, w.toSkip = event.Zxid+1, 0, 0
+		} else if w.wasDelivered(event.Zxid) {
+			continue
+		}
+		change := Change{Type: kind, Path: event.Path, Zxid: event.Zxid}
+		if filter := w.request.Filter; event.Node != nil && (filter.GetWithData() || filter.GetWithStat()) {
+			// Each watch gets its own data, which the program may change.
+			change.Node = &Node{Path: event.Path, Data: bytes.Clone(event.Node.Data), Stat: statOf(event.Node.Stat)}
+		}
+		w.put(change)
+	}
+}
+
+// carryOver returns the requests that register the watches at a new stream. The oldest get the member's room first.
+func (ws *watches) carryOver() []*pending {
+	requests := make([]*pending, 0, len(ws.all))
+	for _, id := range slices.Sorted(maps.Keys(ws.all)) {
+		w := ws.all[id]
+		request := proto.CloneOf(w.request)
+		if w.isRegistered || w.isMoving {
+			from := ws.complete
+			if w.isMoving {
+				from = max(w.fromZxid, w.zxid-1)
+			}
+			w.fromZxid, w.isMoving, w.toSkip = from, true, 0
+			if w.zxid > from {
+				w.toSkip = w.atZxid
+			}
+			request.FromZxid = proto.Int64(from)
+		}
+		requests = append(requests, ws.registration(w, request))
+	}
+	return requests
+}
+
+// restartAt lets all watches continue after this zxid of another history.
+func (ws *watches) restartAt(zxid int64) {
+	ws.complete = zxid
+	for _, w := range ws.all {
+		if w.isRegistered || w.isMoving {
+			w.resumeAfter(zxid)
+			w.put(Change{Type: Resync, Path: w.request.Path, Zxid: zxid})
+		}
+	}
+}
+
+func (ws *watches) end(why error) {
+	for _, w := range ws.all {
+		w.end(why)
+	}
+	clear(ws.all)
+	ws.loseTurns()
+}
+
+func (s *session) addWatch(w *Watch) {
+	s.mu.Lock()
+	if s.end != nil {
+		w.end(s.end)
+	} else if registration := s.watches.add(w); registration.malformed != nil {
+		delete(s.watches.all, w.request.WatchId)
+		w.end(registration.malformed)
+	} else if s.isConnected {
+		s.window.add(registration)
+	}
+	s.mu.Unlock()
+	s.notify()
+}
+
+// removeWatch forgets a watch without waiting for the answer of the member.
+func (s *session) removeWatch(w *Watch, why error) {
+	s.mu.Lock()
+	if s.watches.all[w.request.WatchId] == w {
+		delete(s.watches.all, w.request.WatchId)
+		w.end(why)
+		if s.isConnected {
+			which := &grovev1.RemoveWatchRequest_WatchId{WatchId: w.request.WatchId}
+			request := &grovev1.Request_RemoveWatch{RemoveWatch: &grovev1.RemoveWatchRequest{Which: which}}
+			removal := newPending(&grovev1.Request{Operation: request})
+			removal.isOfStream = true
+			s.window.add(removal)
+		}
+	}
+	s.mu.Unlock()
+	s.notify()
+}
+
+func (s *session) nextChange(w *Watch) (change Change, isThere bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if len(w.unread) == 0 {
+		return change, false
+	}
+	return w.next(), true
+}
+
+// takeChanges returns all unread changes of a watch that has no goroutine to deliver them.
+func (s *session) takeChanges(w *Watch) []Change {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	select {
+	case <-w.news:
+	default:
+	}
+	changes := w.unread
+	w.unread, w.unreadBytes = nil, 0
+	return changes
+}
