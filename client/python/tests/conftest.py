@@ -16,8 +16,10 @@ from typing import Any
 import pytest
 
 import grove
+from grove._timeout import timeout
 
 LAUNCHER = os.environ.get("GROVE", str(Path(__file__).parents[3] / "deploy/grove"))
+os.environ["GROVE"] = LAUNCHER  # For the fixtures of the package.
 TEST_LIMIT = 120
 # The tests pass beside other work, too, which delays members and clients.
 PATIENCE = ["--set", "election.timeout.min=2s", "--set", "election.timeout.max=5s"]
@@ -32,7 +34,7 @@ def pytest_pyfunc_call(pyfuncitem: pytest.Function) -> bool | None:
     arguments = {name: pyfuncitem.funcargs[name] for name in pyfuncitem._fixtureinfo.argnames}
 
     async def limited() -> None:
-        async with asyncio.timeout(TEST_LIMIT):
+        async with timeout(TEST_LIMIT):
             await pyfuncitem.obj(**arguments)
         left = [task for task in asyncio.all_tasks() if task.get_name().startswith("grove-")]
         assert left == []
@@ -57,6 +59,12 @@ class Ensemble:
 def ensemble() -> Iterator[Ensemble]:
     with new_ensemble() as members:
         yield members
+
+
+@pytest.fixture(scope="session")
+def secure() -> Iterator[Ensemble]:
+    with new_ensemble("--secure", "--members", "1") as member:
+        yield member
 
 
 @contextmanager

@@ -22,7 +22,7 @@ _KEY = 1 + secrets.randbelow(_ORDER - 1)
 
 def write_issuers(folder: Path) -> Path:
     """Return a file for `jwt.issuers.file` with the issuer `test`."""
-    x, y = (_encode(number.to_bytes(32)) for number in _multiple(_KEY))
+    x, y = (_encode(number.to_bytes(32, "big")) for number in _multiple(_KEY))
     (folder / "keys.json").write_text(json.dumps({"keys": [{"kty": "EC", "crv": "P-256", "kid": "1", "x": x, "y": y}]}))
     issuers = folder / "issuers.properties"
     issuers.write_text("test.issuer=https://issuer.example\ntest.audience=grove\ntest.keys=keys.json\n")
@@ -35,8 +35,9 @@ def sign(subject: str, end: float, audience: str = "grove") -> str:
     text = ".".join(_encode(json.dumps(part).encode()) for part in ({"alg": "ES256", "kid": "1"}, claims))
     nonce = 1 + secrets.randbelow(_ORDER - 1)
     r = _multiple(nonce)[0] % _ORDER
-    s = (int.from_bytes(hashlib.sha256(text.encode()).digest()) + r * _KEY) * pow(nonce, -1, _ORDER) % _ORDER
-    return f"{text}.{_encode(r.to_bytes(32) + s.to_bytes(32))}"
+    s = (int.from_bytes(hashlib.sha256(text.encode()).digest(), "big") + r * _KEY) * pow(nonce, -1, _ORDER) % _ORDER
+    signature = r.to_bytes(32, "big") + s.to_bytes(32, "big")
+    return f"{text}.{_encode(signature)}"
 
 
 def _encode(content: bytes) -> str:

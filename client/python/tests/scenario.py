@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import base64
 import os
-from collections.abc import Awaitable, Callable
+from collections.abc import AsyncGenerator, Awaitable, Callable
 from pathlib import Path
 from typing import Any
 
@@ -13,6 +13,7 @@ from google.protobuf import json_format
 
 import grove
 from conftest import Ensemble
+from grove._timeout import timeout
 from grove.v1 import common_pb2, session_pb2, watch_pb2
 
 FOLDER = Path(__file__).parents[2] / "scenarios"
@@ -77,6 +78,10 @@ def _bytes(text: str) -> bytes:
     return base64.b64decode(text)
 
 
+def _text(data: bytes | None) -> str | None:
+    return None if data is None else base64.b64encode(data).decode()
+
+
 class Player:
     """Plays one scenario."""
 
@@ -86,6 +91,9 @@ class Player:
         self._clients: dict[str, grove.Client] = {}
         self._watches: dict[str, grove.Watch] = {}
         self._locks: dict[str, grove.Lock] = {}
+        self._caches: dict[str, grove.Cache] = {}
+        self._followers: dict[str, AsyncGenerator[bytes | None, None]] = {}
+        self._leaders: dict[str, bytes | None] = {}
         self._begun: dict[str, asyncio.Task[None]] = {}
         self._variables = Variables()
 
@@ -93,11 +101,13 @@ class Player:
         try:
             for number, step in enumerate(scenario["steps"], 1):
                 try:
-                    async with asyncio.timeout(STEP_LIMIT):
+                    async with timeout(STEP_LIMIT):
                         await self._take(step)
                 except Exception as problem:
                     raise AssertionError(f"step {number}, {str(step)[:300]}: {problem!r}") from problem
         finally:
+            for follower in self._followers.values():
+                await follower.aclose()
             await asyncio.gather(*(client.close() for client in self._clients.values()))
 
     async def _take(self, step: dict[str, Any]) -> None:
@@ -134,6 +144,10 @@ class Player:
             return await self._requests(client, self._variables.fill(step["request"]), step)
         if "events" in step:
             return [_event(await self._watches[step["events"]].next()) for _ in step["result"]]
+        if "leads" in step:
+            return await self._leads(step["leads"], step["result"])
+        if "cached" in step:
+            return await self._cached(step["cached"], step["result"])
         action = next(name for name in _ACTIONS if name in step)
         return await _ACTIONS[action](self, client, self._variables.fill(step[action]))
 
@@ -176,7 +190,12 @@ class Player:
 
     async def _lock(self, client: grove.Client, arguments: dict[str, Any]) -> dict[str, str]:
         milliseconds = arguments.get("timeoutMs")
-        lock = client.lock(arguments["path"], timeout=milliseconds and milliseconds / 1000)
+        path, limit = arguments["path"], milliseconds and milliseconds / 1000
+        if "permits" in arguments:
+            lock = client.semaphore(path, arguments["permits"], timeout=limit)
+        else:
+            sides = {None: client.lock, "read": client.read_lock, "write": client.write_lock}
+            lock = sides[arguments.get("side")](path, timeout=limit)
         return await self._hold(arguments["as"], lock)
 
     async def _elect(self, client: grove.Client, arguments: dict[str, Any]) -> dict[str, str]:
@@ -187,12 +206,35 @@ class Player:
         self._locks[name] = lock
         return {"znode": held.znode, "fencingToken": str(held.fencing_token)}
 
-    async def _release(self, _: grove.Client, name: str) -> None:
+    async def _release(self, client: grove.Client, name: str) -> None:
         await self._locks.pop(name).__aexit__(None, None, None)
+        await client.sync()  # A release does not wait for its answer, and the next step may be another client's.
 
     async def _leader(self, client: grove.Client, arguments: dict[str, Any]) -> dict[str, str | None]:
-        name = await client.election(arguments["path"]).leader()
-        return {"name": None if name is None else base64.b64encode(name).decode()}
+        return {"name": _text(await client.election(arguments["path"]).leader())}
+
+    async def _follow(self, client: grove.Client, arguments: dict[str, Any]) -> None:
+        follower = self._followers[arguments["as"]] = client.election(arguments["path"]).leaders()
+        self._leaders[arguments["as"]] = await anext(follower)
+
+    async def _leads(self, name: str, expected: Any) -> Any:
+        while (found := {"name": _text(self._leaders[name])}) != expected:
+            self._leaders[name] = await anext(self._followers[name])
+        return found
+
+    async def _cache(self, client: grove.Client, arguments: dict[str, Any]) -> None:
+        self._caches[arguments["as"]] = await client.cache(arguments["path"]).open()
+
+    async def _cached(self, name: str, expected: Any) -> Any:
+        async for state in self._caches[name].changes():
+            nodes = [{"path": path, "data": _text(state[path].data)} for path in sorted(state) if state[path].data]
+            if nodes == expected["nodes"]:
+                break
+        return {"nodes": nodes}
+
+    async def _count(self, client: grove.Client, arguments: dict[str, Any]) -> dict[str, str]:
+        counter = client.counter(arguments["path"])
+        return {"value": str(await (counter.add(int(arguments["delta"])) if "delta" in arguments else counter.get()))}
 
     async def _join(self, client: grove.Client, arguments: dict[str, Any]) -> None:
         await client.group(arguments["path"]).join(arguments["name"])
@@ -212,6 +254,9 @@ _ACTIONS: dict[str, Callable[[Player, grove.Client, Any], Awaitable[Any]]] = {
     "elect": Player._elect,
     "release": Player._release,
     "leader": Player._leader,
+    "follow": Player._follow,
+    "cache": Player._cache,
+    "count": Player._count,
     "join": Player._join,
     "leave": Player._leave,
     "members": Player._members,

@@ -7,18 +7,41 @@ import textwrap
 from pathlib import Path
 
 from conftest import TEST_LIMIT, Ensemble
+from grove.testing import Member
 
 SERVERS = "127.0.0.1:4101,127.0.0.1:4201,127.0.0.1:4301"
+FIRST, *OTHERS = re.findall(r"```python\n(.*?)```", (Path(__file__).parents[1] / "README.md").read_text(), re.DOTALL)
 
 
-def test_the_examples_run(ensemble: Ensemble) -> None:
+def kind(block: str) -> str:
+    """Each example is of one kind, and each kind has a test."""
+    if block.startswith("def test_"):
+        return "test"
+    return "program" if block.startswith("import") else "tls" if "tls=" in block else "fragment"
+
+
+def examples(wanted: str) -> str:
+    return "".join(block for block in OTHERS if kind(block) == wanted)
+
+
+def run(*arguments: str, folder: Path | None = None) -> str:
+    ran = subprocess.run([sys.executable, *arguments], capture_output=True, text=True, timeout=TEST_LIMIT, cwd=folder)
+    assert ran.returncode == 0, ran.stdout + ran.stderr
+    return ran.stdout
+
+
+def test_the_programs_and_fragments_run(grove_member: Member) -> None:
     """The fragments run one after the other, in place of the lock of the first program."""
-    readme = (Path(__file__).parents[1] / "README.md").read_text().replace(SERVERS, ensemble.servers)
-    first, *others = re.findall(r"```python\n(.*?)```", readme, re.DOTALL)
-    fragments = textwrap.indent("".join(block for block in others if "await" in block), " " * 8)
     body = re.compile(r"^ {8}.*\n(?: {8}.*\n)*", re.MULTILINE)
-    blocking = [block for block in others if "grove.sync" in block]
-    program = "\n".join([first, body.sub(lambda _: fragments, first), *blocking])
-    ran = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, timeout=TEST_LIMIT)
-    assert ran.returncode == 0, ran.stderr
-    assert "ChangeType.CREATED /app/b" in ran.stdout
+    fragments = body.sub(lambda _: textwrap.indent(examples("fragment"), " " * 8), FIRST)
+    program = "\n".join([FIRST, fragments, examples("program")])
+    assert "ChangeType.CREATED /app/b" in run("-c", program.replace(SERVERS, grove_member.servers))
+
+
+def test_the_examples_with_certificates_run(secure: Ensemble) -> None:
+    run("-c", "import grove\n" + examples("tls"), folder=secure.folder / "certs")
+
+
+def test_the_example_of_a_test_passes(tmp_path: Path) -> None:
+    (tmp_path / "test_example.py").write_text(examples("test"))
+    assert "1 passed" in run("-m", "pytest", folder=tmp_path)

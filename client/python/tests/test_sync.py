@@ -71,7 +71,7 @@ def test_an_interrupt_at_any_place_leaves_no_contender(ensemble: Ensemble, kind:
 
 
 def test_has_all_methods_of_the_other_client() -> None:
-    assert {name for name in vars(grove.Client) if not name.startswith("_")} <= set(vars(grove.sync.Client))
+    assert {name for name in dir(grove.Client) if not name.startswith("_")} <= set(vars(grove.sync.Client))
 
 
 def test_elections_and_groups_work_without_asyncio(ensemble: Ensemble) -> None:

@@ -5,21 +5,34 @@ import ssl
 import pytest
 
 import grove
-from conftest import new_ensemble
+from conftest import Ensemble
 
 
-async def test_connects_only_to_members_that_it_trusts() -> None:
-    with new_ensemble("--secure", "--members", "1") as secure:
-        ca, certificate, key = (secure.folder / "certs" / name for name in ("ca.crt", "client.crt", "client.key"))
-        async with secure.client(tls=grove.Tls(ca, certificate, key)) as client:
-            assert await client.exists("/")
-        with pytest.raises(grove.TlsError):
-            await secure.client(tls=grove.Tls(certificate, certificate, key)).open()
+async def test_connects_only_to_members_that_it_trusts(secure: Ensemble) -> None:
+    ca, certificate, key = (secure.folder / "certs" / name for name in ("ca.crt", "client.crt", "client.key"))
+    async with secure.client(tls=grove.Tls(ca, certificate, key)) as client:
+        assert await client.exists("/")
+    with pytest.raises(grove.TlsError):
+        await secure.client(tls=grove.Tls(certificate, certificate, key)).open()
 
-        der, both = secure.folder / "ca.der", secure.folder / "both.pem"
-        der.write_bytes(ssl.PEM_cert_to_DER_cert(ca.read_text()))
-        both.write_text(key.read_text() + certificate.read_text(), encoding="utf-16", newline="\r\n")
-        async with secure.client(tls=grove.Tls(der, both, both)) as client:
-            assert await client.exists("/")
-        with pytest.raises(grove.TlsError, match="openssl pkey"):
-            grove.Tls(der, both, der)
+    der, both = secure.folder / "ca.der", secure.folder / "both.pem"
+    der.write_bytes(ssl.PEM_cert_to_DER_cert(ca.read_text()))
+    both.write_text(key.read_text() + certificate.read_text(), encoding="utf-16", newline="\r\n")
+    async with secure.client(tls=grove.Tls(der, both, both)) as client:
+        assert await client.exists("/")
+    with pytest.raises(grove.TlsError, match="openssl pkey"):
+        grove.Tls(der, both, der)
+
+
+async def test_takes_certificates_from_memory(secure: Ensemble) -> None:
+    ca, certificate, key = ((secure.folder / "certs" / n).read_bytes() for n in ("ca.crt", "client.crt", "client.key"))
+    tls = grove.Tls(ca, certificate, key)
+    async with secure.client(tls=tls) as client:
+        await client.create("/large", bytes(900_000))
+        assert (await client.get("/large")).data == bytes(900_000)
+    assert "PRIVATE" not in repr(tls)
+    assert tls.credentials()
+    with pytest.raises(grove.TlsError, match="as bytes"):
+        grove.Tls(ca, certificate, key.decode())
+    with pytest.raises(grove.TlsError, match="cannot be used"):
+        await secure.client(tls=grove.Tls(ca, ca, key)).open()

@@ -1,7 +1,10 @@
 """Client of Grove, a replicated coordination service, for asyncio."""
 
 from grove import operations
+from grove._cache import Cache, Snapshot
+from grove._counter import Counter
 from grove._held import Held
+from grove._states import State
 from grove._watches import Change, ChangeType, Watch
 from grove.client import Client, Tls
 from grove.errors import (
@@ -25,26 +28,49 @@ from grove.errors import (
     TooLargeError,
     UpgradeNotFinishedError,
 )
-from grove.model import AclEntry, Consistency, Created, CreateMode, CreateParents, Naming, Stat, Znode
+from grove.model import (
+    Acl,
+    AclEntry,
+    Consistency,
+    Created,
+    CreateMode,
+    CreateParents,
+    Descendants,
+    Entry,
+    Identity,
+    IfExists,
+    Naming,
+    Quota,
+    QuotaUsage,
+    Stat,
+    Znode,
+)
 from grove.recipes import Election, Group, Lock
 
 __all__ = [
+    "Acl",
     "AclEntry",
     "AuthFailedError",
     "BadArgumentsError",
     "BadVersionError",
+    "Cache",
     "Change",
     "ChangeType",
     "Client",
     "ClosedError",
     "Consistency",
+    "Counter",
     "CreateMode",
     "CreateParents",
     "Created",
+    "Descendants",
     "Election",
+    "Entry",
     "Group",
     "GroveError",
     "Held",
+    "Identity",
+    "IfExists",
     "IssuerUnavailableError",
     "Lock",
     "Naming",
@@ -54,10 +80,14 @@ __all__ = [
     "NotEmptyError",
     "OutcomeUnknownError",
     "OverloadedError",
+    "Quota",
     "QuotaExceededError",
+    "QuotaUsage",
     "RequestTimeoutError",
     "SessionExpiredError",
+    "Snapshot",
     "Stat",
+    "State",
     "Tls",
     "TlsError",
     "TokenExpiredError",

@@ -1,39 +1,47 @@
-"""The requests of a session."""
+"""The calls on znodes."""
 
 from __future__ import annotations
 
-import asyncio
-import copy
-from collections.abc import Callable, Coroutine, Iterable
-from typing import Any, TypeVar
+from collections.abc import AsyncGenerator, Iterable
+from typing import Any
 
 from grove import errors, operations
-from grove._session import Session
+from grove._requests import Requests
 from grove._watches import ChangeType, Watch
-from grove._window import Pending
-from grove.model import AclEntry, Consistency, Created, CreateMode, CreateParents, Stat, Znode
+from grove.model import (
+    Acl,
+    AclEntry,
+    Consistency,
+    Created,
+    CreateMode,
+    CreateParents,
+    Descendants,
+    Entry,
+    Identity,
+    IfExists,
+    Quota,
+    QuotaUsage,
+    Stat,
+    Znode,
+    acl_message,
+)
 from grove.operations import Operation
 from grove.v1 import common_pb2, session_pb2, tree_pb2, watch_pb2
 
-T = TypeVar("T")
+_FILTERS = {
+    None: tree_pb2.CHILD_FILTER_ALL,
+    True: tree_pb2.CHILD_FILTER_EPHEMERAL,
+    False: tree_pb2.CHILD_FILTER_PERSISTENT,
+}
+_PAGE_MAX = 10_000
 
 
-class Calls:
+class Calls(Requests):
     """The calls on znodes, of which recipes are made. `Client` opens their session and adds the recipes."""
-
-    def __init__(self, request_timeout: float) -> None:
-        self._request_timeout: float | None = request_timeout
-        self._session: Session | None = None
-        self._background: set[asyncio.Task[None]] = set()
-
-    def _opened(self) -> Session:
-        if self._session is None:
-            raise errors.ClosedError("the client is not open: use `async with` or `await client.open()`", "CLOSED")
-        return self._session
 
     @property
     def session_id(self) -> int:
-        """The id of the session, as in `Stat.ephemeral_owner`."""
+        """The id of the session, as in `Stat.ephemeral_owner`; 0 while a lasting client is between two sessions."""
         return self._opened().id
 
     @property
@@ -53,21 +61,40 @@ class Calls:
         mode: CreateMode = CreateMode.PERSISTENT,
         parents: CreateParents = CreateParents.NO,
         acl: Iterable[AclEntry] | None = None,
+        ttl: float | None = None,
+        if_exists: IfExists = IfExists.FAIL,
+        keep: bool = False,
     ) -> Created:
-        """Create a znode. Raises `NodeExistsError`, or `NoNodeError` when the parent is missing."""
-        return await self._write(operations.create(path, data, mode=mode, parents=parents, acl=acl))
+        """Create a znode. Raises `NodeExistsError`, or `NoNodeError` when the parent is missing.
 
-    async def set(self, path: str, data: bytes | None, *, version: int | None = None) -> Stat:
-        """Set the data of a znode. With `version`, raises `BadVersionError` when it has another one."""
-        return await self._write(operations.set(path, data, version=version))
+        `ttl` is the time to live in seconds, for the modes that have one. With `keep`, a lasting client creates the
+        ephemeral again in each new session, until it deletes the znode itself.
+        """
+        operation = operations.create(path, data, mode=mode, parents=parents, acl=acl, ttl=ttl, if_exists=if_exists)
+        if not keep:
+            return await self._apply(operation)
+        kept = self._linked().kept
+        if not kept or mode is not CreateMode.EPHEMERAL or if_exists is not IfExists.FAIL:
+            raise ValueError("keep needs a client with lasting=True and CreateMode.EPHEMERAL, and excludes if_exists")
+        return await self._apply(operation, observer=kept.creating(operation.request))
+
+    async def set(self, path: str, data: bytes | None, *, version: int | None = None, mzxid: int | None = None) -> Stat:
+        """Set the data of a znode. With `version` or `mzxid`, raises `BadVersionError` when it has another one."""
+        return await self._apply(operations.set(path, data, version=version, mzxid=mzxid))
+
+    async def add(self, path: str, delta: int) -> int:
+        """Add to the number in a znode, and return the sum. Needs feature level 2; a `counter` does not."""
+        return await self._apply(operations.add(path, delta))
 
     async def delete(self, path: str, *, version: int | None = None, mzxid: int | None = None) -> None:
         """Delete a znode without children, with a condition only in this version or last set at this zxid."""
-        await self._write(operations.delete(path, version=version, mzxid=mzxid))
+        await self._apply(operations.delete(path, version=version, mzxid=mzxid))
 
-    async def delete_tree(self, path: str) -> int:
-        """Delete a znode with all descendants, in one step; returns how many."""
-        return await self._write(operations.delete_tree(path))
+    async def delete_tree(
+        self, path: str, *, version: int | None = None, mzxid: int | None = None, limit: int = 0
+    ) -> int:
+        """Delete a znode with all descendants, in one step; returns how many. More than a `limit` are refused."""
+        return await self._apply(operations.delete_tree(path, version=version, mzxid=mzxid, limit=limit))
 
     async def commit(self, *commit: Operation[Any]) -> list[Any]:
         """Apply several `operations`, all or none; returns the result of each.
@@ -81,39 +108,167 @@ class Calls:
         results = zip(commit, response.commit.results, strict=True)
         return [operation.result(getattr(result, operation.name)) for operation, result in results]
 
-    async def get(self, path: str, *, consistency: Consistency = Consistency.SESSION, min_zxid: int = 0) -> Znode:
-        """Read a znode, in a state that is at least that of `min_zxid`."""
-        request = tree_pb2.GetRequest(path=path, read=_read(consistency, min_zxid))
+    async def get(
+        self,
+        path: str,
+        *,
+        consistency: Consistency = Consistency.SESSION,
+        min_zxid: int = 0,
+        at_zxid: int | None = None,
+    ) -> Znode:
+        """Read a znode, in a state that is at least that of `min_zxid`, or in the past state of `at_zxid`."""
+        request = tree_pb2.GetRequest(path=path, read=_read(consistency, min_zxid, at_zxid))
         return operations.znode((await self._request(session_pb2.Request(get=request))).get)
 
     async def exists(
-        self, path: str, *, consistency: Consistency = Consistency.SESSION, min_zxid: int = 0
+        self,
+        path: str,
+        *,
+        consistency: Consistency = Consistency.SESSION,
+        min_zxid: int = 0,
+        at_zxid: int | None = None,
     ) -> Stat | None:
         """Return the metadata of a znode, or None when it does not exist."""
-        request = tree_pb2.ExistsRequest(path=path, read=_read(consistency, min_zxid))
+        request = tree_pb2.ExistsRequest(path=path, read=_read(consistency, min_zxid, at_zxid))
         return operations.stat((await self._request(session_pb2.Request(exists=request))).exists)
 
     async def children(
-        self, path: str, *, consistency: Consistency = Consistency.SESSION, min_zxid: int = 0
+        self,
+        path: str,
+        *,
+        consistency: Consistency = Consistency.SESSION,
+        min_zxid: int = 0,
+        at_zxid: int | None = None,
     ) -> list[str]:
         """Return the names of all children, sorted, from one state."""
-        return await self._all_children(tree_pb2.ListChildrenRequest(path=path, read=_read(consistency, min_zxid)))
+        request = tree_pb2.ListChildrenRequest(path=path, read=_read(consistency, min_zxid, at_zxid))
+        return await self._all_children(request)
 
     async def _all_children(self, request: tree_pb2.ListChildrenRequest) -> list[str]:
-        names: list[str] = []
-        while True:
-            page = (await self._request(session_pb2.Request(list_children=request))).list_children
-            names.extend(page.names)
-            if not page.next_page_token:
-                return names
-            request.page_token = page.next_page_token
+        return [name async for page in self._pages("list_children", request) for name in page.list_children.names]
+
+    async def list_children(
+        self,
+        path: str,
+        *,
+        with_data: bool = False,
+        after: str = "",
+        before: str = "",
+        descending: bool = False,
+        ephemeral: bool | None = None,
+        limit: int | None = None,
+        consistency: Consistency = Consistency.SESSION,
+        min_zxid: int = 0,
+        at_zxid: int | None = None,
+    ) -> list[Entry]:
+        """Return children with their metadata, sorted by name, from one state.
+
+        `after` and `before` are bounds of the names. `ephemeral` selects only the ephemerals, or only the others.
+        """
+        if limit is not None and limit < 1:
+            raise ValueError("a limit is at least 1")
+        request = tree_pb2.ListChildrenRequest(
+            path=path,
+            with_stat=True,
+            with_data=with_data,
+            after=after,
+            before=before,
+            order=tree_pb2.CHILD_ORDER_DESCENDING if descending else tree_pb2.CHILD_ORDER_ASCENDING,
+            filter=_FILTERS[ephemeral],
+            page_size=min(limit or 0, _PAGE_MAX),
+            read=_read(consistency, min_zxid, at_zxid),
+        )
+        entries: list[Entry] = []
+        async for page in self._pages("list_children", request):
+            entries += (Entry._of(f"{path.rstrip('/')}/{child.name}", child) for child in page.list_children.children)
+            if limit and len(entries) >= limit:
+                break
+        return entries[:limit]
+
+    async def scan(
+        self,
+        path: str,
+        *,
+        with_data: bool = False,
+        depth: int | None = None,
+        consistency: Consistency = Consistency.SESSION,
+        min_zxid: int = 0,
+        at_zxid: int | None = None,
+    ) -> AsyncGenerator[Entry, None]:
+        """Yield a znode and its descendants down to `depth` levels, from one state: a parent before its children."""
+        read = _read(consistency, min_zxid, at_zxid)
+        request = tree_pb2.ScanRequest(path=path, depth=depth, with_data=with_data, read=read)
+        async for page in self._pages("scan", request):
+            for node in page.scan.nodes:
+                yield Entry._of(node.path, node)
+
+    async def read(
+        self,
+        *reads: Operation[Any],
+        consistency: Consistency = Consistency.SESSION,
+        min_zxid: int = 0,
+        at_zxid: int | None = None,
+    ) -> list[Any]:
+        """Make several `get` and `exists` of `operations` in one state; returns the result or the error of each."""
+        request = tree_pb2.BatchReadRequest(read=_read(consistency, min_zxid, at_zxid))
+        for operation in reads:
+            if operation.name not in ("get", "exists"):
+                raise ValueError(f"{operation.name} is for a commit; a read takes get and exists")
+            getattr(request.operations.add(), operation.name).CopyFrom(operation.request)
+        results = (await self._request(session_pb2.Request(batch_read=request))).batch_read.results
+        return [
+            errors.of_answer(result.error) if result.HasField("error") else read.result(getattr(result, read.name))
+            for read, result in zip(reads, results, strict=True)
+        ]
+
+    async def count_descendants(
+        self, path: str, *, consistency: Consistency = Consistency.SESSION, min_zxid: int = 0
+    ) -> Descendants:
+        """Return the number of a znode's descendants, and the bytes of their data and its own."""
+        request = tree_pb2.CountDescendantsRequest(path=path, read=_read(consistency, min_zxid))
+        answer = (await self._request(session_pb2.Request(count_descendants=request))).count_descendants
+        return Descendants(answer.descendants, answer.data_bytes)
+
+    async def ephemerals(self, path: str = "/") -> list[str]:
+        """Return the paths of this session's ephemerals at and below a path, sorted."""
+        pages = self._pages("list_ephemerals", tree_pb2.ListEphemeralsRequest(path=path))
+        return [found async for page in pages for found in page.list_ephemerals.paths]
+
+    async def get_acl(self, path: str) -> Acl:
+        """Read the access control list of a znode."""
+        return Acl._of((await self._request(session_pb2.Request(get_acl=tree_pb2.GetAclRequest(path=path)))).get_acl)
+
+    async def set_acl(self, path: str, acl: Iterable[AclEntry], *, aversion: int | None = None) -> Stat:
+        """Set the access control list of a znode. With `aversion`, raises `BadVersionError` when it has another one."""
+        request = tree_pb2.SetAclRequest(path=path, acl=acl_message(acl), expected_aversion=aversion)
+        return Stat.of((await self._request(session_pb2.Request(set_acl=request))).set_acl.stat)
+
+    async def who_am_i(self) -> list[Identity]:
+        """Return the identities that this client has proven, and its address."""
+        answer = (await self._request(session_pb2.Request(who_am_i=session_pb2.WhoAmIRequest()))).who_am_i
+        return [Identity(identity.scheme, identity.id) for identity in answer.identities]
+
+    async def set_quota(self, path: str, quota: Quota | None) -> None:
+        """Set the quota of a path, which need not exist; None removes it."""
+        request = tree_pb2.SetQuotaRequest(path=path, quota=quota._message() if quota else None)
+        await self._request(session_pb2.Request(set_quota=request))
+
+    async def get_quota(self, path: str) -> QuotaUsage:
+        """Read a quota and its use. Raises `NoNodeError` when the path has no quota."""
+        response = await self._request(session_pb2.Request(get_quota=tree_pb2.GetQuotaRequest(path=path)))
+        return QuotaUsage._of(response.get_quota.usage)
+
+    async def quotas(self, path: str = "/") -> list[QuotaUsage]:
+        """Return the quotas at and below a path, sorted."""
+        pages = self._pages("list_quotas", tree_pb2.ListQuotasRequest(path=path))
+        return [QuotaUsage._of(usage) async for page in pages for usage in page.list_quotas.quotas]
 
     async def sync(self) -> int:
         """Let the member catch up with all acknowledged writes; returns the zxid of its state."""
         return (await self._request(session_pb2.Request(sync=tree_pb2.SyncRequest()))).zxid
 
     async def request(self, request: session_pb2.Request) -> session_pb2.Response:
-        """Make any request of the protocol, for what has no method here, such as quotas; see `session.proto`.
+        """Make any request of the protocol; see `session.proto`.
 
         The client numbers it, and sends it again where needed, like its own. Watches are for `watch`.
         """
@@ -125,63 +280,29 @@ class Calls:
         return await self._request(own)
 
     def watch(
-        self, path: str, *, recursive: bool = False, types: Iterable[ChangeType] = (), with_data: bool = False
+        self,
+        path: str,
+        *,
+        recursive: bool = False,
+        types: Iterable[ChangeType] = (),
+        with_data: bool = False,
+        depth: int | None = None,
+        from_zxid: int | None = None,
     ) -> Watch:
-        """Return the changes of a znode, or of it and all descendants, for `async for` or `async with`.
+        """Return the changes of a znode, or of it and its descendants down to `depth`, for `async for` or `async with`.
 
-        The znode need not exist. After a reconnect the missed changes follow; where they are no longer known, a change
-        of type RESYNC says so. `types` selects some types of changes.
+        The znode need not exist. After a reconnect the missed changes follow, and with `from_zxid` first those after
+        that zxid; where they are no longer known, a change of type RESYNC says so. `types` selects types of changes.
         """
         mode = watch_pb2.WATCH_MODE_PERSISTENT_RECURSIVE if recursive else watch_pb2.WATCH_MODE_PERSISTENT
-        selected = watch_pb2.WatchFilter(types=[kind.value for kind in types], with_data=with_data)
-        request = watch_pb2.AddWatchRequest(path=path, mode=mode, filter=selected)
-        return Watch(self._opened().watches, request, self._request_timeout)
-
-    def _patient(self) -> Calls:
-        """Return the same client, whose requests wait as long as the session lives."""
-        patient = copy.copy(self)
-        patient._request_timeout = None
-        return patient
-
-    def _in_background(self, work: Coroutine[Any, Any, None]) -> asyncio.Task[None]:
-        """Run something that no caller waits for, until the client is closed."""
-        task = asyncio.create_task(work, name="grove-background")
-        self._background.add(task)
-        task.add_done_callback(self._background.discard)
-        return task
-
-    async def _write(self, operation: Operation[T], undo: Callable[[T], None] | None = None) -> T:
-        """Apply one write. If the caller gives up, `undo` receives the result when it arrives."""
-
-        def result(response: session_pb2.Response) -> T:
-            return operation.result(getattr(response, operation.name))
-
-        request = session_pb2.Request()
-        getattr(request, operation.name).CopyFrom(operation.request)
-        return result(await self._request(request, undo and (lambda late: undo(result(late)))))
-
-    async def _request(
-        self, request: session_pb2.Request, late: Callable[[session_pb2.Response], None] | None = None
-    ) -> session_pb2.Response:
-        session = self._opened()
-        pending = Pending(request, late=late)
-        session.send(pending)
-        try:
-            async with asyncio.timeout(self._request_timeout):
-                response = await pending.answer
-        except asyncio.CancelledError:
-            pending.abandon()
-            raise
-        except TimeoutError:
-            detail = "" if session.is_connected else f": {session.problem}"
-            text = f"no answer within {self._request_timeout} s{detail}"
-            if request.write_number:
-                raise errors.OutcomeUnknownError(text, "OUTCOME_UNKNOWN") from None
-            raise errors.RequestTimeoutError(text, "REQUEST_TIMEOUT") from None
-        if response.HasField("error"):
-            raise errors.of_answer(response.error)
-        return response
+        selected = watch_pb2.WatchFilter(types=[kind.value for kind in types], with_data=with_data, depth=depth)
+        request = watch_pb2.AddWatchRequest(path=path, mode=mode, filter=selected, from_zxid=from_zxid)
+        watch = Watch(self._linked().watches, request, self._request_timeout)
+        watch._is_of_session = self._only_session is not None
+        if self._only_session and self._only_session.end:
+            watch._end(self._only_session.end)
+        return watch
 
 
-def _read(consistency: Consistency, min_zxid: int) -> common_pb2.ReadOptions:
-    return common_pb2.ReadOptions(consistency=consistency.value, min_zxid=min_zxid)
+def _read(consistency: Consistency, min_zxid: int, at_zxid: int | None = None) -> common_pb2.ReadOptions:
+    return common_pb2.ReadOptions(consistency=consistency.value, min_zxid=min_zxid, at_zxid=at_zxid)

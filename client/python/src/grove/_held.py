@@ -5,15 +5,13 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import logging
-import math
-import threading
-import time
 from collections.abc import Awaitable, Callable
 from typing import TypeVar
 
 from grove import errors, operations
 from grove._calls import Calls
 from grove._lease import Lease
+from grove._turns import Turn
 from grove._watches import ChangeType
 from grove.model import Created
 
@@ -33,9 +31,6 @@ class Loss(asyncio.Event):
         self._lease = lease
         self._lapses = lease.lapses
         self.is_released = False
-        # No `threading.Event`: a waiter that a signal interrupts can keep its inner lock, which would stop the loop.
-        self._latch = threading.Lock()
-        self._latch.acquire()
         lease.at_end.add(self.set)
 
     def is_set(self) -> bool:
@@ -46,19 +41,10 @@ class Loss(asyncio.Event):
     def set(self) -> None:
         if not super().is_set():
             super().set()
-            self._latch.release()
             self._lease.at_end.discard(self.set)
 
     def clear(self) -> None:
         """Do nothing: a lock that is lost does not come back."""
-
-    def wait_in_thread(self, timeout: float | None) -> bool:
-        """Block another thread than that of the loop; returns whether the lock is lost."""
-        end = time.monotonic() + (math.inf if timeout is None else timeout)
-        while not self.is_set() and (left := end - time.monotonic()) > 0:
-            if self._latch.acquire(timeout=min(_LOOK_INTERVAL, left)):
-                self._latch.release()
-        return self.is_set()
 
 
 class Held:
@@ -90,8 +76,9 @@ class Held:
 class OwnZnode:
     """The znode of a contender. Its czxid identifies it, since numbers start again when the parent was deleted."""
 
-    def __init__(self, client: Calls, created: Created) -> None:
+    def __init__(self, client: Calls, created: Created, turn: Turn | None = None) -> None:
         self._client = client
+        self.turn = turn
         self._is_abandoned = False
         self.path = created.path
         self.czxid = created.stat.czxid
@@ -114,6 +101,10 @@ class OwnZnode:
             await asyncio.wait({gone})
 
     async def _until_gone(self) -> None:
+        if self.turn:
+            await self.turn.over.wait()
+            if self.turn.is_deleted:
+                return
         with contextlib.suppress(errors.GroveError):  # The end of the session is the end of the znode.
             await repeated(self._watch)
 
@@ -131,7 +122,7 @@ class OwnZnode:
         """Delete the znode without waiting, however long it takes. Only the end of the session can be earlier."""
         if not self._is_abandoned and not self._client._opened().end:
             self._is_abandoned = True
-            self._client._in_background(self._remove())
+            self._client._linked().in_background(self._remove())
 
     async def _remove(self) -> None:
         mzxid: int | None = self.czxid

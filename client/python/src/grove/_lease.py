@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import os
 import time
 from collections import deque
 from collections.abc import Callable
@@ -44,6 +45,7 @@ class Lease:
         """Called by `ended`."""
         self._since: Moment | None = None
         self._is_ended = False
+        self._pid = os.getpid()
 
     def confirmed(self, sent: Moment) -> None:
         """The open, attach or heartbeat that was sent at this moment is confirmed."""
@@ -62,7 +64,7 @@ class Lease:
             action()
 
     def remaining(self) -> float:
-        since = self._since
+        since = self._since if self._pid == os.getpid() else None  # A forked child does not learn of the end.
         return 0.0 if since is None else max(0.0, self.timeout * (1 - _CLOCK_MARGIN) - since.elapsed())
 
 

@@ -4,28 +4,46 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-import threading
+import os
+import selectors
 from collections.abc import Callable, Coroutine
-from queue import Empty, SimpleQueue
 from typing import Any, TypeVar
 
-from grove import errors
+from grove import _threads, errors
 
 T = TypeVar("T")
 _LOOK_INTERVAL = 1.0  # A call that another thread's `close` overtakes never gets an answer.
 
 
-class Loop:
-    """Runs coroutines for other threads.
+def _selector() -> selectors.BaseSelector:
+    """Prefer `poll`, which has no state in the kernel that a forked child would share with its parent."""
+    if not hasattr(selectors, "PollSelector"):
+        return selectors.SelectSelector()
+    selector = selectors.PollSelector()
+    selector._selector = _threads.original("select", "poll")()  # type: ignore[attr-defined]
+    return selector
 
-    A signal handler can raise an exception at any place in the main thread. So the calling thread takes no lock that
-    the loop needs, as it would with `concurrent.futures`.
-    """
+
+class Loop:
+    """Runs coroutines for other threads of the process that has made it."""
 
     def __init__(self) -> None:
-        self._loop = asyncio.new_event_loop()
-        self._thread = threading.Thread(target=self._loop.run_forever, name="grove", daemon=True)
-        self._thread.start()
+        self._pid = os.getpid()
+        self._loop = asyncio.SelectorEventLoop(_selector())
+        self._stopped: list[_threads.Signal] = []
+        try:
+            self._join = _threads.start("grove", self._run_forever)
+        except RuntimeError:
+            self._loop.close()
+            raise
+
+    def _run_forever(self) -> None:
+        try:
+            self._loop.run_forever()
+        finally:
+            self._loop.close()
+            for signal in self._stopped:
+                signal.send()
 
     @property
     def is_closed(self) -> bool:
@@ -33,17 +51,22 @@ class Loop:
 
     def soon(self, action: Callable[[], object]) -> None:
         """Call something in the loop, before all later calls, without waiting. Does nothing when the loop is closed."""
-        with contextlib.suppress(RuntimeError):
-            self._loop.call_soon_threadsafe(action)
+        if self._pid == os.getpid():
+            with contextlib.suppress(RuntimeError):
+                self._loop.call_soon_threadsafe(action)
 
     def run(self, work: Coroutine[Any, Any, T], undo: Callable[[T], None] | None = None) -> T:
         """Wait for a result. An exception in the caller cancels the work; `undo` receives a result that is too late."""
+        if self._pid != os.getpid():
+            work.close()
+            text = "this was begun before a fork and stays with the parent process: ask the client for another one"
+            raise errors.ClosedError(text, "CLOSED")
         started: list[asyncio.Task[T]] = []
-        done: SimpleQueue[asyncio.Task[T]] = SimpleQueue()
+        done = _threads.Signal()
 
         def start() -> None:
             started.append(self._loop.create_task(work))
-            started[0].add_done_callback(done.put)
+            started[0].add_done_callback(lambda _: done.send())
 
         def give_up() -> None:
             if not started:
@@ -53,12 +76,10 @@ class Loop:
 
         try:
             self.soon(start)
-            while not (self.is_closed and done.empty()):
-                try:
-                    task = done.get(timeout=_LOOK_INTERVAL)
-                except Empty:
-                    continue
-                return task.result()
+            while not self.is_closed and not done.wait(_LOOK_INTERVAL):
+                pass
+            if started and started[0].done():
+                return started[0].result()
         except BaseException:
             self.soon(give_up)
             raise
@@ -68,9 +89,12 @@ class Loop:
 
     def close(self) -> None:
         """End the thread."""
+        stopped = _threads.Signal()
+        self._stopped.append(stopped)
         try:
             self.run(self._loop.shutdown_asyncgens())
         finally:
             self.soon(self._loop.stop)
-            self._thread.join()
-            self._loop.close()
+            while not self.is_closed:
+                stopped.wait(_LOOK_INTERVAL)
+            self._join()

@@ -1,4 +1,4 @@
-"""Files with certificates and keys, in the forms in which people save them."""
+"""Certificates and keys, in the forms in which people save them."""
 
 from __future__ import annotations
 
@@ -14,9 +14,9 @@ _PLAIN_KEY = re.compile(rb"-BEGIN (RSA |EC )?PRIVATE KEY-+\s+(?!\s|Proc-Type)")
 _STORES = "a key store with 'openssl pkcs12 -nodes', after 'keytool -importkeystore' for JKS"
 
 
-def certificates(file: str | Path) -> bytes:
+def certificates(source: str | Path | bytes) -> bytes:
     """Read certificates from PEM or DER, and return them in PEM."""
-    content = Path(file).read_bytes()
+    file, content = _read(source)
     text = ascii_of(content)
     if b"CERTIFICATE-----" in text:
         return text
@@ -26,13 +26,23 @@ def certificates(file: str | Path) -> bytes:
     raise TlsError(f"{file} has no certificate in PEM or DER: {advice}", "TLS_FAILED")
 
 
-def key(file: str | Path) -> bytes:
+def key(source: str | Path | bytes) -> bytes:
     """Read a private key in PEM."""
-    text = ascii_of(Path(file).read_bytes())
+    file, content = _read(source)
+    text = ascii_of(content)
     if _PLAIN_KEY.search(text):
         return text
     advice = f"convert DER or an encrypted key with 'openssl pkey', and {_STORES}"
     raise TlsError(f"{file} has no unencrypted private key in PEM: {advice}", "TLS_FAILED")
+
+
+def _read(source: str | Path | bytes) -> tuple[str, bytes]:
+    """Return a name for messages, and the content."""
+    if isinstance(source, bytes):
+        return "the given content", source
+    if "-----BEGIN" in str(source):  # The error of a missing file would show the key.
+        raise TlsError("a str names a file: give PEM itself as bytes", "TLS_FAILED")
+    return str(source), Path(source).read_bytes()
 
 
 def ascii_of(content: bytes) -> bytes:

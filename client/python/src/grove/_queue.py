@@ -8,12 +8,12 @@ from typing import Any
 
 from grove import errors
 from grove._calls import Calls
+from grove._claim import Claim, Role
 from grove.model import Znode
 from grove.v1 import session_pb2, tree_pb2
 
-LOCK, ELECTION, _SEMAPHORE = "a lock", "an election", "a semaphore"
 _CONTENDER = re.compile(r"(.*(?:lock-|candidate-|latch-|__lock__|__rlock__|__READ__|__WRIT__))([0-9]{10,})", re.DOTALL)
-_KINDS = {"lock-": LOCK, "candidate-": ELECTION}
+_READERS = ("__READ__", "__rlock__")
 _DIGITS = 10
 _SHORT_QUEUE = 32
 
@@ -42,7 +42,26 @@ class Queue:
         """Return the names of all contenders, in order."""
         return _in_order(await self._names())
 
-    async def earlier(self, name: str) -> list[str]:
+    async def awaited(self, claim: Claim, name: str) -> str | None:
+        """Return the contender for whose end this one has to wait; None when it is its turn.
+
+        Raises `BadArgumentsError` when an earlier one of Grove's own is of another kind.
+        """
+        is_reader = claim.role is Role.READER
+        if not is_reader and claim.permits == 1:
+            earlier = await self._earlier(name)
+            self._refuse_other_kinds(claim, (await self._some_claims(claim, earlier)).values())
+            return earlier[-1] if earlier else None
+        claims = await self._all_claims()
+        earlier = _in_order(claims, name)
+        self._refuse_other_kinds(claim, (claims[other] for other in earlier))
+        if is_reader:
+            earlier = [other for other in earlier if claims[other] != claim and not _parts(other)[0].endswith(_READERS)]
+        elif len(earlier) < claim.permits:
+            earlier = [other for other in earlier if _parts(other)[0] != _parts(name)[0]]
+        return earlier[-1] if earlier else None
+
+    async def _earlier(self, name: str) -> list[str]:
         """Return contenders before this one, in order: the first, the last, and all that have another prefix.
 
         Names with the same prefix are sorted like their numbers, so a long queue is read only at its two ends.
@@ -58,20 +77,29 @@ class Queue:
             names += await self._end(self._listing(after=prefix, before=name, order=order, page_size=1), name)
         return _in_order(names, name)
 
-    async def refuse_other_kinds(self, kind: str, earlier: list[str]) -> None:
-        """Raise `BadArgumentsError` if one of Grove's own among these contenders is of another kind.
+    async def _some_claims(self, own: Claim, earlier: list[str]) -> dict[str, Claim | None]:
+        """Only its data tells a semaphore from a lock. That is read for the first and the last contender."""
+        claims = {}
+        for name in earlier:
+            prefix = _parts(name)[0]
+            by_name = Claim.of(prefix, None)
+            is_at_end = prefix == "lock-" and name in (earlier[0], earlier[-1])
+            if by_name and (by_name.kind != own.kind or is_at_end) and (znode := await self.read(name)):
+                claims[name] = Claim.of(prefix, znode.data)
+        return claims
 
-        Only its data tells a semaphore from a lock. That is read for the first and the last contender.
-        """
-        kinds = {name: _KINDS[prefix] for name in earlier if (prefix := _parts(name)[0]) in _KINDS}
-        for name, other in kinds.items():
-            if other == kind and (kind != LOCK or name not in (earlier[0], earlier[-1])):
-                continue
-            if znode := await self.read(name):
-                found = _SEMAPHORE if other == LOCK and (znode.data or b"").startswith(b"slots=") else other
-                if found != kind:
-                    text = f"{self._path} is in use as {found}, so it cannot be used as {kind}"
-                    raise errors.BadArgumentsError(text, "BAD_ARGUMENTS", {"path": self._path})
+    async def _all_claims(self) -> dict[str, Claim | None]:
+        try:
+            entries = await self._client.list_children(self._path or "/", with_data=True, ephemeral=True)
+        except errors.NoAuthError:  # A contender that this client may not read is still waited for.
+            return dict.fromkeys(await self._names())
+        return {entry.name: Claim.of(_parts(entry.name)[0], entry.data) for entry in entries}
+
+    def _refuse_other_kinds(self, own: Claim, others: Iterable[Claim | None]) -> None:
+        for other in others:
+            if other and other.kind != own.kind:
+                text = f"{self._path} is in use as {other.kind}, so it cannot be used as {own.kind}"
+                raise errors.BadArgumentsError(text, "BAD_ARGUMENTS", {"path": self._path})
 
     async def read(self, name: str) -> Znode | None:
         """Return the znode of a contender, or None when it is gone."""

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import asyncio
 import logging
+import random
 from collections.abc import Callable
+from dataclasses import dataclass
 
 from google.protobuf.duration_pb2 import Duration
 
@@ -12,18 +14,33 @@ from grove import _root, errors
 from grove._lease import Heartbeats, Lease
 from grove._members import Members
 from grove._stream import Stream
+from grove._timeout import timeout
 from grove._tokens import Supplier, Tokens
+from grove._turns import Turns
 from grove._watches import Watches
 from grove._window import Pending, Window
 from grove.v1 import common_pb2, session_pb2
 
 _LOG = logging.getLogger("grove")
 _CONTACT_GRACE = 1.0
+_REOPEN_DELAY_MAX = 0.2  # The sessions of many clients may expire at once.
 _NO_ANSWER = "no member has answered yet: are the addresses right, and does the client use TLS if the members do?"
 # These concern the session or the stream, not the request, which is sent again.
 _ENDS_STREAM = frozenset({"SESSION_EXPIRED", "SESSION_MOVED", "WRITE_OUT_OF_ORDER"})
 _IS_TRIED_AGAIN = frozenset({"OVERLOADED", "NO_LEADER", "OUTCOME_UNKNOWN"})
 _DENIES_SESSION = frozenset({"SESSION_EXPIRED", "WRONG_SECRET", "AUTH_FAILED"})
+
+
+@dataclass(frozen=True, slots=True)
+class Settings:
+    """What all sessions of a client have in common."""
+
+    members: Members
+    dial: Callable[[str], Stream]
+    name: str
+    timeout: float
+    token: Supplier | None
+    root: str
 
 
 class Session:
@@ -34,31 +51,31 @@ class Session:
     """
 
     def __init__(
-        self,
-        members: Members,
-        dial: Callable[[str], Stream],
-        name: str,
-        timeout: float,
-        token: Supplier | None,
-        root: str,
+        self, settings: Settings, watches: Watches, changed: Callable[[], None], former: Session | None = None
     ) -> None:
-        self._members = members
-        self._dial = dial
-        self._open = session_pb2.Open(client_name=name, timeout=duration(timeout))
+        """`changed` is called after each change of `is_connected`, and at the end. `former` has expired."""
+        self._members = settings.members
+        self._dial = settings.dial
+        self._changed = changed
+        self._is_first = former is None
+        self._open = session_pb2.Open(client_name=settings.name, timeout=duration(settings.timeout))
         self._credential: common_pb2.SessionCredential | None = None
-        self._cluster = ""
-        self.lease = Lease(timeout)
-        self._root = root
-        self.window = Window(root)
-        self.watches = Watches(self._send_of_stream)
-        self.last_zxid = 0
+        self._cluster: str = former._cluster if former else ""
+        self.lease = Lease(settings.timeout)
+        self._root = settings.root
+        self.window = Window(settings.root)
+        self.watches = watches
+        self.turns = Turns()
+        self.last_zxid: int = former.last_zxid if former else 0
         self.is_connected = False
         self.problem: errors.GroveError = errors.RequestTimeoutError(_NO_ANSWER, "REQUEST_TIMEOUT")
         self.end: errors.GroveError | None = None
         self._tls_failures = 0
         self._closing_since: int | None = None
         self._wake = asyncio.Event()
-        self._tokens = Tokens(token, self._wake.set) if token else None
+        self._tokens: Tokens | None = Tokens(settings.token, self._wake.set) if settings.token else None
+        if self._tokens and former and former._tokens:
+            self._tokens.continue_from(former._tokens)
         self._refusal: errors.GroveError | None = None  # Why the client closes a session that it has never used.
         self.opened: asyncio.Future[None] = asyncio.get_running_loop().create_future()
         self.task = asyncio.create_task(self._run(), name="grove-session")
@@ -77,7 +94,7 @@ class Session:
             self.window.add(pending)
             self._wake.set()
 
-    def _send_of_stream(self, request: session_pb2.Request) -> Pending | None:
+    def send_of_stream(self, request: session_pb2.Request) -> Pending | None:
         """Send a request that concerns the present stream only; None when there is none."""
         if not self.is_connected:
             return None
@@ -106,16 +123,18 @@ class Session:
         finally:
             self.task.cancel()
             await asyncio.wait({self.task})
+            if not self.end:  # The task was cancelled before its start.
+                self._finish(errors.ClosedError("the client is closed", "CLOSED"))
 
     async def _run(self) -> None:
         end: errors.GroveError = errors.ClosedError("the client is closed", "CLOSED")
         is_left_open = True
         renewal: asyncio.Task[None] | None = None
         try:
+            if not self._is_first:
+                await asyncio.sleep(random.uniform(0, _REOPEN_DELAY_MAX))
             if self._tokens:
-                unanswered, self.problem = self.problem, _waiting("the source of the token has not answered yet")
-                await self._tokens.fetch()
-                self.problem = unanswered
+                await self._fetch_token(self._tokens)
                 renewal = asyncio.create_task(self._tokens.renew(), name="grove-tokens")
             while not self._gives_up_closing():
                 try:
@@ -146,6 +165,16 @@ class Session:
                 renewal.cancel()
                 await asyncio.wait({renewal})
 
+    async def _fetch_token(self, tokens: Tokens) -> None:
+        """Only the first session fails with the source of the token; a later one has the token of its predecessor."""
+        unanswered, self.problem = self.problem, _waiting("the source of the token has not answered yet")
+        try:
+            await tokens.fetch()
+        except errors.GroveError:
+            if self._is_first:
+                raise
+        self.problem = unanswered
+
     def _gives_up_closing(self) -> bool:
         """Whether `close` has tried every address, and the session would expire about now anyway."""
         if self._closing_since is None or self.lease.remaining():
@@ -156,7 +185,8 @@ class Session:
         self._tls_failures = self._tls_failures + 1 if problem.reason == "TLS_FAILED" else 0
         if self._credential:
             return problem.reason in _DENIES_SESSION
-        return problem.reason in ("BAD_ARGUMENTS", "AUTH_FAILED") or self._tls_failures >= self._members.round_length
+        is_misconfigured = self._is_first and self._tls_failures >= self._members.round_length
+        return is_misconfigured or problem.reason in ("BAD_ARGUMENTS", "AUTH_FAILED")
 
     def _finish(self, end: errors.GroveError) -> None:
         if end.reason == "WRONG_SECRET":
@@ -164,10 +194,12 @@ class Session:
         self.end = end
         self.lease.ended()
         self.window.end(end)
-        self.watches.end(end)
+        self.watches.end_of_session(end)
+        self.turns.broken()
         if not self.opened.done():
             self.opened.set_exception(end)
             self.opened.exception()  # Nothing to report when `open` no longer waits.
+        self._changed()
 
     async def _serve(self, stream: Stream) -> None:
         """Open a stream and use it. Returns when the session is closed; raises when the stream ends."""
@@ -185,13 +217,14 @@ class Session:
                 raise stream.failure("is silent")
             reader.result()
         finally:
-            self.is_connected = False
+            was_connected, self.is_connected = self.is_connected, False
+            self.turns.broken()
+            stream.close()
             for task in tasks:
                 task.cancel()
-            try:
-                await asyncio.gather(*tasks, return_exceptions=True)
-            finally:
-                await stream.close()
+            if was_connected and self._closing_since is None:
+                self._changed()
+            await asyncio.gather(*tasks, return_exceptions=True)
 
     async def _attach(self, stream: Stream) -> tuple[Heartbeats, bool]:
         """Open or attach the session. The flag says whether the member lets a leader confirm heartbeats."""
@@ -205,7 +238,7 @@ class Session:
             if problem.reason in _DENIES_SESSION and not self._members.believes_denial(self.lease.remaining() > 0):
                 raise stream.failure("does not know the session, and may belong to another ensemble") from None
             raise
-        if self._credential and opened.header.cluster != self._cluster:
+        if (self._credential or not self._is_first) and opened.header.cluster != self._cluster:
             raise stream.failure(f"belongs to the ensemble {opened.header.cluster}, not to {self._cluster}")
         self._opened(opened)
         self.lease.confirmed(sent)
@@ -213,7 +246,11 @@ class Session:
         return Heartbeats(sent, interval, limit or interval), limit > 0
 
     def _opened(self, answer: session_pb2.Opened) -> None:
+        if not self._credential and answer.header.zxid < self.last_zxid:
+            self.last_zxid = answer.header.zxid
+            self.watches.begin_again(self.last_zxid)
         self._credential = self._credential or answer.session
+        self.turns.are_reliable = answer.HasField("confirmation_limit")
         self._cluster = answer.header.cluster
         self.lease.timeout = _seconds(answer.timeout)
         self.window.writes_max = max(1, answer.writes_in_flight_max)
@@ -238,6 +275,7 @@ class Session:
         self.is_connected = True
         if not self.opened.done():
             self.opened.set_result(None)
+        self._changed()
 
     def _token_answered(self, tokens: Tokens, response: session_pb2.Response) -> None:
         """After a refusal the stream stays open, and keeps the session alive."""
@@ -247,7 +285,7 @@ class Session:
             return
         self.problem = errors.of_answer(response.error)
         _LOG.warning("event=token_refused reason=%r", str(self.problem))
-        if self.problem.reason == "TOKEN_EXPIRED" and not self.opened.done():
+        if self.problem.reason == "TOKEN_EXPIRED" and self._is_first and not self.opened.done():
             self._refusal, self._closing_since = self.problem, 0
 
     async def _read(self, stream: Stream, heartbeats: Heartbeats, is_confirming: bool) -> None:
@@ -256,7 +294,7 @@ class Session:
         A member that is not confirming answers heartbeats by itself, which counts only while it reports contact.
         """
         try:
-            async with asyncio.timeout(None) as without_contact:
+            async with timeout(None) as without_contact:
                 while True:
                     frame = await stream.read()
                     heartbeats.heard()
@@ -291,6 +329,7 @@ class Session:
             _root.remove(self._root, item)
         if item.HasField("event"):
             self._saw(item.event.zxid)
+            self.turns.take(item.event)
             self.watches.take(item.event)
             return
         response = item.response

@@ -11,12 +11,12 @@ import logging
 import math
 import random
 import re
-import threading
 import time
 from collections.abc import Awaitable, Callable
 from pathlib import Path
 
-from grove import _pem, errors
+from grove import _pem, _threads, errors
+from grove._timeout import timeout
 from grove._window import Window
 from grove.v1 import session_pb2
 
@@ -56,12 +56,17 @@ class Tokens:
     def __init__(self, supplier: Supplier, wake: Callable[[], None]) -> None:
         self._supplier = supplier
         self._wake = wake
-        self._threads = threading.Semaphore(_THREADS_MAX)
+        self._calls: list[None] = []
+        """One element for each call of the supplier that has not returned."""
         self._refused = asyncio.Event()
         self._newest = self._sent = self._accepted = ""
         self._is_due = False  # The stream has not sent the newest one since the supplier was last asked.
         self.xid = 0
         """That of the request without an answer, or 0."""
+
+    def continue_from(self, former: Tokens) -> None:
+        """Take the token of the session before this one."""
+        self._newest, self._calls = former._newest, former._calls
 
     def restart(self) -> None:
         """A new stream has begun."""
@@ -90,7 +95,7 @@ class Tokens:
         while True:
             if left > 0:
                 with contextlib.suppress(TimeoutError):
-                    async with asyncio.timeout(min(max(left / 3, _DELAY_MIN), _INTERVAL_MAX)):
+                    async with timeout(min(max(left / 3, _DELAY_MIN), _INTERVAL_MAX)):
                         await self._refused.wait()
             if left > 0 and not self._refused.is_set():
                 delay = _DELAY_MIN
@@ -107,7 +112,7 @@ class Tokens:
     async def fetch(self) -> None:
         """Ask the supplier once. After a failure the earlier token still applies."""
         try:
-            async with asyncio.timeout(_SUPPLIER_LIMIT):
+            async with timeout(_SUPPLIER_LIMIT):
                 self._newest = await self._ask()
         except TimeoutError:
             text = f"the source of the token has not answered within {_SUPPLIER_LIMIT} s"
@@ -123,12 +128,10 @@ class Tokens:
             if isinstance(token, BaseException):
                 raise token
             if inspect.isawaitable(token):
-                token = await token
+                token = await _result(token)
         except errors.AuthFailedError:
             raise
-        except (Exception, asyncio.CancelledError) as problem:
-            if (task := asyncio.current_task()) and task.cancelling():
-                raise asyncio.CancelledError from None
+        except Exception as problem:
             raise _failure(f"the supplier of the token has failed: {problem!r}") from problem
         text = token.removeprefix("\ufeff").strip() if isinstance(token, str) else ""
         if len(text) > _BYTES_MAX or not _FORM.fullmatch(text):
@@ -137,30 +140,29 @@ class Tokens:
 
     def _call_in_thread(self) -> asyncio.Future[object]:
         """Return the supplier's result or exception. A thread of an executor would delay the end of the program."""
-        if not self._threads.acquire(blocking=False):
+        if len(self._calls) >= _THREADS_MAX:
             raise _failure(f"{_THREADS_MAX} earlier calls of the source of the token have not returned")
-        loop = asyncio.get_running_loop()
-        outcome: asyncio.Future[object] = loop.create_future()
+        self._calls.append(None)
 
-        def deliver(value: object) -> None:
-            if not outcome.done():
-                outcome.set_result(value)
-            elif inspect.iscoroutine(value):
-                value.close()
-
-        def call() -> None:
-            value: object
+        def call() -> object:
             try:
-                value = self._supplier()
-            except Exception as problem:
-                value = problem
+                return self._supplier()
             finally:
-                self._threads.release()
-            with contextlib.suppress(RuntimeError):  # The loop is closed.
-                loop.call_soon_threadsafe(deliver, value)
+                self._calls.pop()
 
-        threading.Thread(target=call, name="grove-token", daemon=True).start()
-        return outcome
+        return _threads.call("grove-token", call)
+
+
+async def _result(token: Awaitable[object]) -> object:
+    """Tell a supplier that is cancelled by itself from the cancellation of its caller."""
+    task = asyncio.ensure_future(token)
+    try:
+        await asyncio.wait({task})
+    finally:
+        task.cancel()
+    if task.cancelled():
+        raise _failure("the supplier of the token has failed: CancelledError()")
+    return task.result()
 
 
 def _failure(text: str) -> errors.GroveError:

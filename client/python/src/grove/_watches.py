@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from types import TracebackType
 
 from grove import errors
+from grove._timeout import timeout
 from grove._window import Pending
 from grove.model import Stat
 from grove.v1 import session_pb2, watch_pb2
@@ -58,9 +59,10 @@ class Watch:
         self._news = asyncio.Event()
         self._failure: errors.GroveError | None = None
         self._registered: asyncio.Future[None] | None = None
+        self._is_of_session = False  # It ends with the session, also in a lasting client.
         # Where to resume: events up to `_zxid` were received, and `_at_zxid` of them had this very zxid.
-        self._is_moving = False
-        self._from_zxid = 0
+        self._is_moving = request.HasField("from_zxid")
+        self._from_zxid = request.from_zxid
         self._zxid = 0
         self._at_zxid = 0
         self._to_skip = 0
@@ -72,7 +74,7 @@ class Watch:
         self._registered = asyncio.get_running_loop().create_future()
         self._watches.add(self)
         try:
-            async with asyncio.timeout(self._timeout):
+            async with timeout(self._timeout):
                 await self._registered
         except BaseException as failure:
             self._remove()
@@ -92,7 +94,7 @@ class Watch:
         self._watches.remove(self)
 
     async def __aiter__(self) -> AsyncGenerator[Change, None]:
-        """Yield the changes until the session ends, which raises its error."""
+        """Yield the changes until the client ends, which raises its error."""
         if self._registered is None:
             async with self:
                 async for change in self._changes():
@@ -116,6 +118,13 @@ class Watch:
         self._unread_bytes -= _size(change)
         return change
 
+    def _take_all(self) -> list[Change]:
+        """Take the changes that have arrived."""
+        changes = list(self._unread)
+        self._unread.clear()
+        self._unread_bytes = 0
+        return changes
+
     def _put_back(self, change: Change) -> None:
         """Undo `next`, for a caller that was interrupted."""
         self._unread.appendleft(change)
@@ -124,8 +133,7 @@ class Watch:
 
     def _put(self, change: Change) -> None:
         if len(self._unread) >= _UNREAD_MAX or self._unread_bytes >= _UNREAD_BYTES_MAX:
-            self._unread.clear()
-            self._unread_bytes = 0
+            self._take_all()
             change = Change(ChangeType.RESYNC, self._request.path, change.zxid)
         self._unread_bytes += _size(change)
         self._unread.append(change)
@@ -173,14 +181,18 @@ class Watches:
         self._complete = 0
         self._end: errors.GroveError | None = None
 
+    def next_id(self) -> int:
+        """Return an id that no other watch has."""
+        self._last_id += 1
+        return self._last_id
+
     def add(self, watch: Watch) -> None:
         """Register a watch, now or as soon as there is a stream."""
-        if self._end:
-            watch._end(self._end)
+        if end := self._end or watch._failure:
+            watch._end(end)
             return
-        self._last_id += 1
-        watch._request.watch_id = self._last_id
-        self._all[self._last_id] = watch
+        watch._request.watch_id = self.next_id()
+        self._all[watch._request.watch_id] = watch
         pending = self._send(session_pb2.Request(add_watch=watch._request))
         if pending:
             self._follow(watch, pending)
@@ -245,7 +257,7 @@ class Watches:
         for watch in self._all.values():
             request = watch_pb2.AddWatchRequest()
             request.CopyFrom(watch._request)
-            if watch._registered and watch._registered.done():
+            if watch._is_moving or (watch._registered and watch._registered.done()):
                 moved = max(watch._from_zxid, watch._zxid - 1) if watch._is_moving else self._complete
                 watch._from_zxid = request.from_zxid = moved
                 watch._to_skip = watch._at_zxid if watch._zxid > moved else 0
@@ -255,8 +267,21 @@ class Watches:
             requests.append(pending)
         return requests
 
+    def begin_again(self, zxid: int) -> None:
+        """The ensemble is at an earlier zxid than this client has seen, as after a restore: no watch can resume."""
+        self._complete = zxid
+        for watch in self._all.values():
+            watch._from_zxid, watch._zxid, watch._at_zxid = zxid, 0, 0
+            watch._put(Change(ChangeType.RESYNC, watch._request.path, zxid))
+
+    def end_of_session(self, why: errors.GroveError) -> None:
+        """End the watches that do not continue in another session."""
+        for watch in [watch for watch in self._all.values() if watch._is_of_session]:
+            del self._all[watch._request.watch_id]
+            watch._end(why)
+
     def end(self, why: errors.GroveError) -> None:
-        """The session has ended, and with it all watches."""
+        """The client has ended, and with it all watches."""
         self._end = why
         for watch in self._all.values():
             watch._end(why)

@@ -12,29 +12,45 @@ from grove.v1 import session_pb2
 _FRAME_BYTES_MAX = 256 << 10
 _READS_IN_FLIGHT_MAX = 1_000
 _WAITING_MAX = 100_000
-_WRITES = frozenset({"create", "delete", "delete_tree", "set", "set_acl", "set_quota", "commit"})
+_WRITES = frozenset({"create", "delete", "delete_tree", "set", "set_acl", "set_quota", "add", "commit"})
+
+Observer = Callable[[session_pb2.Response | None], None]
+"""Receives the answer before any later one, also when the caller has given up; None when no answer will come."""
+
+
+def is_write(request: session_pb2.Request) -> bool:
+    return request.WhichOneof("operation") in _WRITES
 
 
 class Pending:
     """A request and the future of its answer. The future is cancelled when the caller gives up."""
 
-    __slots__ = ("answer", "is_of_stream", "is_write", "late", "request", "size")
+    __slots__ = ("answer", "is_of_stream", "is_write", "late", "observer", "request", "size")
 
     def __init__(
         self,
         request: session_pb2.Request,
         is_of_stream: bool = False,
         late: Callable[[session_pb2.Response], None] | None = None,
+        observer: Observer | None = None,
     ) -> None:
         self.request = request
         self.answer: asyncio.Future[session_pb2.Response] = asyncio.get_running_loop().create_future()
-        self.is_write = request.WhichOneof("operation") in _WRITES
+        self.is_write = is_write(request)
         self.is_of_stream = is_of_stream
         self.size = request.ByteSize()
         self.late = late
+        self.observer = observer
+
+    def settle(self, response: session_pb2.Response | None) -> None:
+        """Call the observer, once."""
+        observer, self.observer = self.observer, None
+        if observer:
+            observer(response)
 
     def complete(self, response: session_pb2.Response) -> None:
         """The answer has arrived. If the caller has given up, `late` receives it, unless it is an error."""
+        self.settle(response)
         if not self.answer.done():
             self.answer.set_result(response)
         elif self.late and not response.HasField("error"):
@@ -51,6 +67,7 @@ class Pending:
         return self.answer.done() and not self.request.write_number
 
     def fail(self, why: errors.GroveError) -> None:
+        self.settle(None)
         if self.answer.done():
             return
         applied = {"applied": "perhaps" if self.request.write_number else "no"} if self.is_write else {}
@@ -106,7 +123,7 @@ class Window:
         while self._outgoing:
             pending = self._outgoing[0]
             if pending.is_useless:
-                self._outgoing.popleft()
+                self._outgoing.popleft().settle(None)
                 continue
             if (size and size + pending.size > _FRAME_BYTES_MAX) or not self._has_place(pending):
                 break

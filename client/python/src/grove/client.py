@@ -4,46 +4,28 @@ from __future__ import annotations
 
 import asyncio
 import base64
-import contextlib
-from collections.abc import Awaitable, Callable, Sequence
-from dataclasses import dataclass
+import os
+import ssl
+from collections.abc import AsyncGenerator, Awaitable, Callable, Sequence
 from pathlib import Path
 from types import TracebackType
 
-import grpc
-
-from grove import _pem, _root, _tokens, errors
+from grove import _root, _tokens, errors
+from grove._cache import Cache
 from grove._calls import Calls
+from grove._claim import PERMITS_MAX, Claim, Role
+from grove._counter import Counter
+from grove._link import Link
 from grove._members import Members, is_address
-from grove._session import Session
+from grove._session import Settings
+from grove._states import State
 from grove._stream import Stream
+from grove._timeout import timeout as time_limit
+from grove._tls import Tls
 from grove.model import Naming
 from grove.recipes import Election, Group, Lock
 
-
-@dataclass(frozen=True, slots=True)
-class Tls:
-    """Secures the connections, with files in PEM (certificates also in DER), which are read again for each connection.
-
-    `ca` has the certificates of the authorities that sign those of members. `certificate` and `key` are the client's
-    own, if the ensemble asks for one.
-    """
-
-    ca: str | Path
-    certificate: str | Path | None = None
-    key: str | Path | None = None
-
-    def __post_init__(self) -> None:
-        """Refuse a certificate without a key, and a file that is missing or in another form."""
-        if (self.certificate is None) != (self.key is None):
-            raise ValueError("a client's certificate and its key are given together or not at all")
-        self.credentials()
-
-    def credentials(self) -> grpc.ChannelCredentials:
-        """Read the files."""
-        key = _pem.key(self.key) if self.key else None
-        chain = _pem.certificates(self.certificate) if self.certificate else None
-        return grpc.ssl_channel_credentials(_pem.certificates(self.ca), key, chain)
+__all__ = ["Client", "Tls"]
 
 
 class Client(Calls):
@@ -70,12 +52,20 @@ class Client(Calls):
         token_file: str | Path | None = None,
         token: Callable[[], str | Awaitable[str]] | None = None,
         root: str | None = None,
+        lasting: bool = False,
+        trace: Callable[[dict[str, str]], object] | None = None,
     ) -> None:
         """Prepare a client; `async with` or `open` connects it.
 
         `servers` are the members, `host:port`, as a list or separated by commas. The session ends `session_timeout`
         seconds after the client has disappeared. `user` and `password` prove an identity of scheme `digest`. With
         `learn_members`, the client also tries the addresses that the ensemble names for its members.
+
+        A `lasting` client opens a new session when its session has expired. Its watches and caches continue, and its
+        group members and kept ephemerals return. Its locks are lost, and the writes without an answer fail.
+
+        `trace` is called for each request, in the context of the caller, and puts `traceparent` and `tracestate` of W3C
+        Trace Context into the dictionary that it receives, as `opentelemetry.propagate.inject` does.
 
         With a `root`, which may also end `servers` (`a:4101,b:4101/billing`), all paths are relative to that znode.
 
@@ -96,14 +86,17 @@ class Client(Calls):
             raise ValueError("token and token_file exclude each other")
         if token is not None and not callable(token):
             raise TypeError("token is a function that returns the token")
-        super().__init__(request_timeout)
+        if trace is not None and not callable(trace):
+            raise TypeError("trace is a function that fills a dictionary")
+        super().__init__(request_timeout, trace)
+        self._is_lasting = lasting
         self._token = token if token_file is None else _tokens.of_file(token_file)
         self._addresses = list(dict.fromkeys(addresses))
         self._learn_members = learn_members
         self._session_timeout = session_timeout
         self._name = name
         self._tls = tls
-        self._credentials = tls.credentials() if tls else None
+        self._tls_context: ssl.SSLContext | None = None
         self._metadata: tuple[tuple[str, str], ...] = ()
         if user is not None:
             proof = base64.b64encode(f"{user}:{password}".encode()).decode()
@@ -111,13 +104,9 @@ class Client(Calls):
 
     async def open(self) -> Client:
         """Open the session. Raises `RequestTimeoutError` when no member does it in time."""
-        if self._session:
-            raise RuntimeError("a client is opened once")
-        members = Members(self._addresses, self._learn_members)
-        session = Session(members, self._dial, self._name, self._session_timeout, self._token, self._root)
-        self._session = session
+        session = self._begin().session
         try:
-            async with asyncio.timeout(self._request_timeout):
+            async with time_limit(self._request_timeout):
                 await asyncio.shield(session.opened)
         except BaseException as failure:
             problem = session.problem
@@ -127,21 +116,24 @@ class Client(Calls):
             raise
         return self
 
+    def _begin(self) -> Link:
+        """Begin to open the session; calls wait for it."""
+        if self._link:
+            raise RuntimeError("a client is opened once")
+        members = Members(self._addresses, self._learn_members)
+        settings = Settings(members, self._dial, self._name, self._session_timeout, self._token, self._root)
+        self._link = Link(settings, self._is_lasting)
+        return self._link
+
     async def close(self) -> None:
         """End the session, and with it its ephemerals. Requests that were made before are still answered.
 
         Without a member it tries to reach one, for at most the session's timeout and `request_timeout`; then it logs a
         warning and leaves the session to expire. No task or connection is left. May be called repeatedly.
         """
-        if self._session:
-            limit = self._session.lease.timeout
-            try:
-                await self._session.close(min(limit, (self._request_timeout or limit) * 0.9))
-            finally:
-                for task in self._background:
-                    task.cancel()
-            if self._background:
-                await asyncio.wait(self._background)
+        if self._link and self._link.pid == os.getpid():
+            limit = self._link.session.lease.timeout
+            await self._link.close(min(limit, (self._request_timeout or limit) * 0.9))
 
     async def __aenter__(self) -> Client:
         """Open the session."""
@@ -155,10 +147,24 @@ class Client(Calls):
 
     def _dial(self, member: str) -> Stream:
         if self._tls:
-            # A file that is being renewed: the last ones still apply.
-            with contextlib.suppress(OSError, errors.TlsError):
-                self._credentials = self._tls.credentials()
-        return Stream(member, self._credentials, self._metadata)
+            try:
+                self._tls_context = self._tls._context()
+            except errors.TlsError:
+                if not self._tls_context:  # Otherwise a file is being renewed, and the last ones still apply.
+                    raise
+        return Stream(member, self._tls_context, self._metadata)
+
+    @property
+    def state(self) -> State:
+        """The state of the connection."""
+        return self._linked().states.current if self._link else State.CONNECTING
+
+    def states(self) -> AsyncGenerator[State, None]:
+        """Yield the state of the connection, now and after every change; CLOSED is the last one.
+
+        Of 1,000 unread states only an EXPIRED is kept.
+        """
+        return self._linked().states.follow()
 
     def lock(self, path: str, *, timeout: float | None = None, naming: Naming = Naming.GROVE) -> Lock:
         """Return a lock at this path, for `async with`, which takes at most `timeout` seconds to get it.
@@ -167,6 +173,20 @@ class Client(Calls):
         """
         return Lock(self, path, timeout=timeout, naming=naming)
 
+    def read_lock(self, path: str, *, timeout: float | None = None, naming: Naming = Naming.GROVE) -> Lock:
+        """Return the side of a read-write lock that many hold together. It waits for all earlier writers."""
+        return Lock(self, path, timeout=timeout, naming=naming, claim=Claim(Role.READER))
+
+    def write_lock(self, path: str, *, timeout: float | None = None, naming: Naming = Naming.GROVE) -> Lock:
+        """Return the side of a read-write lock that one holds alone. A `lock` at the same path is a writer, too."""
+        return Lock(self, path, timeout=timeout, naming=naming, claim=Claim(Role.WRITER))
+
+    def semaphore(self, path: str, permits: int, *, timeout: float | None = None) -> Lock:
+        """Return a lock that at most `permits` contenders hold together. All of them have to name the same number."""
+        if not isinstance(permits, int) or not 1 <= permits <= PERMITS_MAX:
+            raise ValueError(f"a semaphore has 1 to {PERMITS_MAX} permits")
+        return Lock(self, path, timeout=timeout, claim=Claim(Role.LOCK, permits))
+
     def election(self, path: str, name: bytes | None = None, *, naming: Naming = Naming.GROVE) -> Election:
         """Return a candidate for the election at this path; `async with` waits until it leads."""
         return Election(self, path, data=name, naming=naming)
@@ -174,3 +194,11 @@ class Client(Calls):
     def group(self, path: str) -> Group:
         """Return the group at this path."""
         return Group(self, path)
+
+    def counter(self, path: str) -> Counter:
+        """Return the counter at this path."""
+        return Counter(self, path)
+
+    def cache(self, path: str) -> Cache:
+        """Return a cache of the subtree at this path; `async with` or `open` loads it."""
+        return Cache(self, path)

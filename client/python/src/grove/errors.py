@@ -2,13 +2,17 @@
 
 from __future__ import annotations
 
+import contextlib
 from collections.abc import Mapping
-from typing import ClassVar
+from typing import TYPE_CHECKING, ClassVar
 
+from google.protobuf.message import DecodeError
 from google.rpc import error_details_pb2, status_pb2
-from grpc import StatusCode, aio
 
 from grove.v1 import common_pb2
+
+if TYPE_CHECKING:
+    from grpc import aio
 
 _PREFIX = "ERROR_REASON_"
 
@@ -119,16 +123,19 @@ def of_answer(error: common_pb2.Error) -> GroveError:
 
 
 def of_call(failure: aio.AioRpcError, member: str) -> GroveError:
-    """Convert the end of a stream."""
-    for key, value in failure.trailing_metadata() or ():
-        if key == "grpc-status-details-bin" and isinstance(value, bytes):
-            status = status_pb2.Status.FromString(value)
-            for detail in status.details:
-                info = error_details_pb2.ErrorInfo()
-                if detail.Unpack(info) and info.domain == "grove":
-                    return GroveError.of(info.reason, f"member {member}: {status.message}", dict(info.metadata))
-    details = failure.details() or ""
-    reason = "OVERLOADED" if failure.code() is StatusCode.RESOURCE_EXHAUSTED else "REQUEST_TIMEOUT"
-    if any(word in details.lower() for word in ("ssl", "tls", "tsi_", "certificate")):
+    """Convert the failure of a call that a program has made with grpcio."""
+    details = dict(tuple(failure.trailing_metadata() or ())).get("grpc-status-details-bin", b"")
+    return _of_status(member, failure.code().name, failure.details() or "", details)
+
+
+def _of_status(member: str, code: str, text: str, details: bytes = b"") -> GroveError:
+    with contextlib.suppress(DecodeError):
+        status = status_pb2.Status.FromString(details)
+        for detail in status.details:
+            info = error_details_pb2.ErrorInfo()
+            if detail.Unpack(info) and info.domain == "grove":
+                return GroveError.of(info.reason, f"member {member}: {status.message}", dict(info.metadata))
+    reason = "OVERLOADED" if code == "RESOURCE_EXHAUSTED" else "REQUEST_TIMEOUT"
+    if any(word in text.lower() for word in ("ssl", "tls", "tsi_", "certificate")):
         reason = "TLS_FAILED"
-    return GroveError.of(reason, f"member {member}: {failure.code().name}: {details}")
+    return GroveError.of(reason, f"member {member}: {code}: {text}")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import enum
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import asdict, dataclass, field
 
 from grove.v1 import common_pb2, tree_pb2
 
@@ -36,6 +36,17 @@ class CreateMode(enum.Enum):
     PERSISTENT_SEQUENTIAL = tree_pb2.CREATE_MODE_PERSISTENT_SEQUENTIAL
     EPHEMERAL_SEQUENTIAL = tree_pb2.CREATE_MODE_EPHEMERAL_SEQUENTIAL
     CONTAINER = tree_pb2.CREATE_MODE_CONTAINER
+    TTL = tree_pb2.CREATE_MODE_TTL
+    """Deleted when it has no children and its data was not set for its time to live."""
+    TTL_SEQUENTIAL = tree_pb2.CREATE_MODE_TTL_SEQUENTIAL
+
+
+class IfExists(enum.Enum):
+    """What `create` does when the znode exists."""
+
+    FAIL = tree_pb2.IF_EXISTS_FAIL
+    KEEP = tree_pb2.IF_EXISTS_KEEP
+    SET_DATA = tree_pb2.IF_EXISTS_SET_DATA
 
 
 class CreateParents(enum.Enum):
@@ -75,6 +86,7 @@ class Stat:
     ephemeral_owner: int
     data_length: int
     num_children: int
+    ttl_ms: int = field(default=0, compare=False)
 
     @staticmethod
     def of(stat: common_pb2.Stat) -> Stat:
@@ -96,6 +108,70 @@ class Created:
 
     path: str
     stat: Stat
+    is_new: bool = True
+    """False when `if_exists` has applied."""
+
+
+@dataclass(frozen=True, slots=True)
+class Entry:
+    """A znode of a list or a scan. `data` is None, too, when it was not requested."""
+
+    path: str
+    data: bytes | None
+    stat: Stat
+
+    @property
+    def name(self) -> str:
+        """The last part of the path."""
+        return self.path.rpartition("/")[2]
+
+    @staticmethod
+    def _of(path: str, node: tree_pb2.Child | tree_pb2.ScannedNode) -> Entry:
+        return Entry(path, node.data if node.HasField("data") else None, Stat.of(node.stat))
+
+
+@dataclass(frozen=True, slots=True)
+class Descendants:
+    """The number of a znode's descendants, and the bytes of their data and its own."""
+
+    count: int
+    data_bytes: int
+
+
+@dataclass(frozen=True, slots=True)
+class Quota:
+    """Limits of a subtree's znodes and data. The excess of a soft limit is reported, that of a hard one refused."""
+
+    soft_count: int | None = None
+    soft_bytes: int | None = None
+    hard_count: int | None = None
+    hard_bytes: int | None = None
+
+    def _message(self) -> tree_pb2.Quota:
+        return tree_pb2.Quota(**asdict(self))
+
+
+@dataclass(frozen=True, slots=True)
+class QuotaUsage:
+    """A quota, and the number of znodes and the bytes of data that count against it."""
+
+    path: str
+    quota: Quota
+    count: int
+    data_bytes: int
+
+    @staticmethod
+    def _of(usage: tree_pb2.QuotaUsage) -> QuotaUsage:
+        given = {limit.name: value for limit, value in usage.quota.ListFields()}
+        return QuotaUsage(usage.path, Quota(*map(given.get, Quota.__slots__)), usage.count, usage.bytes)
+
+
+@dataclass(frozen=True, slots=True)
+class Identity:
+    """Who a client is, within a scheme such as `digest` or `ip`."""
+
+    scheme: str
+    id: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -105,6 +181,22 @@ class AclEntry:
     scheme: str
     id: str
     permissions: str = "rwcda"
+
+
+@dataclass(frozen=True, slots=True)
+class Acl:
+    """The access control list of a znode, and its metadata."""
+
+    entries: tuple[AclEntry, ...]
+    stat: Stat
+
+    @staticmethod
+    def _of(answer: tree_pb2.GetAclResponse) -> Acl:
+        def entry(message: common_pb2.AclEntry) -> AclEntry:
+            letters = "".join(letter for letter, value in _PERMISSIONS.items() if value in message.permissions)
+            return AclEntry(message.identity.scheme, message.identity.id, letters)
+
+        return Acl(tuple(map(entry, answer.acl.entries)), Stat.of(answer.stat))
 
 
 def frozen(data: bytes | None) -> bytes | None:

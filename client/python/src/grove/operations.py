@@ -5,11 +5,12 @@ An operation has a copy of its arguments, and can be used any number of times.
 
 from __future__ import annotations
 
+import math
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from typing import Any, Generic, TypeVar
 
-from grove.model import AclEntry, Created, CreateMode, CreateParents, Stat, Znode, acl_message, frozen
+from grove.model import AclEntry, Created, CreateMode, CreateParents, IfExists, Stat, Znode, acl_message, frozen
 from grove.v1 import tree_pb2
 
 T = TypeVar("T", covariant=True)
@@ -31,18 +32,38 @@ def create(
     mode: CreateMode = CreateMode.PERSISTENT,
     parents: CreateParents = CreateParents.NO,
     acl: Iterable[AclEntry] | None = None,
+    ttl: float | None = None,
+    if_exists: IfExists = IfExists.FAIL,
 ) -> Operation[Created]:
     """Create a znode."""
     request = tree_pb2.CreateRequest(path=path, data=frozen(data), mode=mode.value, create_parents=parents.value)
     if acl is not None:
         request.acl.CopyFrom(acl_message(acl))
-    return Operation("create", request, lambda answer: Created(answer.path, Stat.of(answer.stat)))
+    if ttl is not None:
+        if not 0 < ttl < math.inf:
+            raise ValueError("a time to live is a positive number of seconds")
+        request.ttl_ms = max(1, round(ttl * 1000))
+    if if_exists is not IfExists.FAIL:
+        request.if_exists = if_exists.value
+    return Operation("create", request, _created)
 
 
-def set(path: str, data: bytes | None, *, version: int | None = None) -> Operation[Stat]:  # noqa: A001
-    """Set the data of a znode, with `version` only if it still has this one."""
-    request = tree_pb2.SetRequest(path=path, data=frozen(data), expected_version=version)
+def _created(answer: tree_pb2.CreateResponse) -> Created:
+    has_existed = answer.outcome in (tree_pb2.CREATE_OUTCOME_KEPT, tree_pb2.CREATE_OUTCOME_DATA_SET)
+    return Created(answer.path, Stat.of(answer.stat), not has_existed)
+
+
+def set(  # noqa: A001
+    path: str, data: bytes | None, *, version: int | None = None, mzxid: int | None = None
+) -> Operation[Stat]:
+    """Set the data of a znode, with `version` or `mzxid` only if it still has this one."""
+    request = tree_pb2.SetRequest(path=path, data=frozen(data), expected_version=version, expected_mzxid=mzxid)
     return Operation("set", request, lambda answer: Stat.of(answer.stat))
+
+
+def add(path: str, delta: int) -> Operation[int]:
+    """Add to the number in a znode, and return the sum."""
+    return Operation("add", tree_pb2.AddRequest(path=path, delta=delta), lambda answer: int(answer.value))
 
 
 def delete(path: str, *, version: int | None = None, mzxid: int | None = None) -> Operation[None]:
@@ -51,9 +72,10 @@ def delete(path: str, *, version: int | None = None, mzxid: int | None = None) -
     return Operation("delete", request, lambda answer: None)
 
 
-def delete_tree(path: str) -> Operation[int]:
+def delete_tree(path: str, *, version: int | None = None, mzxid: int | None = None, limit: int = 0) -> Operation[int]:
     """Delete a znode with all descendants, and return their number."""
-    return Operation("delete_tree", tree_pb2.DeleteTreeRequest(path=path), lambda answer: int(answer.deleted))
+    request = tree_pb2.DeleteTreeRequest(path=path, expected_version=version, expected_mzxid=mzxid, limit=limit)
+    return Operation("delete_tree", request, lambda answer: int(answer.deleted))
 
 
 def check(path: str, *, version: int | None = None, mzxid: int | None = None) -> Operation[None]:
@@ -75,6 +97,11 @@ def get(path: str) -> Operation[Znode]:
 def exists(path: str) -> Operation[Stat | None]:
     """Return the metadata of a znode, None if it does not exist."""
     return Operation("exists", tree_pb2.ExistsRequest(path=path), stat)
+
+
+def children(path: str) -> Operation[list[str]]:
+    """Return the names of the children, sorted."""
+    return Operation("list_children", tree_pb2.ListChildrenRequest(path=path), lambda answer: list(answer.names))
 
 
 def znode(answer: tree_pb2.GetResponse) -> Znode:

@@ -4,17 +4,20 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import functools
 import math
-from collections.abc import AsyncGenerator, Mapping
+from collections.abc import AsyncGenerator
 from types import TracebackType
-from typing import Any, ClassVar
+from typing import Any
 
 from grove import errors, operations
 from grove._calls import Calls
+from grove._claim import Claim, Role
 from grove._held import Held, Loss, OwnZnode, repeated
-from grove._queue import ELECTION, LOCK, Queue
+from grove._queue import Queue
+from grove._timeout import timeout as time_limit
 from grove._watches import ChangeType
-from grove.model import CreateMode, CreateParents, Naming, frozen
+from grove.model import CreateMode, CreateParents, Naming, Znode, frozen
 
 __all__ = ["Election", "Group", "Held", "Lock"]
 
@@ -25,12 +28,7 @@ class Lock:
     Not reentrant. Waiting survives reconnects and changes of the leader. What gives up waiting leaves no znode behind.
     """
 
-    _kind = LOCK
-    _prefixes: ClassVar[Mapping[Naming, str]] = {
-        Naming.GROVE: "lock-",
-        Naming.CURATOR: "lock-",
-        Naming.KAZOO: "grove__lock__",
-    }
+    _claim = Claim(Role.LOCK)
 
     def __init__(
         self,
@@ -40,16 +38,18 @@ class Lock:
         timeout: float | None = None,
         data: bytes | None = None,
         naming: Naming = Naming.GROVE,
+        claim: Claim | None = None,
     ) -> None:
         """Made by `Client.lock`."""
         if timeout is not None and math.isnan(timeout):
             raise ValueError("a timeout is a number of seconds")
         self._client = client
         self._path = path.rstrip("/")
-        self._prefix = self._prefixes[Naming(naming)]
+        self._claim = claim or self._claim
+        self._prefix = self._claim.prefix(naming)
         self._waits = timeout is None or timeout > 0
         self._timeout = timeout if self._waits else client._request_timeout
-        self._data = frozen(data)
+        self._data = self._claim.data or frozen(data)
         self._own: tuple[OwnZnode, Loss, asyncio.Task[None]] | None = None
 
     async def __aenter__(self) -> Held:
@@ -59,15 +59,15 @@ class Lock:
         """
         if self._own:
             raise RuntimeError("this lock is not reentrant; ask the client for another one")
-        client = self._client._patient()
+        client = self._client._of_session()
         try:
-            async with asyncio.timeout(self._timeout):
+            async with time_limit(self._timeout):
                 own = await self._acquire(client)
         except Exception:
             await asyncio.sleep(0)  # The deletion of the own znode goes before the caller's next request.
             raise
         loss = Loss(client._opened().lease)
-        self._own = own, loss, client._in_background(own.guard(loss))
+        self._own = own, loss, client._linked().in_background(own.guard(loss))
         return Held(own.path, own.czxid, loss)
 
     async def __aexit__(
@@ -91,49 +91,90 @@ class Lock:
         """Create the own znode and wait for its turn. When the caller gives up, it is deleted as soon as it exists."""
         path, mode = f"{self._path}/{self._prefix}", CreateMode.EPHEMERAL_SEQUENTIAL
         operation = operations.create(path, self._data, mode=mode, parents=CreateParents.CONTAINER)
-        own = OwnZnode(client, await client._write(operation, lambda late: OwnZnode(client, late).abandon()))
+        turns, turn, observer = client._opened().turns, None, None
+        if self._claim.role is not Role.READER:  # A reader's turn does not follow from its place alone.
+            turn = turns.add(client._linked().watches.next_id())
+            observer = functools.partial(turns.answered, turn)
+            operation.request.turn.watch_id, operation.request.turn.places = turn.watch_id, self._claim.permits
+        created = await client._apply(operation, lambda late: OwnZnode(client, late).abandon(), observer)
+        own = OwnZnode(client, created, turn)
         try:
-            await repeated(lambda: self._wait_for_turn(client, own))
+            if not await self._is_given_turn(own):
+                await repeated(lambda: self._read_until_turn(client, own))
             await client._opened().until_certain()
         except BaseException:
             own.abandon()
             raise
         return own
 
-    async def _wait_for_turn(self, client: Calls, own: OwnZnode) -> None:
-        queue = Queue(client, self._path)
-        while True:
-            earlier = await queue.earlier(own.path.rpartition("/")[2])
-            if not await own.mzxid():
-                raise errors.NoNodeError(f"the znode {own.path} was deleted by another client", "NO_NODE")
-            if not earlier:
+    async def _is_given_turn(self, own: OwnZnode) -> bool:
+        """Wait as long as the member says whose turn it is."""
+        if not own.turn:
+            return False
+        if not own.turn.decided.is_set():
+            self._refuse_to_wait()
+            await own.turn.decided.wait()
+        return own.turn.has_come and not own.turn.over.is_set()
+
+    async def _read_until_turn(self, client: Calls, own: OwnZnode) -> None:
+        while awaited := await self._awaited(client, own):
+            self._refuse_to_wait()
+            if self._claim.permits > 1:  # The end of any other contender can free a permit.
+                watch = client.watch(self._path or "/", recursive=True, depth=1, types=[ChangeType.DELETED])
+                async with watch:
+                    while await self._awaited(client, own):
+                        await watch.next()
+                        watch._take_all()
                 return
-            await queue.refuse_other_kinds(self._kind, earlier)
-            if not self._waits:
-                raise TimeoutError(f"{self._path} is not free")
-            path = f"{self._path}/{earlier[-1]}"
+            path = f"{self._path}/{awaited}"
             async with client.watch(path, types=[ChangeType.DELETED]) as changes:
                 if (stat := await client.exists(path)) and stat.czxid <= own.czxid:
                     await changes.next()
+
+    async def _awaited(self, client: Calls, own: OwnZnode) -> str | None:
+        awaited = await Queue(client, self._path).awaited(self._claim, own.path.rpartition("/")[2])
+        if not await own.mzxid():
+            raise errors.NoNodeError(f"the znode {own.path} was deleted by another client", "NO_NODE")
+        return awaited
+
+    def _refuse_to_wait(self) -> None:
+        if not self._waits:
+            raise TimeoutError(f"{self._path} is not free")
 
 
 class Election(Lock):
     """One of several candidates leads: `async with client.election("/x", b"me") as leadership`."""
 
-    _kind = ELECTION
-    _prefixes: ClassVar[Mapping[Naming, str]] = {
-        **Lock._prefixes,
-        Naming.GROVE: "candidate-",
-        Naming.CURATOR: "latch-",
-    }
+    _claim = Claim(Role.CANDIDATE)
 
     async def leader(self) -> bytes | None:
         """Return the name of the present leader, the data of the first contender; None when there is no candidate."""
-        queue = Queue(self._client, self._path)
+        first = await self._first(self._client)
+        return first.data if first else None
+
+    async def leaders(self) -> AsyncGenerator[bytes | None, None]:
+        """Yield what `leader` returns, now and after every change of the leader; a short leadership may be left out.
+
+        To follow is not to take part. Only the start has a time limit.
+        """
+        patient = self._client._patient()
+        async with self._client.watch(self._path or "/", recursive=True, depth=1) as watch:
+            known = None
+            while True:
+                watch._take_all()
+                first = await repeated(lambda: self._first(patient))
+                present = (first.stat.czxid, first.data) if first else (0, None)
+                if present != known:
+                    known = present
+                    yield present[1]
+                await watch.next()
+
+    async def _first(self, client: Calls) -> Znode | None:
+        queue = Queue(client, self._path)
         with contextlib.suppress(errors.NoNodeError):
             while names := await queue.everyone():
                 if first := await queue.read(names[0]):
-                    return first.data
+                    return first
         return None
 
 
@@ -146,9 +187,13 @@ class Group:
         self._path = path.rstrip("/")
 
     async def join(self, name: str, data: bytes | None = None) -> None:
-        """Join until `leave` or the end of the session. Raises `NodeExistsError` when the name is taken."""
+        """Join until `leave` or the end of the session; a lasting client joins again in each new session.
+
+        Raises `NodeExistsError` when the name is taken.
+        """
         mode, parents = CreateMode.EPHEMERAL, CreateParents.PERSISTENT
-        await self._client.create(f"{self._path}/{name}", data, mode=mode, parents=parents)
+        keep = self._client._linked().kept is not None
+        await self._client.create(f"{self._path}/{name}", data, mode=mode, parents=parents, keep=keep)
 
     async def leave(self, name: str) -> None:
         """Leave; harmless when there is no such member."""
@@ -165,7 +210,7 @@ class Group:
     async def changes(self) -> AsyncGenerator[list[str], Any]:
         """Yield the members now, and again after every change; several quick ones may lead to one list.
 
-        Only the start has a time limit; afterwards it waits as long as the session lives.
+        Only the start has a time limit; afterwards it waits as long as the client lives.
         """
         patient = Group(self._client._patient(), self._path)
         async with self._client.watch(self._path or "/") as watch:

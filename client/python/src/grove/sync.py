@@ -2,31 +2,97 @@
 
 from __future__ import annotations
 
-import copy
-from collections.abc import Callable, Coroutine, Generator, Iterable, Sequence
-from contextlib import contextmanager, nullcontext
+import functools
+from collections.abc import AsyncGenerator, Awaitable, Callable, Coroutine, Generator, Iterable, Sequence
+from contextlib import AbstractContextManager, contextmanager
+from pathlib import Path
 from types import TracebackType
-from typing import Any, TypeVar
+from typing import TYPE_CHECKING, Any, Concatenate, ParamSpec, TypedDict, TypeVar
 
 import grove
-from grove._held import Loss
-from grove._loop import Loop
-from grove.operations import Operation
-from grove.v1 import session_pb2
+from grove._blocking import Engines
+from grove._blocking_recipes import Attempt, Cache, Counter, Election, Group, Held, Lost, Watch
+from grove.model import frozen
+
+if TYPE_CHECKING:
+    from typing_extensions import Unpack
+
+__all__ = ["Cache", "Client", "Counter", "Election", "Group", "Held", "Lost", "Watch"]
 
 T = TypeVar("T")
+P = ParamSpec("P")
+
+
+class _Options(TypedDict, total=False):
+    session_timeout: float
+    request_timeout: float
+    name: str
+    tls: grove.Tls | None
+    user: str | None
+    password: str
+    learn_members: bool
+    token_file: str | Path | None
+    token: Callable[[], str | Awaitable[str]] | None
+    root: str | None
+    lasting: bool
+    trace: Callable[[dict[str, str]], object] | None
+
+
+class _CreateOptions(TypedDict, total=False):
+    mode: grove.CreateMode
+    parents: grove.CreateParents
+    acl: Iterable[grove.AclEntry] | None
+    ttl: float | None
+    if_exists: grove.IfExists
+    keep: bool
+
+
+def _waiting(method: Callable[Concatenate[Any, P], Coroutine[Any, Any, T]]) -> Callable[Concatenate[Client, P], T]:
+    @functools.wraps(method)
+    def call(self: Client, /, *args: P.args, **kwargs: P.kwargs) -> T:
+        return self._engines.run(lambda client: method(client, *args, **kwargs))
+
+    return call
+
+
+def _iterating(
+    method: Callable[Concatenate[Any, P], AsyncGenerator[T, None]],
+) -> Callable[Concatenate[Client, P], Generator[T]]:
+    @functools.wraps(method)
+    def call(self: Client, /, *args: P.args, **kwargs: P.kwargs) -> Generator[T]:
+        return self._engines.iterate(lambda client: method(client, *args, **kwargs))
+
+    return call
+
+
+def _holding(
+    method: Callable[Concatenate[Any, P], grove.Lock],
+) -> Callable[Concatenate[Client, P], AbstractContextManager[Held]]:
+    """An exception of a signal handler, such as Ctrl-C, leaves no znode behind."""
+
+    @contextmanager
+    @functools.wraps(method)
+    def call(self: Client, /, *args: P.args, **kwargs: P.kwargs) -> Generator[Held]:
+        attempt = Attempt(self._engines.get(), lambda client: method(client, *args, **kwargs))
+        try:
+            yield attempt.acquire()
+        finally:
+            attempt.release()
+
+    return call
 
 
 class Client:
     """A session whose methods wait for their result. Those of `grove.Client` say what they do. Thread-safe.
 
-    A thread of its own keeps the session alive while the program does something else.
+    A thread of its own keeps the session alive while the program does something else, also below gevent. In a forked
+    child, the client opens a session of its own at its first use; locks, ephemerals and watches stay with the parent.
     """
 
-    def __init__(self, servers: str | Sequence[str], **options: Any) -> None:
+    def __init__(self, servers: str | Sequence[str], **options: Unpack[_Options]) -> None:
         """Prepare a client with the options of `grove.Client`; `with` or `open` connects it."""
-        self._client = grove.Client(servers, **options)
-        self._loop: Loop | None = None
+        addresses = servers if isinstance(servers, str) else list(servers)
+        self._engines = Engines(lambda: grove.Client(addresses, **options))
 
     def __enter__(self) -> Client:
         """Open the session."""
@@ -34,14 +100,7 @@ class Client:
 
     def open(self) -> Client:
         """Open the session."""
-        if self._loop:
-            raise RuntimeError("a client is opened once")
-        self._loop = Loop()
-        try:
-            self._run(self._client.open())
-        except BaseException:
-            self.close()
-            raise
+        self._engines.open()
         return self
 
     def __exit__(
@@ -51,258 +110,100 @@ class Client:
         self.close()
 
     def close(self) -> None:
-        """End the session and the thread. May be called repeatedly."""
-        if self._loop and not self._loop.is_closed:
-            try:
-                self._run(self._client.close())
-            finally:
-                self._loop.close()
-
-    def _run(self, work: Coroutine[Any, Any, T], undo: Callable[[T], None] | None = None) -> T:
-        if self._loop is None:
-            work.close()
-            raise grove.ClosedError("the client is not open", "CLOSED")
-        return self._loop.run(work, undo)
-
-    def _soon(self, action: Callable[[], object]) -> None:
-        if self._loop:
-            self._loop.soon(action)
+        """End the session and the thread of this process. May be called repeatedly."""
+        self._engines.close()
 
     @property
     def session_id(self) -> int:
-        """The id of the session."""
-        return self._client.session_id
+        """The id of the session; 0 while the client opens a new one."""
+        return self._engines.get().client.session_id
 
     @property
     def is_connected(self) -> bool:
         """Whether a member serves the session now."""
-        return self._client.is_connected
+        return self._engines.get().client.is_connected
+
+    @property
+    def state(self) -> grove.State:
+        """The state of the connection."""
+        return grove.State.CONNECTING if self._engines.is_unopened else self._engines.get().client.state
 
     def lease_remaining(self) -> float:
         """Seconds for which the session certainly lives on."""
-        return self._client.lease_remaining()
+        return self._engines.get().client.lease_remaining()
 
-    def create(self, path: str, data: bytes | None = None, **options: Any) -> grove.Created:
+    def states(self) -> Generator[grove.State]:
+        """Yield the state of the connection, now and after every change; CLOSED is the last one."""
+        state = None
+        try:
+            for state in self._engines.iterate(grove.Client.states):
+                yield state
+        except grove.ClosedError:  # The thread has ended before this generator was asked.
+            if self.state is not grove.State.CLOSED:
+                raise
+            if state is not grove.State.CLOSED:
+                yield grove.State.CLOSED
+
+    def create(self, path: str, data: bytes | None = None, **options: Unpack[_CreateOptions]) -> grove.Created:
         """Create a znode."""
-        return self._run(self._client.create(path, data, **options))
+        return self._engines.run(lambda client: client.create(path, data, **options))
 
-    def set(self, path: str, data: bytes | None, *, version: int | None = None) -> grove.Stat:
-        """Set the data of a znode."""
-        return self._run(self._client.set(path, data, version=version))
-
-    def delete(self, path: str, *, version: int | None = None, mzxid: int | None = None) -> None:
-        """Delete a znode without children."""
-        self._run(self._client.delete(path, version=version, mzxid=mzxid))
-
-    def delete_tree(self, path: str) -> int:
-        """Delete a znode with all descendants."""
-        return self._run(self._client.delete_tree(path))
-
-    def commit(self, *commit: Operation[Any]) -> list[Any]:
-        """Apply several operations, all or none."""
-        return self._run(self._client.commit(*commit))
-
-    def get(
-        self, path: str, *, consistency: grove.Consistency = grove.Consistency.SESSION, min_zxid: int = 0
-    ) -> grove.Znode:
-        """Read a znode."""
-        return self._run(self._client.get(path, consistency=consistency, min_zxid=min_zxid))
-
-    def exists(
-        self, path: str, *, consistency: grove.Consistency = grove.Consistency.SESSION, min_zxid: int = 0
-    ) -> grove.Stat | None:
-        """Return the metadata of a znode, or None."""
-        return self._run(self._client.exists(path, consistency=consistency, min_zxid=min_zxid))
-
-    def children(
-        self, path: str, *, consistency: grove.Consistency = grove.Consistency.SESSION, min_zxid: int = 0
-    ) -> list[str]:
-        """Return the names of all children."""
-        return self._run(self._client.children(path, consistency=consistency, min_zxid=min_zxid))
-
-    def sync(self) -> int:
-        """Let the member catch up with all acknowledged writes; returns the zxid of its state."""
-        return self._run(self._client.sync())
-
-    def request(self, request: session_pb2.Request) -> session_pb2.Response:
-        """Make any request of the protocol."""
-        return self._run(self._client.request(request))
+    set = _waiting(grove.Client.set)
+    add = _waiting(grove.Client.add)
+    delete = _waiting(grove.Client.delete)
+    delete_tree = _waiting(grove.Client.delete_tree)
+    commit = _waiting(grove.Client.commit)
+    get = _waiting(grove.Client.get)
+    exists = _waiting(grove.Client.exists)
+    children = _waiting(grove.Client.children)
+    list_children = _waiting(grove.Client.list_children)
+    scan = _iterating(grove.Client.scan)
+    read = _waiting(grove.Client.read)
+    count_descendants = _waiting(grove.Client.count_descendants)
+    ephemerals = _waiting(grove.Client.ephemerals)
+    get_acl = _waiting(grove.Client.get_acl)
+    set_acl = _waiting(grove.Client.set_acl)
+    who_am_i = _waiting(grove.Client.who_am_i)
+    set_quota = _waiting(grove.Client.set_quota)
+    get_quota = _waiting(grove.Client.get_quota)
+    quotas = _waiting(grove.Client.quotas)
+    sync = _waiting(grove.Client.sync)
+    request = _waiting(grove.Client.request)
+    lock = _holding(grove.Client.lock)
+    read_lock = _holding(grove.Client.read_lock)
+    write_lock = _holding(grove.Client.write_lock)
+    semaphore = _holding(grove.Client.semaphore)
 
     def watch(
-        self, path: str, *, recursive: bool = False, types: Iterable[grove.ChangeType] = (), with_data: bool = False
+        self,
+        path: str,
+        *,
+        recursive: bool = False,
+        types: Iterable[grove.ChangeType] = (),
+        with_data: bool = False,
+        depth: int | None = None,
+        from_zxid: int | None = None,
     ) -> Watch:
-        """Return the changes of a znode, or of it and all descendants, for `for` or `with`."""
-        return Watch(self, self._client.watch(path, recursive=recursive, types=types, with_data=with_data))
-
-    @contextmanager
-    def lock(
-        self, path: str, *, timeout: float | None = None, naming: grove.Naming = grove.Naming.GROVE
-    ) -> Generator[Held]:
-        """Hold a lock during the body. An exception of a signal handler, such as Ctrl-C, leaves no znode behind."""
-        attempt = _Attempt(self, self._client.lock(path, timeout=timeout, naming=naming))
-        try:
-            yield attempt.acquire()
-        finally:
-            attempt.release()
+        """Return the changes of a znode, or of it and its descendants, for `for` or `with`."""
+        engine = self._engines.get()
+        watch = engine.client.watch(
+            path, recursive=recursive, types=types, with_data=with_data, depth=depth, from_zxid=from_zxid
+        )
+        return Watch(engine.loop, watch)
 
     def election(self, path: str, name: bytes | None = None, *, naming: grove.Naming = grove.Naming.GROVE) -> Election:
         """Return a candidate for the election at this path; `with` waits until it leads."""
-        return Election(self, self._client.election(path, name, naming=naming))
+        name, naming = frozen(name), grove.Naming(naming)
+        return Election(self._engines, lambda client: client.election(path, name, naming=naming))
 
     def group(self, path: str) -> Group:
         """Return the group at this path."""
-        return Group(self, self._client.group(path))
+        return Group(self._engines, path)
 
+    def counter(self, path: str) -> Counter:
+        """Return the counter at this path."""
+        return Counter(self._engines, path)
 
-class Watch:
-    """The changes of a znode, or of a whole subtree: `for change in watch`.
-
-    The loop registers the watch when it begins, and removes it when it ends. With `with` the watch is registered before
-    the body, which can then read the state first, without missing a change.
-    """
-
-    def __init__(self, client: Client, watch: grove.Watch) -> None:
-        """Made by `Client.watch`."""
-        self._client = client
-        self._watch = watch
-        self._is_entered = False
-
-    def __enter__(self) -> Watch:
-        """Register the watch."""
-        self._client._run(self._watch.__aenter__(), grove.Watch._remove)
-        self._is_entered = True
-        return self
-
-    def __exit__(
-        self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
-    ) -> None:
-        """Remove the watch."""
-        self._client._soon(self._watch._remove)
-
-    def __iter__(self) -> Generator[grove.Change]:
-        """Yield the changes until the session ends, which raises its error."""
-        with nullcontext() if self._is_entered else self:
-            while True:
-                yield self.next()
-
-    def next(self) -> grove.Change:
-        """Wait for the next change of a registered watch."""
-        return self._client._run(self._watch.next(), self._watch._put_back)
-
-    def __call__(self) -> grove.Change:
-        """Wait for the next change."""
-        return self.next()
-
-
-class Lost:
-    """The loss of a lock, with the methods of a `threading.Event`."""
-
-    def __init__(self, loss: Loss) -> None:
-        """Made by `Held`."""
-        self._loss = loss
-
-    def is_set(self) -> bool:
-        """Whether the lock is lost or released."""
-        return self._loss.is_set()
-
-    def wait(self, timeout: float | None = None) -> bool:
-        """Wait until the lock is lost or released, at most `timeout` seconds; returns whether it is."""
-        return self._loss.wait_in_thread(timeout)
-
-
-class Held(grove.Held):
-    """A lock that is held, or a leadership."""
-
-    @property
-    def lost(self) -> Lost:  # type: ignore[override]
-        """Set when the lease has run out, the znode is gone, or the lock is released. The lock does not come back."""
-        return Lost(self._loss)
-
-
-class _Attempt:
-    """One acquisition. `release` is right at whatever place an exception has interrupted `acquire`."""
-
-    def __init__(self, client: Client, lock: grove.Lock) -> None:
-        self._client = client
-        self._lock = lock
-        self._loss: Loss | None = None
-
-    def acquire(self) -> Held:
-        held = self._client._run(self._lock.__aenter__())
-        self._loss = held._loss
-        return Held(held.znode, held.fencing_token, held._loss)
-
-    def release(self) -> None:
-        if self._loss:
-            self._loss.is_released = True  # The caller knows it before the loop does.
-        try:
-            self._client._soon(self._lock._release)
-        except BaseException:
-            self._client._soon(self._lock._release)
-            raise
-
-
-class Election:
-    """One of several candidates leads: `with client.election("/x", b"me") as leadership`."""
-
-    def __init__(self, client: Client, election: grove.Election) -> None:
-        """Made by `Client.election`."""
-        self._client = client
-        self._election = election
-        self._leading: _Attempt | None = None
-
-    def __enter__(self) -> Held:
-        """Wait until this candidate leads."""
-        if self._leading:
-            raise RuntimeError("this candidate leads already; ask the client for another one")
-        attempt = _Attempt(self._client, copy.copy(self._election))
-        try:
-            leadership = attempt.acquire()
-        except BaseException:
-            attempt.release()
-            raise
-        self._leading = attempt
-        return leadership
-
-    def __exit__(
-        self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
-    ) -> None:
-        """Resign."""
-        attempt, self._leading = self._leading, None
-        if attempt:
-            attempt.release()
-
-    def leader(self) -> bytes | None:
-        """Return the name of the present leader; None when there is no candidate."""
-        return self._client._run(self._election.leader())
-
-
-class Group:
-    """Named members, each there as long as its session."""
-
-    def __init__(self, client: Client, group: grove.Group) -> None:
-        """Made by `Client.group`."""
-        self._client = client
-        self._group = group
-
-    def join(self, name: str, data: bytes | None = None) -> None:
-        """Join until `leave` or the end of the session. Raises `NodeExistsError` when the name is taken."""
-        self._client._run(self._group.join(name, data))
-
-    def leave(self, name: str) -> None:
-        """Leave; harmless when there is no such member."""
-        self._client._run(self._group.leave(name))
-
-    def members(self) -> list[str]:
-        """Return the names of the members, sorted."""
-        return self._client._run(self._group.members())
-
-    def changes(self) -> Generator[list[str]]:
-        """Yield the members now, and again after every change; several quick ones may lead to one list."""
-        changes = self._group.changes()  # The loop closes it, and so its watch, when this generator is gone.
-
-        async def following() -> list[str]:
-            return await anext(changes)
-
-        while True:
-            yield self._client._run(following())
+    def cache(self, path: str) -> Cache:
+        """Return a cache of the subtree at this path; `with` or `open` loads it."""
+        return Cache(self._engines, path)

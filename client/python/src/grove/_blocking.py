@@ -1,0 +1,112 @@
+"""The asyncio client behind a blocking one. Each process has its own, so that a blocking client survives a fork."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import AsyncGenerator, Callable, Coroutine, Generator
+from typing import Any, Generic, TypeVar
+
+from grove import errors
+from grove._loop import Loop
+from grove.client import Client
+
+T = TypeVar("T")
+
+
+class PerProcess(Generic[T]):
+    """A value that each process makes at its first use. A child keeps the parent's, so that no finalizer runs."""
+
+    def __init__(self, first: T, make: Callable[[], T], discard: Callable[[T], None]) -> None:
+        self._values = {os.getpid(): first}
+        self._make = make
+        self._discard = discard
+
+    def peek(self) -> T | None:
+        return self._values.get(os.getpid())
+
+    def get(self) -> T:
+        if (value := self.peek()) is None:
+            made = self._make()
+            if (value := self._values.setdefault(os.getpid(), made)) is not made:  # Another thread was faster.
+                self._discard(made)
+        return value
+
+
+class Engine:
+    """An asyncio client, and the loop in which it runs."""
+
+    def __init__(self, client: Client) -> None:
+        self.client = client
+        self.loop = Loop()
+
+    def close(self) -> None:
+        if not self.loop.is_closed:
+            try:
+                self.loop.run(self.client.close())
+            finally:
+                self.loop.close()
+
+
+class Engines:
+    """The engine of this process."""
+
+    def __init__(self, make: Callable[[], Client]) -> None:
+        self._make = make
+        self._first = make()
+        self._all: PerProcess[Engine] | None = None
+        self._is_closed = False
+
+    def open(self) -> None:
+        if self._all:
+            raise RuntimeError("a client is opened once")
+        engine = Engine(self._first)
+        self._all = PerProcess(engine, self._after_fork, Engine.close)
+        try:
+            engine.loop.run(engine.client.open())
+        except BaseException:
+            self.close()
+            raise
+
+    def _after_fork(self) -> Engine:
+        """It does not wait for a member: the calls do, each within its own limit."""
+        if self._is_closed:
+            raise errors.ClosedError("the client is closed", "CLOSED")
+        engine = Engine(self._make())
+
+        async def begin() -> None:
+            engine.client._begin()
+
+        engine.loop.run(begin())
+        return engine
+
+    def close(self) -> None:
+        if self._all:
+            self._is_closed = True
+            if engine := self._all.peek():
+                engine.close()
+
+    @property
+    def is_unopened(self) -> bool:
+        return self._all is None
+
+    def get(self) -> Engine:
+        if not self._all:
+            raise errors.ClosedError("the client is not open", "CLOSED")
+        return self._all.get()
+
+    def run(self, call: Callable[[Client], Coroutine[Any, Any, T]]) -> T:
+        engine = self.get()
+        return engine.loop.run(call(engine.client))
+
+    def iterate(self, call: Callable[[Client], AsyncGenerator[T, Any]]) -> Generator[T, None, None]:
+        """The loop closes the asynchronous generator, and so its watch, when this generator is gone."""
+        engine = self.get()
+        values = call(engine.client)
+
+        async def following() -> list[T]:
+            async for value in values:
+                return [value]
+            return []
+
+        while found := engine.loop.run(following()):
+            yield found[0]

@@ -1,0 +1,55 @@
+"""What a contender asks for, and how its znode says so. Grove's clients in all languages agree on this."""
+
+from __future__ import annotations
+
+import enum
+import re
+from dataclasses import dataclass
+
+from grove.model import Naming
+
+PERMITS_MAX = 1_000
+_SLOTS = re.compile(rb"slots=([1-9][0-9]{0,3})( |\Z)")
+_SHARED = b"shared"
+
+
+class Role(enum.Enum):
+    """The values are the prefixes of the znode, in the order of `Naming`."""
+
+    LOCK = ("lock-", "lock-", "grove__lock__")
+    READER = ("lock-", "__READ__", "grove__rlock__")
+    WRITER = ("lock-", "__WRIT__", "grove__lock__")
+    CANDIDATE = ("candidate-", "latch-", "grove__lock__")
+
+
+@dataclass(frozen=True, slots=True)
+class Claim:
+    role: Role
+    permits: int = 1
+
+    @staticmethod
+    def of(prefix: str, data: bytes | None) -> Claim | None:
+        """Return the claim of a znode with Grove's own naming; None for other names."""
+        if prefix != "lock-":
+            return Claim(Role.CANDIDATE) if prefix == "candidate-" else None
+        if slots := _SLOTS.match(data or b""):
+            return Claim(Role.LOCK, int(slots[1]))
+        return Claim(Role.READER if (data or b"").partition(b" ")[0] == _SHARED else Role.LOCK)
+
+    def prefix(self, naming: Naming) -> str:
+        return dict(zip(Naming, self.role.value, strict=True))[Naming(naming)]
+
+    @property
+    def data(self) -> bytes | None:
+        if self.role is Role.READER:
+            return _SHARED
+        if self.role is Role.WRITER:
+            return b"exclusive"  # Curator fails on a contender without data.
+        return b"slots=%d" % self.permits if self.permits > 1 else None
+
+    @property
+    def kind(self) -> str:
+        """The recipe, as messages name it. A path serves one kind."""
+        if self.role is Role.CANDIDATE:
+            return "an election"
+        return f"a semaphore with {self.permits} slots" if self.permits > 1 else "a lock"

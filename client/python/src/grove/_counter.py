@@ -1,0 +1,71 @@
+"""A number that many clients change."""
+
+from __future__ import annotations
+
+import contextlib
+import re
+
+from grove import errors
+from grove._calls import Calls
+from grove.model import Consistency, CreateParents
+
+_NUMBER = re.compile(rb"[+-]?[0-9]{1,64}")
+_RANGE = range(-(1 << 63), 1 << 63)
+
+
+class Counter:
+    """A number of 64 bits, which its znode has as text. A znode that is missing or has no data counts as 0."""
+
+    def __init__(self, client: Calls, path: str) -> None:
+        """Made by `Client.counter`."""
+        self._client = client
+        self._path = path
+
+    async def add(self, delta: int = 1) -> int:
+        """Add exactly once, and return the sum. The first addition creates the znode and its parents.
+
+        Raises `BadArgumentsError` when the znode has no number, or the sum is out of range.
+        """
+        self._checked(delta)
+        while True:
+            with contextlib.suppress(errors.NoNodeError):
+                return await self._add(delta)
+            with contextlib.suppress(errors.NodeExistsError):
+                await self._client.create(self._path, b"%d" % delta, parents=CreateParents.PERSISTENT)
+                return delta
+
+    async def get(self) -> int:
+        """Return the number, with every addition that was acknowledged to any client before."""
+        try:
+            return self._number((await self._client.get(self._path, consistency=Consistency.LINEARIZABLE)).data)
+        except errors.NoNodeError:
+            return 0
+
+    async def _add(self, delta: int) -> int:
+        try:
+            return await self._client.add(self._path, delta)
+        except errors.GroveError as problem:
+            if problem.reason != "UNIMPLEMENTED":  # That is the answer before feature level 2.
+                raise
+        while True:
+            znode = await self._client.get(self._path)
+            total = self._checked(self._number(znode.data) + delta)
+            with contextlib.suppress(errors.BadVersionError):
+                await self._client.set(self._path, b"%d" % total, mzxid=znode.stat.mzxid)
+                return total
+
+    def _number(self, data: bytes | None) -> int:
+        text = (data or b"").removeprefix("\ufeff".encode()).strip() or b"0"
+        if not _NUMBER.fullmatch(text):
+            raise self._refusal(f"{text[:64]!r} is not a number")
+        return self._checked(int(text))
+
+    def _checked(self, number: int) -> int:
+        if not isinstance(number, int):
+            raise TypeError(f"a counter takes whole numbers, not {number!r}")
+        if int(number) not in _RANGE:
+            raise self._refusal(f"{number} is out of the range of 64 bits")
+        return number
+
+    def _refusal(self, why: str) -> errors.GroveError:
+        return errors.BadArgumentsError(f"the counter {self._path}: {why}", "BAD_ARGUMENTS", {"path": self._path})

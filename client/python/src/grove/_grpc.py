@@ -1,0 +1,201 @@
+"""One call of gRPC on a connection of its own, by asyncio and `h2`.
+
+grpcio cannot carry it: its native threads make it hang in a forked child and below gevent.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import base64
+import contextlib
+import random
+import socket
+import ssl
+import struct
+from collections.abc import Iterable
+from typing import Any, cast
+from urllib.parse import unquote
+
+from h2 import events
+from h2.config import H2Configuration
+from h2.connection import H2Connection
+from h2.exceptions import H2Error
+from h2.settings import SettingCodes
+
+from grove import _threads, errors
+from grove._timeout import timeout
+
+_PREFIX = struct.Struct(">BI")  # Before each message: whether it is compressed, and its length.
+_MESSAGE_BYTES_MAX = 64 << 20
+_WINDOW_BYTES = 8 << 20
+_FRAME_BYTES_MAX = 256 << 10
+_STREAM = 1
+_NEXT_ADDRESS_AFTER = 0.25
+_STATUS = {"4": "DEADLINE_EXCEEDED", "8": "RESOURCE_EXHAUSTED", "12": "UNIMPLEMENTED", "14": "UNAVAILABLE"}
+
+
+class Call(asyncio.Protocol):
+    """One task may read while another one writes. All failures are a `GroveError`."""
+
+    def __init__(self, member: str, tls: ssl.SSLContext | None) -> None:
+        self._member = member
+        self._tls = tls
+        self._h2 = H2Connection(H2Configuration(header_encoding="latin-1"))
+        self._transport: asyncio.Transport | None = None
+        self._received = bytearray()
+        self._headers: dict[Any, Any] = {}
+        self._is_ready = False
+        self._end: errors.GroveError | None = None
+        self._readable = asyncio.Event()
+        self._writable = asyncio.Event()
+
+    async def connect(self) -> None:
+        """Resolve the member's name, and return when one of its addresses speaks HTTP/2."""
+        host, _, port = self._member.rpartition(":")
+        host = host.strip("[]")
+        try:
+            connected = await _connect(host, int(port))
+            await asyncio.get_running_loop().create_connection(
+                lambda: self, sock=connected, ssl=self._tls, server_hostname=host if self._tls else None
+            )
+        except (OSError, UnicodeError) as problem:
+            self._broken(problem)
+        while not self._is_ready:
+            await self._news()
+
+    def begin(self, method: str, metadata: Iterable[tuple[str, str]] = ()) -> None:
+        """Begin the call; the first `write` sends this."""
+        target = [(":scheme", "https" if self._tls else "http"), (":authority", self._member), (":path", method)]
+        content = [("content-type", "application/grpc"), ("te", "trailers")]
+        if not self._end:
+            self._h2.send_headers(_STREAM, [(":method", "POST"), *target, *content, *metadata])
+
+    async def write(self, message: bytes, is_last: bool = False) -> bool:
+        """Send a message. Returns False when the call has ended; `read` then says why."""
+        rest = memoryview(_PREFIX.pack(0, len(message)) + message)
+        while rest and not self._end:
+            size = min(self._h2.local_flow_control_window(_STREAM), self._h2.max_outbound_frame_size)
+            if size > 0:
+                self._h2.send_data(_STREAM, bytes(rest[:size]), end_stream=is_last and len(rest) <= size)
+                rest = rest[size:]
+            else:
+                self._flush()
+                self._writable.clear()
+                await self._writable.wait()
+        self._flush()
+        return not self._end
+
+    async def read(self) -> bytes:
+        """Return the next message; raises the reason when the call has ended."""
+        while True:
+            if len(self._received) >= _PREFIX.size:
+                is_compressed, length = _PREFIX.unpack_from(self._received)
+                if is_compressed or length > _MESSAGE_BYTES_MAX:
+                    self._received.clear()
+                    self._broken("a message is compressed or too large")
+                elif len(self._received) >= (end := _PREFIX.size + length):
+                    message = bytes(self._received[_PREFIX.size : end])
+                    del self._received[:end]
+                    return message
+            await self._news()
+
+    async def _news(self) -> None:
+        if self._end:
+            raise self._end
+        self._readable.clear()
+        await self._readable.wait()
+
+    def close(self) -> None:
+        if self._transport:
+            self._transport.abort()
+
+    def connection_made(self, transport: asyncio.BaseTransport) -> None:
+        self._transport = cast(asyncio.Transport, transport)
+        self._h2.initiate_connection()
+        self._h2.update_settings({SettingCodes.INITIAL_WINDOW_SIZE: _WINDOW_BYTES, SettingCodes.ENABLE_PUSH: 0})
+        self._h2.update_settings({SettingCodes.MAX_FRAME_SIZE: _FRAME_BYTES_MAX})
+        self._h2.max_inbound_frame_size = _FRAME_BYTES_MAX  # Such a frame may arrive together with the acknowledgement.
+        self._h2.increment_flow_control_window(_WINDOW_BYTES)
+        self._flush()
+
+    def data_received(self, data: bytes) -> None:
+        if self._end:
+            return
+        try:
+            for event in self._h2.receive_data(data):
+                self._take(event)
+        except (H2Error, ValueError) as problem:
+            self._broken(f"the answer is not gRPC: {problem!r}")
+        self._flush()
+
+    def connection_lost(self, exc: Exception | None) -> None:
+        self._broken(exc or "the connection was closed")
+
+    def _take(self, event: Any) -> None:
+        if isinstance(event, events.DataReceived):
+            self._received += event.data
+            self._h2.acknowledge_received_data(event.flow_controlled_length, _STREAM)
+            self._readable.set()
+        elif isinstance(event, events.WindowUpdated):
+            self._writable.set()
+        elif isinstance(event, events.RemoteSettingsChanged):
+            self._is_ready = True
+            self._readable.set()
+            self._writable.set()
+        elif isinstance(event, events.ResponseReceived | events.TrailersReceived):
+            self._headers.update(event.headers)
+        elif isinstance(event, events.StreamEnded):
+            self._finish(self._status())
+        elif isinstance(event, events.StreamReset | events.ConnectionTerminated):
+            self._broken(f"the call was ended with {event.error_code!r}")
+
+    def _status(self) -> errors.GroveError:
+        code = self._headers.get("grpc-status")
+        if code is None:
+            return errors._of_status(self._member, "UNAVAILABLE", f"HTTP status {self._headers.get(':status')}")
+        text = "it has ended the stream" if code == "0" else unquote(self._headers.get("grpc-message", ""))
+        details = base64.b64decode(self._headers.get("grpc-status-details-bin", "") + "==")
+        return errors._of_status(self._member, _STATUS.get(code, f"status {code}"), text, details)
+
+    def _broken(self, why: Exception | str) -> None:
+        is_tls = isinstance(why, ssl.SSLError) and not isinstance(why, ssl.SSLEOFError)
+        text = f"member {self._member}: UNAVAILABLE: {str(why) or repr(why)}"
+        self._finish(errors.GroveError.of("TLS_FAILED" if is_tls else "REQUEST_TIMEOUT", text))
+
+    def _finish(self, why: errors.GroveError) -> None:
+        self._end = self._end or why
+        self._readable.set()
+        self._writable.set()
+
+    def _flush(self) -> None:
+        if self._transport and not self._end and (data := self._h2.data_to_send()):
+            self._transport.write(data)
+
+
+async def _connect(host: str, port: int) -> socket.socket:
+    """Try the addresses of a name in a random order: the first may be that of a member which cannot serve."""
+    resolve = _threads.original("socket", "getaddrinfo")
+    try:
+        addresses = resolve(host, port, type=socket.SOCK_STREAM, flags=socket.AI_NUMERICHOST)
+    except socket.gaierror:
+        addresses = await _threads.call("grove-resolver", lambda: resolve(host, port, type=socket.SOCK_STREAM))
+    if isinstance(addresses, Exception):
+        raise addresses
+    *others, last = random.sample(addresses, len(addresses))
+    for address in others:
+        with contextlib.suppress(OSError):
+            async with timeout(_NEXT_ADDRESS_AFTER):
+                return await _connect_to(*address)
+    return await _connect_to(*last)
+
+
+async def _connect_to(family: int, kind: int, protocol: int, _name: str, address: Any) -> socket.socket:
+    connection = socket.socket(family, kind, protocol)
+    try:
+        connection.setblocking(False)
+        connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        await asyncio.get_running_loop().sock_connect(connection, address)
+    except BaseException:
+        connection.close()
+        raise
+    return connection

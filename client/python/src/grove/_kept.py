@@ -1,0 +1,99 @@
+"""The ephemerals that a lasting client creates again in each new session."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from collections.abc import Callable
+from typing import Any
+
+from grove import errors
+from grove._session import Session
+from grove._window import Observer, Pending
+from grove.v1 import common_pb2, session_pb2, tree_pb2
+
+_LOG = logging.getLogger("grove")
+_FIRST_DELAY = 0.05
+_DELAY_MAX = 2.0
+
+
+class Kept:
+    """Sees the client's own writes: a znode returns with the data that was set last, and not after its deletion."""
+
+    def __init__(self) -> None:
+        self._all: dict[str, tree_pb2.CreateRequest] = {}
+        self._creations = 0
+        """Those without an answer."""
+        self._deletions: dict[asyncio.Event, Callable[[str], bool]] = {}
+        """Those without an answer, and which paths each one concerns."""
+
+    def creating(self, request: tree_pb2.CreateRequest) -> Observer:
+        """Keep this znode, if its creation succeeds."""
+        again = tree_pb2.CreateRequest()
+        again.CopyFrom(request)
+        again.if_exists = tree_pb2.IF_EXISTS_FAIL
+        if again.create_parents == tree_pb2.CREATE_PARENTS_NO:  # A container disappears with its last child.
+            again.create_parents = tree_pb2.CREATE_PARENTS_PERSISTENT
+        self._creations += 1
+
+        def answered(response: session_pb2.Response | None) -> None:
+            self._creations -= 1
+            if response is not None and not response.HasField("error"):
+                self._all[again.path] = again
+
+        return answered
+
+    def observer(self, request: session_pb2.Request) -> Observer | None:
+        """Return what has to see the outcome of another request."""
+        if not self._all and not self._creations:
+            return None
+        parts: list[Any] = [*request.commit.operations] or [request]
+        sets = {p.set.path: p.set.data if p.set.HasField("data") else None for p in parts if p.HasField("set")}
+        paths = {part.delete.path for part in parts if part.HasField("delete")}
+        trees = tuple(f"{part.delete_tree.path}/" for part in parts if part.HasField("delete_tree"))
+        is_commit, settled = request.HasField("commit"), asyncio.Event()
+
+        def is_deleted(path: str) -> bool:
+            return path in paths or f"{path}/".startswith(trees)
+
+        def answered(response: session_pb2.Response | None) -> None:
+            self._deletions.pop(settled, None)
+            settled.set()
+            refusal = response.error.reason if response is not None and response.HasField("error") else None
+            # Between two sessions the znode is missing, and its deletion counts all the same.
+            if refusal is None or (refusal == common_pb2.ERROR_REASON_NO_NODE and not is_commit):
+                for path in [*filter(is_deleted, self._all if trees else paths)]:
+                    self._all.pop(path, None)
+            if response is not None and refusal is None:
+                for path in sets.keys() & self._all.keys():
+                    self._all[path].ClearField("data")
+                    self._all[path].MergeFrom(tree_pb2.CreateRequest(data=sets[path]))
+
+        if paths or trees:
+            self._deletions[settled] = is_deleted
+        return answered if sets or paths or trees else None
+
+    async def restore(self, session: Session) -> None:
+        """Create all znodes in this session. One that is refused, or whose path is taken, is tried until it exists."""
+        await asyncio.gather(*(self._restore(session, request) for request in self._all.values()))
+
+    async def _restore(self, session: Session, request: tree_pb2.CreateRequest) -> None:
+        delay, reason = _FIRST_DELAY, ""
+        while not session.end and self._all.get(request.path) is request:
+            if deletion := next((d for d, concerns in self._deletions.items() if concerns(request.path)), None):
+                await deletion.wait()
+                continue
+            try:
+                pending = Pending(session_pb2.Request(create=request))
+                session.send(pending)
+                if (response := await pending.answer).HasField("error"):
+                    raise errors.of_answer(response.error)
+                return
+            except (errors.SessionExpiredError, errors.ClosedError):
+                return
+            except errors.GroveError as problem:
+                if problem.reason != reason:
+                    _LOG.warning("event=ephemeral_missing path=%s reason=%r", request.path, str(problem))
+                reason = problem.reason
+            await asyncio.sleep(delay)
+            delay = min(_DELAY_MAX, 2 * delay)

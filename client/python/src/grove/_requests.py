@@ -1,0 +1,139 @@
+"""The way of a request from a call to its session, and back."""
+
+from __future__ import annotations
+
+import asyncio
+import copy
+import logging
+import os
+from collections.abc import AsyncGenerator, Callable
+from typing import Any, TypeVar
+
+from grove import errors
+from grove._link import Link
+from grove._session import Session
+from grove._timeout import timeout
+from grove._window import Observer, Pending, is_write
+from grove.operations import Operation
+from grove.v1 import session_pb2
+
+T = TypeVar("T")
+Self = TypeVar("Self", bound="Requests")
+Trace = Callable[[dict[str, str]], object]
+
+_LOG = logging.getLogger("grove")
+_TRACE_LENGTH_MAX = 512
+
+
+class Requests:
+    """Sends requests, each within a time limit."""
+
+    def __init__(self, request_timeout: float, trace: Trace | None) -> None:
+        self._request_timeout: float | None = request_timeout
+        self._trace = trace
+        self._link: Link | None = None
+        self._only_session: Session | None = None
+
+    def _linked(self) -> Link:
+        if self._link is None:
+            raise errors.ClosedError("the client is not open: use `async with` or `await client.open()`", "CLOSED")
+        if self._link.pid != os.getpid():
+            text = "this client was opened before a fork and stays with the parent: open another one in this process"
+            raise errors.ClosedError(text, "CLOSED")
+        return self._link
+
+    def _opened(self) -> Session:
+        link = self._linked()
+        return self._only_session or link.session
+
+    def _patient(self: Self) -> Self:
+        """Return the same client, whose requests wait as long as it lives."""
+        patient = copy.copy(self)
+        patient._request_timeout = None
+        return patient
+
+    def _of_session(self: Self) -> Self:
+        """Return the same client, whose requests wait as long as the present session lives, and end with it."""
+        patient = self._patient()
+        patient._only_session = self._opened()
+        return patient
+
+    async def _apply(
+        self, operation: Operation[T], undo: Callable[[T], None] | None = None, observer: Observer | None = None
+    ) -> T:
+        """Make one operation. If the caller gives up, `undo` receives the result when it arrives."""
+
+        def result(response: session_pb2.Response) -> T:
+            return operation.result(getattr(response, operation.name))
+
+        request = session_pb2.Request()
+        getattr(request, operation.name).CopyFrom(operation.request)
+        return result(await self._request(request, undo and (lambda late: undo(result(late))), observer))
+
+    async def _pages(self, name: str, listing: Any) -> AsyncGenerator[session_pb2.Response, None]:
+        """Yield the answers to a request that has pages."""
+        while True:
+            response = await self._request(session_pb2.Request(**{name: listing}))
+            yield response
+            listing.page_token = getattr(response, name).next_page_token
+            if not listing.page_token:
+                return
+
+    async def _request(
+        self,
+        request: session_pb2.Request,
+        late: Callable[[session_pb2.Response], None] | None = None,
+        observer: Observer | None = None,
+    ) -> session_pb2.Response:
+        """Make a request, which belongs to this method from now on."""
+        kept = self._linked().kept
+        self._add_trace(request)
+        try:
+            async with timeout(self._request_timeout):
+                if kept and not self._only_session and not is_write(request):
+                    response = await self._read_in_any_session(request)
+                else:
+                    observer = observer or (kept.observer(request) if kept else None)
+                    response = await self._answer(Pending(request, late=late, observer=observer))
+        except TimeoutError:
+            session = self._opened()
+            detail = "" if session.is_connected else f": {session.problem}"
+            text = f"no answer within {self._request_timeout} s{detail}"
+            if request.write_number:
+                raise errors.OutcomeUnknownError(text, "OUTCOME_UNKNOWN") from None
+            raise errors.RequestTimeoutError(text, "REQUEST_TIMEOUT") from None
+        if response.HasField("error"):
+            raise errors.of_answer(response.error)
+        return response
+
+    async def _read_in_any_session(self, request: session_pb2.Request) -> session_pb2.Response:
+        while True:
+            try:
+                return await self._answer(Pending(copy.copy(request)))
+            except errors.SessionExpiredError:
+                if self._opened().end:
+                    raise
+
+    async def _answer(self, pending: Pending) -> session_pb2.Response:
+        try:
+            self._opened().send(pending)
+        except errors.GroveError:
+            pending.settle(None)
+            raise
+        try:
+            return await pending.answer
+        except asyncio.CancelledError:
+            pending.abandon()
+            raise
+
+    def _add_trace(self, request: session_pb2.Request) -> None:
+        if not self._trace or request.traceparent:
+            return
+        headers: dict[str, str] = {}
+        try:
+            self._trace(headers)
+            for name in ("traceparent", "tracestate"):
+                if len(value := headers.get(name, "")) <= _TRACE_LENGTH_MAX:
+                    setattr(request, name, value)
+        except Exception:
+            _LOG.exception("event=trace_failed")

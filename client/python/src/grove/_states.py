@@ -1,0 +1,62 @@
+"""The state of a client's connection, and those who follow it."""
+
+from __future__ import annotations
+
+import asyncio
+import enum
+import logging
+from collections import deque
+from collections.abc import AsyncGenerator
+
+_LOG = logging.getLogger("grove")
+_UNREAD_MAX = 1_000
+
+
+class State(enum.Enum):
+    """The state of a client's connection."""
+
+    CONNECTING = "connecting"
+    """The client has not had a session yet."""
+    CONNECTED = "connected"
+    """A member serves the session."""
+    SUSPENDED = "suspended"
+    """The client looks for a member. Calls wait; the session and its locks are certain while the lease lasts."""
+    EXPIRED = "expired"
+    """The session has ended, with its ephemerals and locks. A lasting client opens the next one."""
+    CLOSED = "closed"
+    """The client has ended."""
+
+
+class States:
+    """Passes each change to all followers."""
+
+    def __init__(self) -> None:
+        self.current = State.CONNECTING
+        self._followers: dict[asyncio.Event, deque[State]] = {}
+
+    def change(self, state: State, session_id: int) -> None:
+        if state is self.current:
+            return
+        self.current = state
+        level = logging.WARNING if state is State.EXPIRED else logging.INFO
+        _LOG.log(level, "event=session_%s session=%d", state.value, session_id)
+        for news, unread in self._followers.items():
+            if len(unread) >= _UNREAD_MAX:
+                has_expired = State.EXPIRED in unread
+                unread.clear()
+                unread.extend([State.EXPIRED] * has_expired)
+            unread.append(state)
+            news.set()
+
+    async def follow(self) -> AsyncGenerator[State, None]:
+        news = asyncio.Event()
+        unread = self._followers[news] = deque([self.current])
+        try:
+            while unread or self.current is not State.CLOSED:
+                if unread:
+                    yield unread.popleft()
+                else:
+                    news.clear()
+                    await news.wait()
+        finally:
+            del self._followers[news]

@@ -1,0 +1,75 @@
+"""The certificates of a client."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import ssl
+import sys
+import tempfile
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from grove import _pem, errors
+
+if TYPE_CHECKING:
+    import grpc
+
+
+@dataclass(frozen=True, slots=True)
+class Tls:
+    """Secures the connections, with PEM (certificates also in DER): `bytes`, or files that each connection reads again.
+
+    `ca` has the certificates of the authorities that sign those of members. `certificate` and `key` are the client's
+    own, if the ensemble asks for one.
+    """
+
+    ca: str | Path | bytes
+    certificate: str | Path | bytes | None = None
+    key: str | Path | bytes | None = field(default=None, repr=False)
+
+    def __post_init__(self) -> None:
+        """Refuse a certificate without a key, and a file that is missing or in another form."""
+        if (self.certificate is None) != (self.key is None):
+            raise ValueError("a client's certificate and its key are given together or not at all")
+        self._read()
+
+    def credentials(self) -> grpc.ChannelCredentials:
+        """Return the same for a channel of grpcio, such as one for the calls of administrators."""
+        import grpc
+
+        return grpc.ssl_channel_credentials(*self._read())
+
+    def _read(self) -> tuple[bytes, bytes | None, bytes | None]:
+        key = None if self.key in (None, "") else _pem.key(self.key or b"")
+        chain = None if self.certificate in (None, "") else _pem.certificates(self.certificate or b"")
+        return _pem.certificates(self.ca), key, chain
+
+    def _context(self) -> ssl.SSLContext:
+        context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+        context.set_alpn_protocols(["h2"])
+        try:
+            authorities, key, chain = self._read()
+            context.load_verify_locations(cadata=authorities.decode())
+            if key and chain:
+                with _as_file(key + b"\n" + chain) as file:
+                    context.load_cert_chain(file, password="")
+        except OSError as problem:
+            raise errors.TlsError(f"the certificates or the key cannot be used: {problem}", "TLS_FAILED") from None
+        return context
+
+
+@contextlib.contextmanager
+def _as_file(content: bytes) -> Iterator[str]:
+    """`ssl` reads a key only from a file. On Linux that file is in memory; elsewhere it is in a private folder."""
+    if sys.platform == "linux" and hasattr(os, "memfd_create") and os.path.isdir("/proc/self/fd"):
+        with open(os.memfd_create("grove-key"), "wb") as memory:
+            memory.write(content)
+            memory.flush()
+            yield f"/proc/self/fd/{memory.fileno()}"
+    else:
+        with tempfile.TemporaryDirectory() as folder:
+            (file := Path(folder, "key.pem")).write_bytes(content)
+            yield str(file)

@@ -1,0 +1,64 @@
+"""What a member says about the place of a new contender, so that a lock passes without reads."""
+
+from __future__ import annotations
+
+import asyncio
+
+from grove.v1 import session_pb2, tree_pb2, watch_pb2
+
+
+class Turn:
+    """The member's word about one contender. It lasts as long as the znode, and at most as long as one stream."""
+
+    def __init__(self, watch_id: int) -> None:
+        self.watch_id = watch_id
+        self.has_come = False
+        self.is_deleted = False
+        self.decided = asyncio.Event()
+        """Set when the turn has come, and with `over`."""
+        self.over = asyncio.Event()
+        """Set when the member says no more: the contender has to read."""
+
+
+class Turns:
+    """The turns of a session."""
+
+    def __init__(self) -> None:
+        self._all: dict[int, Turn] = {}
+        self.are_reliable = False
+        """Members of earlier versions see only the contenders with the same prefix."""
+
+    def add(self, watch_id: int) -> Turn:
+        self._all[watch_id] = Turn(watch_id)
+        return self._all[watch_id]
+
+    def answered(self, turn: Turn, response: session_pb2.Response | None) -> None:
+        """The request that creates the contender has its answer, or will get none."""
+        said = response.create.turn if response is not None and self.are_reliable else tree_pb2.TURN_UNSPECIFIED
+        if said == tree_pb2.TURN_COME:
+            self._come(turn.watch_id)
+        elif said != tree_pb2.TURN_OF_OTHERS:
+            self._end(turn.watch_id)
+
+    def take(self, event: watch_pb2.WatchEvent) -> None:
+        for watch_id in event.watch_ids:
+            if event.type == watch_pb2.EVENT_TYPE_NODE_TURN:
+                self._come(watch_id)
+            elif turn := self._end(watch_id):
+                turn.is_deleted = event.type == watch_pb2.EVENT_TYPE_NODE_DELETED
+
+    def broken(self) -> None:
+        """The stream has ended. At the next one, the same name may be that of another znode."""
+        for watch_id in list(self._all):
+            self._end(watch_id)
+
+    def _come(self, watch_id: int) -> None:
+        if turn := self._all.get(watch_id):
+            turn.has_come = True
+            turn.decided.set()
+
+    def _end(self, watch_id: int) -> Turn | None:
+        if turn := self._all.pop(watch_id, None):
+            turn.decided.set()
+            turn.over.set()
+        return turn

@@ -1,0 +1,104 @@
+"""Real members for the tests of a program, from an installed Grove. `grove.pytest_plugin` has fixtures for them."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import os
+import shutil
+import subprocess
+import tempfile
+from collections.abc import Coroutine, Mapping
+from pathlib import Path
+from types import TracebackType
+from typing import Any, TypeVar
+
+from grove import _threads, errors
+from grove._grpc import Call
+from grove._loop import Loop
+from grove._timeout import timeout
+from grove.v1 import session_pb2
+
+T = TypeVar("T")
+_START_LIMIT = 120.0
+_CALL_LIMIT = 30.0
+
+
+class Member:
+    """An ensemble of one member, on free ports of loopback and in a temporary folder: `with Member() as member`."""
+
+    def __init__(self, *, launcher: str | Path | None = None, settings: Mapping[str, str] | None = None) -> None:
+        """Prepare a member with these settings; `with` or `start` starts it.
+
+        The launcher is the command `grove`: by default that in the variable `GROVE`, or else that on the `PATH`.
+        """
+        self._launcher = str(launcher or os.environ.get("GROVE") or "grove")
+        self._options = [f"--set={name}={value}" for name, value in (settings or {}).items()]
+        self._resources = contextlib.ExitStack()
+        self.servers = ""
+        """The address for clients."""
+
+    def start(self) -> Member:
+        """Return when the member serves clients. Raises `RuntimeError` with its output when it does not start."""
+        if self.servers:
+            raise RuntimeError("the member is started already")
+        if not shutil.which(self._launcher):
+            raise RuntimeError(f"{self._launcher!r} is no command: install Grove, and set GROVE to its bin/grove")
+        with contextlib.ExitStack() as resources:
+            folder = Path(resources.enter_context(tempfile.TemporaryDirectory(prefix="grove-")))
+            command = [self._launcher, "up", "--members=1", "--base-port=0", "--json", f"--data={folder / 'data'}"]
+            log = resources.enter_context((folder / "log").open("wb"))
+            process = resources.enter_context(
+                subprocess.Popen([*command, *self._options], stdout=subprocess.PIPE, stderr=log)
+            )
+            resources.callback(process.terminate)
+            if not (line := _run(_first_line(process))):
+                raise RuntimeError(f"the member has not started: {(folder / 'log').read_text(errors='replace')}")
+            self.servers = json.loads(line)["servers"]
+            self._resources = resources.pop_all()
+        return self
+
+    def stop(self) -> None:
+        """End the member, and delete its data. May be called repeatedly."""
+        self.servers = ""
+        self._resources.close()
+
+    def __enter__(self) -> Member:
+        """Start the member."""
+        return self.start()
+
+    def __exit__(
+        self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
+    ) -> None:
+        """End the member."""
+        self.stop()
+
+    def expire(self, session_id: int) -> None:
+        """End a session as its timeout would, and return when its ephemerals are deleted."""
+        if not self.servers:
+            raise errors.ClosedError("the member is not started", "CLOSED")
+        _run(_expire(self.servers, session_id))
+
+
+def _run(work: Coroutine[Any, Any, T]) -> T:
+    """The calling test may run a loop of its own, and may check that no thread is left."""
+    with contextlib.closing(Loop()) as loop:
+        return loop.run(work)
+
+
+async def _first_line(process: subprocess.Popen[bytes]) -> bytes:
+    assert process.stdout
+    with contextlib.suppress(TimeoutError):
+        async with timeout(_START_LIMIT):
+            line = await _threads.call("grove-member", process.stdout.readline)
+            return line if isinstance(line, bytes) else b""
+    return b""
+
+
+async def _expire(member: str, session_id: int) -> None:
+    with contextlib.closing(Call(member, None)) as call:
+        async with timeout(_CALL_LIMIT):
+            await call.connect()
+            call.begin("/grove.v1.SessionService/KillSession")
+            await call.write(session_pb2.KillSessionRequest(session_id=session_id).SerializeToString(), is_last=True)
+            await call.read()

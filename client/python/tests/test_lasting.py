@@ -1,0 +1,199 @@
+"""A lasting client through the expiry of its session."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import AsyncGenerator, AsyncIterator
+from contextlib import asynccontextmanager
+
+import pytest
+
+import grove
+from conftest import SESSION_TIMEOUT, Line, line_to
+from fake_member import fake_member
+from grove import ChangeType, CreateMode, State, operations
+from grove.testing import Member
+
+
+class Scene:
+    """A lasting client behind a line, and another client."""
+
+    def __init__(self, member: Member, line: Line, client: grove.Client, other: grove.Client) -> None:
+        self._member = member
+        self.line = line
+        self.client = client
+        self.other = other
+
+    @asynccontextmanager
+    async def expiry(self) -> AsyncIterator[None]:
+        """During the body the session has expired, and the client does not know it yet."""
+        states = self.client.states()
+        assert await anext(states) is State.CONNECTED
+        self.line.cut()
+        assert await anext(states) is State.SUSPENDED
+        self._member.expire(self.client.session_id)
+        yield
+        self.line.drops_answers = False
+        self.line.mend()
+        assert [await anext(states), await anext(states)] == [State.EXPIRED, State.CONNECTED]
+        await states.aclose()
+
+
+@asynccontextmanager
+async def scene(member: Member, servers: str) -> AsyncIterator[Scene]:
+    async with (
+        line_to(member.servers) as line,
+        line.client(lasting=True, root=servers.removeprefix(member.servers)) as client,
+        grove.Client(servers, session_timeout=SESSION_TIMEOUT) as other,
+    ):
+        yield Scene(member, line, client, other)
+
+
+async def until(values: AsyncGenerator[object, None], expected: object) -> None:
+    while await anext(values) != expected:
+        pass
+
+
+async def test_a_session_that_times_out_is_replaced(grove_member: Member) -> None:
+    async with line_to(grove_member.servers) as line, grove.Client(grove_member.servers) as other:
+        async with grove.Client(line.address, session_timeout=2, learn_members=False, lasting=True) as client:
+            members = other.group("/timed-out").changes()
+            await client.group("/timed-out").join("me")
+            await until(members, ["me"])
+            line.cut()
+            await until(members, [])
+            line.mend()
+            await until(members, ["me"])
+        await members.aclose()
+
+
+async def test_another_client_ends_with_its_session(grove_member: Member, grove_servers: str) -> None:
+    async with grove.Client(grove_servers) as client, client.cache("/") as cache:
+        states, changes = client.states(), cache.changes()
+        await anext(states), await anext(changes)
+        grove_member.expire(client.session_id)
+        assert [state async for state in states][-2:] == [State.EXPIRED, State.CLOSED]
+        for call in (client.get("/"), anext(changes)):
+            with pytest.raises(grove.SessionExpiredError):
+                await call
+        with pytest.raises(ValueError, match="lasting=True"):
+            await client.create("/x", mode=CreateMode.EPHEMERAL, keep=True)
+
+
+async def test_watches_caches_and_followers_continue(grove_member: Member, grove_servers: str) -> None:
+    async with scene(grove_member, grove_servers) as s, s.client.watch("/a") as watch, s.client.cache("/a") as cache:
+        leaders = s.client.election("/lead").leaders()
+        assert await anext(leaders) is None
+        await s.client.create("/a", b"0")
+        async with s.expiry():
+            await s.other.set("/a", b"1")
+            await s.other.election("/lead", b"other").__aenter__()
+            reading = asyncio.create_task(s.client.get("/a"))
+        assert (await reading).data == b"1"
+        async for state in cache.changes():
+            if "/a" in state and state["/a"].data == b"1":
+                break
+        await s.other.delete("/a")
+        seen = [(await watch.next()).type for _ in range(3)]
+        assert seen == [ChangeType.CREATED, ChangeType.DATA_CHANGED, ChangeType.DELETED]
+        await until(cache.changes(), {})
+        assert await anext(leaders) == b"other"
+        await leaders.aclose()
+
+
+async def test_too_many_missed_changes_lead_to_a_resync(grove_member: Member, grove_servers: str) -> None:
+    async with scene(grove_member, grove_servers) as s, s.client.cache("/") as cache:
+        async with s.client.watch("/", recursive=True) as watch:
+            async with s.expiry():
+                await s.other.commit(*(operations.create(f"/{number}") for number in range(1100)))
+            assert (await watch.next()).type is ChangeType.RESYNC
+        async for state in cache.changes():
+            assert len(state) in (1, 1101)
+            if len(state) > 1:
+                break
+
+
+async def test_kept_ephemerals_return_unless_the_program_deleted_them(grove_member: Member, grove_servers: str) -> None:
+    async with scene(grove_member, grove_servers) as s:
+        group = s.client.group("/g")
+        for name in ("changed", "left", "late", "refused", "committed", "taken"):
+            await group.join(name, b"old")
+        await s.client.create("/g/plain", mode=CreateMode.EPHEMERAL)
+        await s.client.group("/tree").join("below")
+        await s.client.set("/g/changed", b"new")
+        await group.leave("left")
+        await s.client.delete_tree("/tree")
+        await s.client.commit(operations.delete("/g/committed"))
+        with pytest.raises(grove.BadVersionError):
+            await s.client.delete("/g/refused", version=7)
+        async with s.expiry():
+            await s.other.group("/g").join("taken")
+            leaving = asyncio.create_task(group.leave("late"))
+        with pytest.raises(grove.SessionExpiredError):
+            await leaving
+        assert await s.client.ephemerals() == ["/g/changed", "/g/refused"]
+        assert (await s.client.get("/g/changed")).data == b"new"
+        async with s.client.watch("/g/taken", types=[ChangeType.CREATED], with_data=True) as watch:
+            await s.other.group("/g").leave("taken")
+            assert (await watch.next()).data == b"old"
+
+
+async def test_locks_are_lost_and_not_taken_again(grove_member: Member, grove_servers: str) -> None:
+    async with scene(grove_member, grove_servers) as s:
+        async with s.client.lock("/x") as held:
+            waiters = [asyncio.create_task(lock("/x").__aenter__()) for lock in (s.client.lock, s.client.read_lock)]
+            await asyncio.sleep(0)
+            assert len(await s.client.children("/x")) == 3
+            async with s.expiry():
+                pass
+            assert held.lost.is_set()
+            for waiter in waiters:
+                with pytest.raises(grove.SessionExpiredError):
+                    await waiter
+            assert await s.client.ephemerals() == []
+        async with s.client.lock("/x", timeout=0) as again:
+            assert again.is_certain
+            assert not held.is_certain
+
+
+async def test_a_write_without_an_answer_is_not_sent_again(grove_member: Member, grove_servers: str) -> None:
+    async with scene(grove_member, grove_servers) as s, s.other.watch("/n") as watch:
+        await s.client.create("/n")
+        s.line.drops_answers = True
+        sent = asyncio.create_task(s.client.add("/n", 1))
+        assert [(await watch.next()).type for _ in range(2)] == [ChangeType.CREATED, ChangeType.DATA_CHANGED]
+        async with s.expiry():
+            unsent = asyncio.create_task(s.client.add("/n", 10))
+        for write, applied in ((sent, "perhaps"), (unsent, "no")):
+            with pytest.raises(grove.SessionExpiredError) as failure:
+                await write
+            assert failure.value.metadata["applied"] == applied
+        assert await s.client.add("/n", 0) == 1
+
+
+async def test_an_ensemble_at_an_earlier_zxid_leads_to_a_resync() -> None:
+    async with (
+        fake_member() as member,
+        grove.Client(member.address, session_timeout=60, lasting=True) as client,
+        client.watch("/x") as watch,
+    ):
+        await member.request("add_watch")
+        event = {"watch_ids": [1], "type": ChangeType.CREATED.value}
+        member.send(items={"items": [{"event": {**event, "zxid": 50}}]})
+        assert (await watch.next()).zxid == 50
+        member.refuse("SESSION_EXPIRED")
+        member.refusal = ""
+        assert (await watch.next()).type is ChangeType.RESYNC
+        assert (await member.request("add_watch")).add_watch.from_zxid == 0
+        member.send(items={"items": [{"event": {**event, "zxid": 2}}]})
+        assert (await watch.next()).zxid == 2
+
+
+async def test_closes_between_two_sessions(grove_member: Member, grove_servers: str) -> None:
+    async with grove.Client(grove_servers, lasting=True) as client:
+        await client.group("/g").join("me")
+        states = client.states()
+        await anext(states)
+        grove_member.expire(client.session_id)
+        await until(states, State.EXPIRED)
+    assert [state async for state in states] == [State.CLOSED]

@@ -1,0 +1,85 @@
+"""The client after a fork, below gevent, and in a web service."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import json
+import multiprocessing
+import os
+import subprocess
+import sys
+import urllib.request
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+import grove
+from conftest import TEST_LIMIT, new_ensemble
+from grove.testing import _expire
+from kill_leader import is_alive
+
+HERE = Path(__file__).parent
+
+
+@pytest.mark.parametrize("mode", ["plain", "gevent", "late-gevent"])
+def test_the_blocking_client_works_after_a_fork(grove_servers: str, mode: str) -> None:
+    by_name = grove_servers.replace("127.0.0.1", "localhost")
+    command = [sys.executable, "-W", "ignore", str(HERE / "forking.py"), by_name, mode]
+    ran = subprocess.run(command, capture_output=True, text=True, timeout=TEST_LIMIT)
+    assert (ran.returncode, ran.stderr) == (0, "")
+
+
+@pytest.mark.filterwarnings("ignore:.*multi-threaded")
+async def test_the_asyncio_client_of_the_parent_fails_at_once(grove_servers: str) -> None:
+    async with grove.Client(grove_servers) as client:
+
+        def child() -> None:
+            with pytest.raises(grove.ClosedError, match="open another one in this process"):
+                asyncio.run(client.get("/"))
+            asyncio.run(client.close())
+
+        process = multiprocessing.get_context("fork").Process(target=child)
+        process.start()
+        await asyncio.to_thread(process.join)
+        assert process.exitcode == 0
+        assert await client.exists("/")
+
+
+def ask(url: str, data: bytes | None = None) -> Any:
+    with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(url, data, TEST_LIMIT) as answer:
+        return json.load(answer)
+
+
+def start_service(resources: contextlib.ExitStack, servers: str, installation: str) -> str:
+    environment = {**os.environ, "GROVE_SERVERS": servers, "PYTHONPATH": installation}
+    command = [sys.executable, str(HERE.parent / "examples/service.py"), "0"]
+    service = resources.enter_context(subprocess.Popen(command, env=environment, stdout=subprocess.PIPE, text=True))
+    resources.callback(service.kill)
+    assert service.stdout
+    return service.stdout.readline().strip()
+
+
+async def test_the_service_outlasts_the_leader_and_its_session() -> None:
+    """One instance has the installed package, and the other that in GROVE_FROM_GIT, which the stage sets."""
+    with new_ensemble() as ensemble, contextlib.ExitStack() as resources:
+        urls = [start_service(resources, ensemble.servers, p) for p in ("", os.environ.get("GROVE_FROM_GIT", ""))]
+        assert [ask(url)["visits"] for url in urls] == [1, 2]
+
+        pids = [f"{member['id']}={member['pid']}" for member in ensemble.members]
+        kill = await asyncio.create_subprocess_exec(sys.executable, HERE / "kill_leader.py", ensemble.servers, *pids)
+        assert await kill.wait() == 0
+        assert [ask(url)["visits"] for url in urls] == [3, 4]
+
+        alive = next(f"127.0.0.1:{member['client']}" for member in ensemble.members if is_alive(member["pid"]))
+        async with ensemble.client() as client, client.watch("/service/instances", recursive=True) as changes:
+            instances = await client.list_children("/service/instances")
+            for instance in instances:
+                await _expire(alive, instance.stat.ephemeral_owner)
+            await client.create("/service/configuration/greeting", b"hi", parents=grove.CreateParents.PERSISTENT)
+            assert sorted([(await changes.next()).type.name for _ in range(4)]) == ["CREATED"] * 2 + ["DELETED"] * 2
+        tokens = [ask(f"{url}/report", b"")["token"] for url in urls]
+        assert tokens[0] < tokens[1]
+        names = [instance.name for instance in instances]
+        assert [ask(url) for url in urls] == [{"greeting": "hi", "visits": n, "instances": names} for n in (5, 6)]
