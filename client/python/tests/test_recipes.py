@@ -176,6 +176,26 @@ async def test_names_its_znodes_for_other_libraries(ensemble: Ensemble) -> None:
         assert prefixes == ["lock-", "candidate-", "lock-", "latch-", "grove__lock__", "grove__lock__"]
 
 
+@pytest.mark.parametrize(
+    ("naming", "reader", "writer", "data"),
+    [
+        (grove.Naming.GROVE, "lock-", "lock-", None),
+        (grove.Naming.CURATOR, "__READ__", "__WRIT__", b"exclusive"),
+        (grove.Naming.KAZOO, "grove__rlock__", "grove__lock__", b"exclusive"),
+    ],
+)
+async def test_readers_of_all_namings_hold_together(
+    ensemble: Ensemble, naming: grove.Naming, reader: str, writer: str, data: bytes | None
+) -> None:
+    async with ensemble.client() as client:
+        async with client.read_lock("/sides", naming=naming) as held, client.read_lock("/sides", timeout=0):
+            assert held.znode[:-10] == f"/sides/{reader}"
+        async with client.write_lock("/sides", naming=naming) as held:
+            assert (held.znode[:-10], (await client.get(held.znode)).data) == (f"/sides/{writer}", data)
+            with pytest.raises(TimeoutError):
+                await client.read_lock("/sides", timeout=0).__aenter__()
+
+
 async def test_the_next_candidate_leads(ensemble: Ensemble) -> None:
     async with ensemble.client() as one, ensemble.client() as two:
         election = two.election("/election", b"two")

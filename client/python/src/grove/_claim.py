@@ -39,11 +39,10 @@ class Claim:
     def prefix(self, naming: Naming) -> str:
         return dict(zip(Naming, self.role.value, strict=True))[Naming(naming)]
 
-    @property
-    def data(self) -> bytes | None:
+    def data(self, naming: Naming) -> bytes | None:
         if self.role is Role.READER:
             return _SHARED
-        if self.role is Role.WRITER:
+        if self.role is Role.WRITER and Naming(naming) is not Naming.GROVE:
             return b"exclusive"  # Curator fails on a contender without data.
         return b"slots=%d" % self.permits if self.permits > 1 else None
 

@@ -49,7 +49,7 @@ class Lock:
         self._prefix = self._claim.prefix(naming)
         self._waits = timeout is None or timeout > 0
         self._timeout = timeout if self._waits else client._request_timeout
-        self._data = self._claim.data or frozen(data)
+        self._data = self._claim.data(naming) or frozen(data)
         self._own: tuple[OwnZnode, Loss, asyncio.Task[None]] | None = None
 
     async def __aenter__(self) -> Held:
