@@ -8,11 +8,12 @@ import io.grove.client.WatchListener;
 import io.grove.client.WatchMode;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +29,9 @@ final class ChildrenWatch<T> implements WatchListener {
 
     private final Supplier<CompletableFuture<T>> reading;
     private final Consumer<T> listener;
-    private final AtomicBoolean isReading = new AtomicBoolean();
+    /** The changes since the reading began; 0 while nothing is read. */
+    private final AtomicLong changes = new AtomicLong();
+
     private final Retries retries = new Retries();
     private final Function<WatchListener, CompletableFuture<Watch>> add;
     private final AtomicReference<Watch> present = new AtomicReference<>();
@@ -80,24 +83,34 @@ final class ChildrenWatch<T> implements WatchListener {
         }
     }
 
-    /** A read without an answer at the time of an event reflects that change, too, so one read is enough. */
     private void changed() {
-        if (isReading.compareAndSet(false, true)) {
-            read();
+        if (changes.getAndIncrement() == 0) {
+            read(null);
         }
     }
 
-    private void read() {
+    /**
+     * A change during a read causes another read: its event may follow the answer, and still arrive before this thread
+     * has seen that answer.
+     *
+     * @param passed the value of the read just before, which the listener does not get again
+     */
+    private void read(@Nullable T passed) {
+        long covered = changes.get();
         var unused = reading.get().whenComplete((value, failure) -> {
             if (failure == null) {
-                isReading.set(false);
                 retries.succeeded();
-                pass(value);
+                if (!value.equals(passed)) {
+                    pass(value);
+                }
+                if (!changes.compareAndSet(covered, 0)) {
+                    read(value);
+                }
             } else if (!removed && !Failures.isSessionOver(failure)) {
                 if (!Failures.isTemporary(failure)) {
                     LOG.warn("event=children_not_read reason=\"{}\"", failure.getMessage());
                 }
-                retries.later(this::read);
+                retries.later(() -> read(passed));
             }
         });
     }

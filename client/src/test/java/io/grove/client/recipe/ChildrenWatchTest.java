@@ -1,0 +1,40 @@
+package io.grove.client.recipe;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grove.client.WatchEvent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/** Events that overtake the thread that has sent a read. */
+class ChildrenWatchTest {
+    private static final WatchEvent EVENT = new WatchEvent(WatchEvent.Type.CHILDREN_CHANGED, "/group", 1);
+
+    private final List<String> passed = new ArrayList<>();
+    private final List<String> later = new ArrayList<>();
+    private final ChildrenWatch<String> watch =
+            new ChildrenWatch<>(listener -> new CompletableFuture<>(), this::read, passed::add);
+    private String stored = "a";
+
+    /** The answer and the event of the next change arrive before the reader gets the future. */
+    private CompletableFuture<String> read() {
+        CompletableFuture<String> answer = completedFuture(stored);
+        if (!later.isEmpty()) {
+            stored = later.remove(0);
+            watch.changed(EVENT);
+        }
+        return answer;
+    }
+
+    @Test
+    void aChangeBehindAnAnswerIsReadAndNoValueIsRepeated() {
+        later.addAll(List.of("b", "b", "c"));
+
+        watch.changed(EVENT);
+
+        assertThat(passed).containsExactly("a", "b", "c");
+    }
+}
