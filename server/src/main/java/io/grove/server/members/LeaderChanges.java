@@ -292,7 +292,7 @@ final class LeaderChanges {
         if (requested.isPresent() && requested.get().equals(self)) {
             return;
         }
-        Optional<MemberId> heir = requested.or(steps::bestHeir);
+        Optional<MemberId> heir = requested.isPresent() ? requested : steps.bestHeir();
         if (heir.isEmpty()) {
             throw new ChangeRefusedException(
                     RefusalReason.MEMBER_NOT_READY, "there is no other voter that answers and could lead");

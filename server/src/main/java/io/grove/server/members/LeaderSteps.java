@@ -1,5 +1,6 @@
 package io.grove.server.members;
 
+import io.grove.replication.Leadership;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
 import io.grove.replication.Membership;
@@ -56,10 +57,7 @@ final class LeaderSteps {
 
     /** The current membership, with no change in progress. */
     Membership settled() throws ChangeRefusedException {
-        if (!log.leadership().isReadyHere()) {
-            throw new ChangeRefusedException(RefusalReason.NO_LEADER, "this member does not lead any more");
-        }
-        if (!waited(COMMIT_MS, () -> members.membership().isSettled())) {
+        if (!waitedAsLeader(COMMIT_MS, () -> members.membership().isSettled())) {
             throw new ChangeRefusedException(
                     RefusalReason.CHANGE_IN_PROGRESS, "an earlier change of members is not committed yet");
         }
@@ -118,11 +116,11 @@ final class LeaderSteps {
 
     /** Waits until a member answers and has nearly all committed entries. */
     void requireCaughtUp(Member member, long timeoutMs) throws ChangeRefusedException {
-        if (!waited(timeoutMs, () -> isCaughtUp(member.id()))) {
+        if (!waitedAsLeader(timeoutMs, () -> isCaughtUp(member.id()))) {
             String state = progressOf(member.id())
-                    .map(progress -> progress.silenceMs() > silenceMsMax
-                            ? "has not answered for " + progress.silenceMs() + " ms"
-                            : "is " + progress.lag() + " log entries behind")
+                    .map(progress -> answers(progress)
+                            ? "is " + progress.lag() + " log entries behind"
+                            : "has not answered for " + progress.silenceMs() + " ms")
                     .orElse("does not receive the log yet");
             throw new ChangeRefusedException(
                     RefusalReason.MEMBER_NOT_READY, "member " + member.id() + " has not caught up: it " + state);
@@ -131,7 +129,7 @@ final class LeaderSteps {
 
     private boolean isCaughtUp(MemberId id) {
         return progressOf(id)
-                .map(progress -> progress.silenceMs() <= silenceMsMax && progress.lag() <= LAG_MAX)
+                .map(progress -> answers(progress) && progress.lag() <= LAG_MAX)
                 .orElse(false);
     }
 
@@ -150,7 +148,8 @@ final class LeaderSteps {
             throw new ChangeRefusedException(
                     RefusalReason.QUORUM_AT_RISK, "it is the last voter: without it there is no ensemble");
         }
-        if (isForced || waited(ANSWER_MS, () -> Quorum.risk(wanted, living()).isEmpty())) {
+        if (isForced
+                || waitedAsLeader(ANSWER_MS, () -> Quorum.risk(wanted, living()).isEmpty())) {
             return;
         }
         Optional<String> risk = Quorum.risk(wanted, living());
@@ -162,28 +161,30 @@ final class LeaderSteps {
     }
 
     /**
-     * This member, and those that have answered it recently. Ratis gives a follower that has never answered this leader
-     * a silence of one election timeout, which is half of {@code silenceMsMax}.
+     * Ratis gives a follower that has never answered this leader a silence of one election timeout, which is half of
+     * {@code silenceMsMax}.
      */
+    private boolean answers(Progress progress) {
+        return progress.silenceMs() < silenceMsMax / 2;
+    }
+
+    /** This member, and those that have answered it recently. */
     Set<MemberId> living() {
         Set<MemberId> living = new HashSet<>();
         living.add(self);
-        members.progress().stream()
-                .filter(progress -> progress.silenceMs() < silenceMsMax / 2)
-                .forEach(progress -> living.add(progress.member()));
+        members.progress().stream().filter(this::answers).forEach(progress -> living.add(progress.member()));
         return living;
     }
 
     /** The running voter that follows best, if one answers within a short time. */
-    Optional<MemberId> bestHeir() {
-        return waited(ANSWER_MS, () -> presentHeir().isPresent()) ? presentHeir() : Optional.empty();
+    Optional<MemberId> bestHeir() throws ChangeRefusedException {
+        return waitedAsLeader(ANSWER_MS, () -> presentHeir().isPresent()) ? presentHeir() : Optional.empty();
     }
 
     private Optional<MemberId> presentHeir() {
-        Set<MemberId> living = living();
         Membership now = members.membership();
         return members.progress().stream()
-                .filter(progress -> living.contains(progress.member()) && now.hasVoter(progress.member()))
+                .filter(progress -> answers(progress) && now.hasVoter(progress.member()))
                 .min(Comparator.comparingLong(Progress::lag))
                 .map(Progress::member);
     }
@@ -204,6 +205,24 @@ final class LeaderSteps {
                 () -> log.leadership().leader().filter(heir::equals).isPresent())) {
             throw new ChangeRefusedException(RefusalReason.MEMBER_NOT_READY, "member " + heir + " does not lead");
         }
+    }
+
+    /**
+     * Waits for a condition that only the leader can judge: to any other member, all followers seem silent. After
+     * NO_LEADER the change is taken to the next leader.
+     */
+    private boolean waitedAsLeader(long timeoutMs, BooleanSupplier condition) throws ChangeRefusedException {
+        long term = log.leadership().term();
+        boolean isMet = waited(timeoutMs, () -> !leadsIn(term) || condition.getAsBoolean());
+        if (!leadsIn(term)) {
+            throw new ChangeRefusedException(RefusalReason.NO_LEADER, "this member does not lead any more");
+        }
+        return isMet;
+    }
+
+    private boolean leadsIn(long term) {
+        Leadership now = log.leadership();
+        return now.isReadyHere() && now.term() == term;
     }
 
     /** Waits for a condition, with a time limit. */

@@ -34,9 +34,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LeaderChangesTest {
     private static final long SILENCE_MS_MAX = 1_000;
     private static final MemberId LEADER = new MemberId("A");
+    private static final MemberChange REPLACEMENT =
+            new MemberChange.Replace(new MemberId("X"), new MemberChange.Applicant("", "", "N:2", ""));
 
     private final SimTime time = new SimTime();
     private final List<String> logged = new ArrayList<>();
+    private boolean isLeading = true;
 
     @ParameterizedTest(name = "{0}, {1} silent, {2} unreachable: {3}")
     @CsvSource({
@@ -91,6 +94,22 @@ class LeaderChangesTest {
         assertThat(logged).isEmpty();
     }
 
+    /** The member that was asked takes a change to the next leader after NO_LEADER, and after no other refusal. */
+    @ParameterizedTest(name = "{0}: for {1}")
+    @CsvSource({"ANX/, a majority", "AX/N, a newcomer", "AN/, an heir"})
+    void aLeaderThatIsDeposedWhileItWaitsDoesNotBlameTheOthers(String list, String awaited) {
+        Played ensemble = new Played(list, "NX", "");
+        time.schedule(() -> isLeading = false, SILENCE_MS_MAX);
+        MemberChange change = awaited.equals("an heir") ? new MemberChange.Lead(Optional.empty()) : REPLACEMENT;
+
+        assertThatThrownBy(() -> changes(ensemble).make(new ChangeOrder(change, false, 60_000)))
+                .isInstanceOfSatisfying(
+                        ChangeRefusedException.class,
+                        refused -> assertThat(refused.refusal().reason()).isEqualTo(RefusalReason.NO_LEADER));
+
+        assertThat(logged).isEmpty();
+    }
+
     /** Time passes whenever the leader waits. */
     private final class Impatient implements Scheduler {
         @Override
@@ -106,13 +125,14 @@ class LeaderChangesTest {
         }
     }
 
-    private void replace(Played ensemble) throws ChangeRefusedException {
-        SilentLog log = new SilentLog(new Leadership(1, Optional.of(LEADER), true));
+    private LeaderChanges changes(Played ensemble) {
+        SilentLog log = new SilentLog(() -> new Leadership(1, Optional.of(LEADER), isLeading));
         LeaderSteps steps = new LeaderSteps(LEADER, log, ensemble, time, new Impatient(), SILENCE_MS_MAX);
-        MemberChange change =
-                new MemberChange.Replace(new MemberId("X"), new MemberChange.Applicant("", "", "N:2", ""));
+        return new LeaderChanges(LEADER, ensemble, ensemble, steps);
+    }
 
-        assertThat(new LeaderChanges(LEADER, ensemble, ensemble, steps).make(new ChangeOrder(change, false, 0)))
+    private void replace(Played ensemble) throws ChangeRefusedException {
+        assertThat(changes(ensemble).make(new ChangeOrder(REPLACEMENT, false, 0)))
                 .contains(ensemble.membership());
     }
 

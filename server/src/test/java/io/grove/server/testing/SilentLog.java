@@ -5,9 +5,19 @@ import io.grove.replication.Leadership;
 import io.grove.replication.ReplicatedLog;
 import io.grove.replication.ReplicationStatus;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** A log that reports nothing but the leader. */
-public record SilentLog(Leadership leadership) implements ReplicatedLog {
+public record SilentLog(Supplier<Leadership> present) implements ReplicatedLog {
+    public SilentLog(Leadership lasting) {
+        this(() -> lasting);
+    }
+
+    @Override
+    public Leadership leadership() {
+        return present.get();
+    }
+
     @Override
     public CompletableFuture<Void> propose(Batch batch) {
         return new CompletableFuture<>();
