@@ -107,6 +107,8 @@ class AuditTest {
                 "{\"path\":\"/json/a\",\"createParents\":\"CREATE_PARENTS_PERSISTENT\"}",
                 basic("ann"));
         call("TreeService/Set", "{\"path\":\"/json/a\",\"data\":\"Z2VoZWlt\"}", basic("ann"));
+        call("TreeService/Add", "{\"path\":\"/json/a\",\"delta\":\"1\"}", basic("ann"));
+        call("TreeService/Add", "{\"path\":\"/json\",\"delta\":\"1\"}", basic("ann"));
         call("TreeService/Delete", "{\"path\":\"/json/nothing\"}", basic("ben"));
         call("TreeService/DeleteTree", "{\"path\":\"/json\"}", basic("ben"));
 
@@ -114,6 +116,8 @@ class AuditTest {
                 .containsExactly(
                         "delete_tree /json OK",
                         "delete /json/nothing NO_NODE",
+                        "add /json OK",
+                        "add /json/a BAD_ARGUMENTS",
                         "set /json/a OK",
                         "create /json,/json/a OK");
         AuditRecord deleted = records(about("/json/a")).get(0);

@@ -218,6 +218,15 @@ class ConsoleLiveTest {
                 .doesNotContain("\"operation\":\"create\"");
     }
 
+    @Test
+    void theTimelineHasAnAdditionAsAChangeOfTheData() throws Exception {
+        create("/counted", "");
+        ann.call("TreeService/Add", "{\"path\":\"/counted\",\"delta\":\"1\"}");
+
+        await().atMost(LONG)
+                .until(() -> browser.get("api/timeline?path=/counted").body().contains("\"operation\":\"set\""));
+    }
+
     @ParameterizedTest
     @CsvSource({
         "api/audit?path=none, path 'none' does not start",

@@ -68,7 +68,9 @@ public record ChangeRecords(String member) {
             String count = applied.changes().size() + " znodes";
             return List.of(record(applied, client, operation, List.of(tree.target()), count));
         }
-        if (command instanceof Command.SetAcl || command instanceof Command.SetQuota) {
+        if (command instanceof Command.Add
+                || command instanceof Command.SetAcl
+                || command instanceof Command.SetQuota) {
             return List.of(record(applied, client, operation, List.of(command.target()), ""));
         }
         if (command instanceof Command.ChangeAccess change) {

@@ -124,15 +124,20 @@ final class TimelinePage implements Page {
         return json;
     }
 
-    /** Of its paths, a record keeps the znode's, or that of the deleted tree that contained it; else none. */
+    /**
+     * Of its paths, a record keeps the znode's, or that of the deleted tree that contained it; else none. For the
+     * znode, an addition is a change of its data like any other.
+     */
     private static JsonElement json(AuditRecord record, String path) {
         boolean isTree = record.getOperation().equals("delete_tree");
         List<String> own = record.getPathsList().stream()
                 .filter(about -> about.equals(path) || (isTree && path.startsWith(about + "/")))
                 .limit(1)
                 .toList();
-        return JsonParser.parseString(
-                JsonCalls.json(record.toBuilder().clearPaths().addAllPaths(own).build())
-                        .toStringUtf8());
+        AuditRecord.Builder shown = record.toBuilder().clearPaths().addAllPaths(own);
+        if (record.getOperation().equals("add")) {
+            shown.setOperation("set");
+        }
+        return JsonParser.parseString(JsonCalls.json(shown.build()).toStringUtf8());
     }
 }
