@@ -15,6 +15,11 @@ for (const project of ["tsconfig.cjs.json", "tsconfig.build.json"]) {
 }
 writeFileSync("dist/cjs/package.json", '{ "type": "commonjs" }\n');
 
+// The declarations of CommonJS would allow a default import, which the ES modules do not have.
+for (const entry of ["index", "testing"]) {
+  writeFileSync(`dist/${entry}.d.ts`, `export * from "./cjs/${entry}.js";\n`);
+}
+
 // Programs see the types of messages but never encode one, and the encoder's declarations need TypeScript 5.7.
 for (const name of readdirSync(GENERATED, { recursive: true }).filter((name) => name.endsWith(".d.ts"))) {
   const file = join(GENERATED, name);

@@ -4,6 +4,7 @@ import { ExistsRequest } from "./generated/grove/v1/tree.js";
 import { Listeners } from "./listeners.js";
 import { parentOf, statOf, withJson, type Stat } from "./model.js";
 import { scanPages } from "./pages.js";
+import type { State } from "./states.js";
 import { abortable, isPassing, Retries, sharedController } from "./waiting.js";
 import type { Change, Watch } from "./watch.js";
 
@@ -63,7 +64,10 @@ export class TreeCache implements AsyncDisposable {
     return cache;
   }
 
-  /** False while the content may be behind: without a member, while the ensemble refuses the cache, and at the end. */
+  /**
+   * False while the content may be behind: from the loss of a member until the cache has caught up, while it reads the
+   * subtree again or the ensemble refuses it, and at the end.
+   */
   get isCurrent(): boolean {
     return this.#isFollowing && this.#client.isConnected && !this.#end.signal.aborted;
   }
@@ -120,10 +124,16 @@ export class TreeCache implements AsyncDisposable {
       try {
         signal.throwIfAborted();
         await using watch = client.watch(this.#path, { recursive: true, withData: true, signal });
-        for (;;) {
-          const zxid = await this.#scan(watch);
-          retries.succeeded();
-          await this.#follow(watch, zxid);
+        const forget = client.onState((state) => this.#interrupt(watch, state));
+        try {
+          for (;;) {
+            const zxid = await this.#scan(watch);
+            retries.succeeded();
+            await this.#follow(watch, zxid);
+            this.#isFollowing = false;
+          }
+        } finally {
+          forget();
         }
       } catch (failure) {
         this.#isFollowing = false;
@@ -138,6 +148,18 @@ export class TreeCache implements AsyncDisposable {
         client.channel.connection.log.write(isPassing(failure) ? "warn" : "error", "cache_behind", facts);
         await retries.pause(signal, client.ended);
       }
+    }
+  }
+
+  /**
+   * Wakes `#follow`, whose next answer proves that the cache has caught up. After an expiry the cache reads again,
+   * because the zxids of an ensemble that was set up again can look like a continuation.
+   */
+  #interrupt(watch: Watch, state: State): void {
+    if (state !== "connected") {
+      this.#isFollowing = false;
+      const type = state === "expired" ? "resync" : "dataChanged";
+      watch.put({ type, path: this.#path, zxid: 0n, data: null, stat: undefined }); // No change at 0 is ever due.
     }
   }
 
@@ -172,6 +194,7 @@ export class TreeCache implements AsyncDisposable {
       const next = changes.length === 0 ? (await watch.next()).value : undefined;
       // Events come before each answer that reflects them, so this one says up to which zxid they are complete.
       const { zxid } = await this.#client.request({ $case: "exists", value: probe }, signal);
+      watch.throwIfFailed(); // The answer says nothing about the events of a watch that has ended.
       changes = [...changes, ...(next ? [next] : []), ...watch.takeUnread()];
       const due = changes.filter((change) => change.zxid > scanned && change.zxid <= zxid);
       const last = [...new Map(due.map((change) => [change.path, change])).values()];
@@ -179,6 +202,7 @@ export class TreeCache implements AsyncDisposable {
         return;
       }
       this.#apply(new Map(last.map(({ path, data, stat }) => [path, stat && cached(path, data, stat)])));
+      this.#isFollowing = true;
       changes = changes.filter((change) => change.zxid > zxid);
     }
   }

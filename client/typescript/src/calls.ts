@@ -1,3 +1,4 @@
+import { readAll, type ReadResult } from "./batch.js";
 import type { Response } from "./generated/grove/v1/session.js";
 import { ExistsRequest, GetRequest, ListEphemeralsRequest, ListQuotasRequest } from "./generated/grove/v1/tree.js";
 import type { Lease } from "./lease.js";
@@ -31,6 +32,7 @@ import type {
 import * as operations from "./operations.js";
 import type { Condition, Operation } from "./operations.js";
 import { childPages, children, pages, selectionOf, subtree, type ListOptions, type ScanOptions } from "./pages.js";
+import type { Read } from "./reads.js";
 import { ask, lateness, type Channel } from "./requests.js";
 import type { Session } from "./session.js";
 import type { State } from "./states.js";
@@ -142,6 +144,17 @@ export class Calls implements AsyncDisposable {
     const { result } = await this.#ask({ $case: "commit", value }, options);
     const { results } = valueOf(result, "commit");
     return list.map((operation, index) => operation.result(results[index]?.result)) as unknown as T;
+  }
+
+  /**
+   * Makes up to 10,000 {@link reads} on one state; returns the outcome of each. One that is refused does not fail the
+   * others. When the answer would exceed 4 MiB, that read and all later ones are refused with `TooLargeError`.
+   */
+  async batchRead<T extends readonly unknown[]>(
+    batch: readonly [...{ [I in keyof T]: Read<T[I]> }],
+    options: ReadOptions = {},
+  ): Promise<{ [I in keyof T]: ReadResult<T[I]> }> {
+    return (await readAll(this.channel, [...batch], options)) as { [I in keyof T]: ReadResult<T[I]> };
   }
 
   /** Reads a znode. */

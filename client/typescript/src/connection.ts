@@ -166,8 +166,12 @@ export class Connection {
       if (this.#refusal !== undefined || this.#isFinal(this.#problem)) {
         const { reason, message } = this.#problem;
         const end = reason === "WRONG_SECRET" ? new SessionExpiredError(message, "SESSION_EXPIRED") : this.#problem;
-        if (end.reason !== "SESSION_EXPIRED" || !this.settings.continues || this.#closing) {
+        if (end.reason !== "SESSION_EXPIRED" || !this.settings.continues) {
           return end;
+        }
+        if (this.#closing) {
+          this.states.ended(end, this.session.id);
+          return new ClosedError("the client is closed; its session had expired", "CLOSED");
         }
         this.#renew(end);
       }

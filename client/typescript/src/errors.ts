@@ -1,4 +1,5 @@
 import type { IncomingHttpHeaders } from "node:http2";
+import { types } from "node:util";
 
 import { ErrorReason, type Error as Refusal } from "./generated/grove/v1/common.js";
 import { ErrorInfo, Status } from "./generated/status.js";
@@ -159,7 +160,8 @@ export function refusalOf(error: Refusal): GroveError {
 
 /** Converts the end of a stream: the failure of a connection, or gRPC's status in the headers of HTTP/2. */
 export function endOf(member: string, end: Error | IncomingHttpHeaders): GroveError {
-  if (end instanceof Error) {
+  // In a sandbox, the errors of Node are no instances of its `Error`.
+  if (types.isNativeError(end) || end instanceof Error) {
     const text = "code" in end ? `${String(end.code)}: ${end.message.trim()}` : end.message;
     const isUnreached = "syscall" in end && (end.syscall === "getaddrinfo" || end.syscall === "connect");
     const hint = isUnreached ? undefined : TLS_PROBLEMS.find(([pattern]) => pattern.test(text))?.[1];

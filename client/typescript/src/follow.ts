@@ -1,5 +1,5 @@
 import type { Calls } from "./calls.js";
-import { patiently } from "./waiting.js";
+import { isPassing, pause, RETRY_DELAY_MS } from "./waiting.js";
 
 /**
  * Yields a state that depends on the children of a znode: now, and again whenever its key differs. It waits through
@@ -12,14 +12,24 @@ export async function* follow<T>(
   read: (patient: Calls) => Promise<readonly [key: string, state: T]>,
 ): AsyncGenerator<T, void, undefined> {
   const patient = client.patient();
-  await using watch = patient.watch(path || "/", { signal });
   let known: string | undefined;
-  do {
-    watch.takeUnread(); // The read reflects them.
-    const [key, state] = await patiently(() => read(patient), client.ended, signal);
-    if (key !== known) {
-      known = key;
-      yield state;
+  for (;;) {
+    try {
+      await using watch = patient.watch(path || "/", { signal });
+      do {
+        watch.takeUnread(); // The read reflects them.
+        const [key, state] = await read(patient);
+        if (key !== known) {
+          known = key;
+          yield state;
+        }
+      } while (!(await watch.next()).done);
+      return;
+    } catch (failure) {
+      if (!isPassing(failure) || failure === signal?.reason) {
+        throw failure;
+      }
     }
-  } while (!(await watch.next()).done);
+    await pause(RETRY_DELAY_MS, client.ended, signal);
+  }
 }

@@ -4,6 +4,9 @@
  * @packageDocumentation
  */
 /// <reference lib="esnext.disposable" preserve="true" />
+import "./disposal.js";
+
+export type { ReadResult } from "./batch.js";
 export type { CacheChange, CachedZnode, TreeCache } from "./cache.js";
 export type { Naming } from "./claim.js";
 export { Client } from "./client.js";
@@ -58,6 +61,8 @@ export type {
 export * as operations from "./operations.js";
 export type { Condition, Operation } from "./operations.js";
 export type { ListOptions, ScanOptions } from "./pages.js";
+export * as reads from "./reads.js";
+export type { Read } from "./reads.js";
 export type { ClientOptions, TraceContext } from "./settings.js";
 export type { State } from "./states.js";
 export type { TokenSupplier } from "./tokens.js";

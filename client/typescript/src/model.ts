@@ -1,3 +1,5 @@
+import { types } from "node:util";
+
 import { BadArgumentsError, GroveError } from "./errors.js";
 import type { Duration } from "./generated/google/protobuf/duration.js";
 import { Consistency as Freshness, NodeKind, Permission, type Acl } from "./generated/grove/v1/common.js";
@@ -285,7 +287,7 @@ export function bytes(data: Data | undefined): Buffer | undefined {
   if (typeof data === "string") {
     return Buffer.from(text(data));
   }
-  if (!(data instanceof Uint8Array)) {
+  if (!types.isUint8Array(data)) {
     throw refused("data is a Uint8Array, a string, or null");
   }
   return Buffer.from(data);

@@ -45,8 +45,11 @@ export interface Condition {
 
 /** One operation of a commit, with a result of type `R`; made by the functions of `operations`. */
 export interface Operation<R> {
-  /** The request in the protocol. */
-  readonly request: NonNullable<CommitOperation["operation"]>;
+  /**
+   * The request in the protocol. The type leaves out the case of {@link add}, so that a program that handles all other
+   * cases still compiles.
+   */
+  readonly request: NonNullable<Exclude<CommitOperation["operation"], { $case: "add" }>>;
   /** Converts the answer of the protocol. */
   readonly result: (answer: Answer) => R;
 }
@@ -89,7 +92,7 @@ export function add(path: string, delta: bigint | number): Operation<Added> {
     const { value, stat } = valueOf(answer, "add");
     return withJson({ value, stat: statOf(stat) });
   };
-  return { request: { $case: "add", value }, result };
+  return { request: { $case: "add", value }, result } as unknown as Operation<Added>;
 }
 
 /** Deletes a znode without children. */

@@ -57,7 +57,7 @@ export async function* pages<K extends keyof Answers>(
   first: Extract<Operation, { $case: K }>["value"],
   signal: AbortSignal | undefined,
 ): Pages<K> {
-  let pageToken = "";
+  let { pageToken } = first;
   do {
     const { zxid, result } = await ask(channel, { $case: kind, value: { ...first, pageToken } } as Operation, signal);
     const page = valueOf(result, kind) as Answers[K];

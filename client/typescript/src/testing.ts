@@ -1,9 +1,11 @@
 /**
- * A real member of Grove for the tests of a program, with Node's test runner.
+ * A real member of Grove for the tests of a program, by default with Node's test runner.
  *
  * @packageDocumentation
  */
-import { after } from "node:test";
+import "./disposal.js";
+
+import { after as afterTests } from "node:test";
 
 import { Client } from "./client.js";
 import { ClosedError, RequestTimeoutError } from "./errors.js";
@@ -21,6 +23,8 @@ export interface FixtureOptions {
   readonly launcher?: string | undefined;
   /** Settings of the member, such as `{ tick: "100ms" }`. */
   readonly settings?: Readonly<Record<string, string>> | undefined;
+  /** Registers the function that stops the member: `afterAll` of Jest or Vitest. By default `after` of `node:test`. */
+  readonly after?: TestScope["after"] | undefined;
 }
 
 /** What the fixture needs of a test's context. */
@@ -37,7 +41,7 @@ class Fixture {
   #tests = 0;
 
   /** @internal */
-  constructor({ launcher = process.env["GROVE"] ?? "grove", settings = {} }: FixtureOptions) {
+  constructor({ launcher = process.env["GROVE"] ?? "grove", settings = {}, after = afterTests }: FixtureOptions) {
     const options = Object.entries(settings).flatMap(([name, value]) => ["--set", `${name}=${value}`]);
     const stopped = (): never => {
       throw new ClosedError("the member has ended with the tests that called useGrove", "CLOSED");

@@ -73,8 +73,6 @@ void test("a cache waits for the rest of a commit that arrives in parts, and out
 });
 
 void test("a cache fails with a bad path, without a member, and after its end", async () => {
-  await using line = await Line.to(servers()[0] ?? "");
-  await using one = await line.client({ requestTimeoutMs: 2_000 });
   await using other = await client();
   await assert.rejects(other.cache("bad//path"), BadArgumentsError);
   const [closed, orphan] = [await other.cache("/ended"), await other.cache("/ended")];
@@ -82,7 +80,56 @@ void test("a cache fails with a bad path, without a member, and after its end", 
   assert.throws(() => closed.get("/ended"), ClosedError);
   await other.close();
   assert.throws(() => orphan.all(), ClosedError);
+
+  await using line = await Line.to(servers()[0] ?? "");
+  await using one = await line.client();
+  Object.assign(one.channel, { timeoutMs: 50 }); // As an option, it would limit the opening of the session, too.
   line.cut();
-  await Promise.all([one.cache("/a"), one.tryLock("/a")].map((call) => assert.rejects(call, RequestTimeoutError)));
+  await Promise.all([one.cache("/cut"), one.tryLock("/cut")].map((call) => assert.rejects(call, RequestTimeoutError)));
   line.mend();
+});
+
+void test("a cache is current again only when it has caught up", async () => {
+  await using line = await Line.to(servers()[0] ?? "");
+  await using one = await line.client();
+  await using other = await client();
+  await using cache = await one.cache("/behind");
+  await using idle = await one.cache("/idle");
+  const atReconnect = new Promise((resolve) =>
+    one.onState((state) => state === "connected" && resolve(idle.isCurrent)),
+  );
+  line.cut();
+  await other.create("/behind");
+  line.mend();
+  assert.equal(await atReconnect, false);
+  await until(() => cache.isCurrent && idle.isCurrent);
+});
+
+void test("a cache reads again after an expiry, since the ensemble may be another one", async () => {
+  await using member = await PlayedMember.start();
+  await using one = await Client.connect(member.address, { continueAfterExpiry: true });
+  const nodes = [{ path: "/a", stat: { mzxid: 1n } }];
+  member.answersToReads.push({ $case: "addWatch", value: {} }, { $case: "scan", value: { nodes } });
+  await using cache = await one.cache("/a");
+  Object.assign(member, { zxid: 100n, refusal: "SESSION_EXPIRED" });
+  member.hangUp();
+  await until(() => cache.all().length === 0);
+});
+
+void test("a cache does not apply the part of a commit after which its watch was refused", async () => {
+  await using member = await PlayedMember.start();
+  await using one = await Client.connect(member.address);
+  const nodes = [{ path: "/a", stat: { mzxid: 1n } }];
+  member.answersToReads.push({ $case: "addWatch", value: {} }, { $case: "scan", value: { nodes } });
+  await using cache = await one.cache("/a");
+  const value = { zxid: 2n, type: EventType.EVENT_TYPE_NODE_DELETED, path: "/a", watchIds: [1n] };
+  member.send({ $case: "items", value: { items: [{ item: { $case: "event", value } }] } });
+  await until(() => member.requests.length > 3);
+  member.once("attach", () => {
+    member.answersAt = 2n;
+    member.answersToReads.push({ $case: "error", value: { reason: ErrorReason.ERROR_REASON_STALE_READ_REFUSED } });
+  });
+  const atScan = new Promise((resolve) => member.once("scan", () => resolve(cache.all().length)));
+  member.hangUp();
+  assert.equal(await atScan, 1);
 });

@@ -112,6 +112,38 @@ void test("additions, selected children, past states and other reads", async () 
   assert.deepEqual([...(await one.listQuotas("/whole"))], [["/whole/a", await one.getQuota("/whole/a")]]);
 });
 
+void test("a batch reads one state below a root, and each read has its own outcome", async () => {
+  await using one = await client({ root: "/batch" });
+  const { reads } = grove;
+  const { stat } = await one.create("/a", "old", { parents: "persistent" });
+  await one.set("/a", "new");
+  const [znode, missing, ...others] = await one.batchRead(
+    [
+      reads.get("/a"),
+      reads.get("/b"),
+      reads.exists("/b"),
+      reads.children("/"),
+      reads.getAcl("/a"),
+      reads.countDescendants("/"),
+    ],
+    { atZxid: stat.czxid },
+  );
+  assert.equal(znode.status === "fulfilled" && String(znode.value.data), "old");
+  assert.ok(missing.status === "rejected" && missing.reason instanceof grove.NoNodeError);
+  assert.equal(missing.reason.metadata["path"], "/b");
+  assert.deepEqual(
+    others,
+    [undefined, ["a"], await one.getAcl("/a"), 1].map((value) => ({ status: "fulfilled", value })),
+  );
+  await assert.rejects(one.batchRead([reads.get("a")]), grove.BadArgumentsError);
+
+  const paged = reads.children("/");
+  Object.assign(paged.request.value, { pageSize: 1 }); // In place of 10,000 children.
+  await one.create("/b");
+  const [[names]] = await Promise.all([one.batchRead([paged]), one.create("/c")]);
+  assert.deepEqual(names, { status: "fulfilled", value: ["a", "b"] });
+});
+
 void test("a watch begins after a given zxid, and ends at a given depth", async () => {
   await using one = await client();
   const { stat } = await one.create("/past");

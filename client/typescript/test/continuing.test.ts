@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { test } from "node:test";
 
+import { ErrorReason } from "../src/generated/grove/v1/common.js";
 import {
   BadVersionError,
   Client,
@@ -186,4 +187,27 @@ void test("a client can be closed between two sessions", LIMIT, async () => {
   await one.close();
   await reading;
   assert.equal(one.state, "closed");
+});
+
+void test("a client that learns of its expiry while it closes ends as closed", LIMIT, async () => {
+  await using member = await PlayedMember.start({ refusal: "SESSION_EXPIRED" });
+  const one = await Client.connect(member.address, CONTINUES);
+  const states: State[] = [];
+  one.onState((state) => states.push(state));
+  member.hangUp();
+  await one.close();
+  assert.deepEqual(states, ["suspended", "expired", "closed"]);
+});
+
+void test("a follower outlasts a member that has no room for its watch", LIMIT, async () => {
+  await using member = await PlayedMember.start();
+  await using one = await Client.connect(member.address);
+  member.answersToReads.push(
+    { $case: "error", value: { reason: ErrorReason.ERROR_REASON_OVERLOADED, metadata: { tenant: "billing" } } },
+    { $case: "listChildren", value: {} },
+    { $case: "addWatch", value: {} },
+    { $case: "listChildren", value: { names: ["a"] } },
+  );
+  const members = one.group("/g").changes();
+  assert.deepEqual([(await members.next()).value, (await members.next()).value], [[], ["a"]]);
 });

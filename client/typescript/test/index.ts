@@ -7,6 +7,7 @@ import "./recipes.test.js";
 import "./locks.test.js";
 import "./cache.test.js";
 import "./continuing.test.js";
+import "./sandbox.test.js";
 import "./observing.test.js";
 import "./process.test.js";
 import "./client.test.js";

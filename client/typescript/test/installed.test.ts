@@ -23,6 +23,14 @@ async function main(): Promise<void> {
   console.log(failure instanceof NoNodeError, failure instanceof imported.NoNodeError, typeof useGrove);
 }
 void main();`;
+/** What the compiler has accepted and refused with the released declarations. */
+const RELEASED = `
+// @ts-expect-error
+import none from "grove-client";
+import type { Operation } from "grove-client";
+type Write = "create" | "delete" | "deleteTree" | "set";
+type Read = "check" | "checkNotExists" | "exists" | "get" | "listChildren";
+export const kindOf = ({ request }: Operation<unknown>): Write | Read => request.$case;`;
 
 void test("each program of the README has a test", () => {
   assert.deepEqual([...examples().keys()], [FIRST, "CommonJS", "Logs and traces", "Tests", "Security", "Tokens"]);
@@ -40,7 +48,7 @@ for (const [place, project] of PROJECTS.entries()) {
       await runExample(project, FIRST, supplied),
       /^holds the lock with token \d+\n.*\nthe queue is ours\n/s,
     );
-    assert.match(await runExample(project, "Logs and traces", supplied), /^event=connected .*\nevent=closed /s);
+    assert.match(await runExample(project, "Logs and traces", supplied), /^event=connected .*^event=closed /ms);
     for (const options of [[], AS_OLD_NODE]) {
       assert.match(await runExample(project, "CommonJS", { ...supplied, options }), /^\d+n\n$/);
     }
@@ -57,7 +65,8 @@ for (const project of PROJECTS.slice(0, 1)) {
 
   for (const tsc of COMPILERS) {
     void test(`${tsc} accepts the declarations, for ES modules and for CommonJS`, async () => {
-      await compile(tsc, project, "--module", "nodenext", "--noEmit", ...writeSources(project));
+      writeFileSync(join(project, "released.ts"), RELEASED);
+      await compile(tsc, project, "--module", "nodenext", "--noEmit", "released.ts", ...writeSources(project));
       const folder = join(project, "common-js");
       mkdirSync(folder, { recursive: true });
       writeFileSync(join(folder, "package.json"), "{}");

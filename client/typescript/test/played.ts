@@ -32,6 +32,8 @@ export class PlayedMember extends EventEmitter implements AsyncDisposable {
   readonly answersToWrites: Result[] = [];
   /** The zxid of its state when it opens a session. */
   zxid = 0n;
+  /** The zxid that its answers reflect. */
+  answersAt = 0n;
   /** All that it has received. */
   readonly requests: Request[] = [];
   connections = 0;
@@ -117,7 +119,7 @@ export class PlayedMember extends EventEmitter implements AsyncDisposable {
     const path = operation?.$case === "create" ? `${operation.value.path}0000000000` : "";
     const given = (writeNumber === 0n ? this.answersToReads : this.answersToWrites).shift();
     const result = given ?? ({ $case: operation?.$case, value: { path, stat } } as Result);
-    const value = Response.fromPartial({ xid, result });
+    const value = Response.fromPartial({ xid, result, zxid: this.answersAt });
     this.send({ $case: "items", value: { items: [{ item: { $case: "response", value } }] } });
     this.emit(operation?.$case ?? "", operation?.value);
   }

@@ -2,7 +2,9 @@
 import assert from "node:assert/strict";
 import { spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
+import { request, type IncomingMessage } from "node:http";
 import { createInterface } from "node:readline";
+import { json } from "node:stream/consumers";
 import { setTimeout as pause } from "node:timers/promises";
 
 import { client, expire, servers } from "./ensemble.js";
@@ -17,6 +19,12 @@ interface Page {
   readonly instances: string[];
   readonly leader?: string;
   readonly session: string;
+}
+
+/** Each call has its own connection, since a service may close an idle one while it is being used again. */
+async function call(method: string, url: string): Promise<{ isOk: boolean; body: unknown }> {
+  const [answer] = (await once(request(url, { method, agent: false }).end(), "response")) as [IncomingMessage];
+  return { isOk: answer.statusCode === 200, body: await json(answer) };
 }
 
 export class Services implements AsyncDisposable {
@@ -47,6 +55,7 @@ export class Services implements AsyncDisposable {
   /** Expires their sessions, and checks that they have continued through all that has happened since their start. */
   async check(): Promise<void> {
     await using own = await client({ root: ROOT });
+    await this.#untilAllShow("first"); // A slow election may have cost them their sessions already.
     const sessions = (await this.#pages()).map(({ session }) => session);
     await Promise.all(sessions.map((session) => expire(BigInt(session))));
     await own.set("/config/greeting", "second");
@@ -89,16 +98,16 @@ export class Services implements AsyncDisposable {
 
   async #hit(address: string): Promise<void> {
     while (this.#isLoaded) {
-      const answer = await fetch(`${address}/hits`, { method: "POST" });
-      const { mayBeApplied } = (await answer.json()) as { mayBeApplied?: boolean };
-      this.#counted += BigInt(answer.ok);
+      const { isOk, body } = await call("POST", `${address}/hits`);
+      const { mayBeApplied } = body as { mayBeApplied?: boolean };
+      this.#counted += BigInt(isOk);
       this.#uncertain += BigInt(mayBeApplied ?? false);
       await pause(HIT_INTERVAL_MS);
     }
   }
 
   #pages(): Promise<Page[]> {
-    return Promise.all(this.#addresses.map(async (address) => (await (await fetch(address)).json()) as Page));
+    return Promise.all(this.#addresses.map(async (address) => (await call("GET", address)).body as Page));
   }
 
   /** Waits until all show this greeting, each other, and the candidate that leads now. */

@@ -33,9 +33,6 @@ function ofSignature(name: string, signature: ts.Signature): string[] {
 }
 
 function ofValue(name: string, type: ts.Type): string[] {
-  if (type.isUnion() && type.getProperty("$case")) {
-    return type.types.map((part) => `${name} may be ${text(part)}`); // The protocol gains operations.
-  }
   const calls = type.getCallSignatures();
   return calls.length > 0 ? calls.flatMap((call) => ofSignature(name, call)) : [`${name}: ${text(type)}`];
 }

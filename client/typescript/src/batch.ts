@@ -1,0 +1,37 @@
+import { refusalOf, type GroveError } from "./errors.js";
+import { readOf, valueOf, type ReadOptions } from "./model.js";
+import { childPages } from "./pages.js";
+import type { Read } from "./reads.js";
+import { ask, type Channel } from "./requests.js";
+
+/** The outcome of one read of a batch, in the form of `Promise.allSettled`. */
+export type ReadResult<R> =
+  { readonly status: "fulfilled"; readonly value: R } | { readonly status: "rejected"; readonly reason: GroveError };
+
+/** Makes several reads on one state. @internal */
+export async function readAll(
+  channel: Channel,
+  reads: readonly Read<unknown>[],
+  options: ReadOptions,
+): Promise<ReadResult<unknown>[]> {
+  const { signal } = options;
+  const value = { operations: reads.map(({ request }) => ({ operation: request })), read: readOf(options) };
+  const { results } = valueOf((await ask(channel, { $case: "batchRead", value }, signal)).result, "batchRead");
+  const outcomes: ReadResult<unknown>[] = [];
+  for (const [index, { request, result }] of reads.entries()) {
+    const answer = results[index]?.result;
+    if (answer?.$case === "listChildren" && answer.value.nextPageToken !== "") {
+      // A batch has only the first page. The token names the state from which the others come.
+      const rest = { pageToken: answer.value.nextPageToken };
+      for await (const { page } of childPages(channel, request.value.path, rest, signal)) {
+        answer.value.names.push(...page.names);
+      }
+    }
+    outcomes.push(
+      answer?.$case === "error"
+        ? { status: "rejected", reason: refusalOf(answer.value) }
+        : { status: "fulfilled", value: result(answer) },
+    );
+  }
+  return outcomes;
+}

@@ -1,0 +1,48 @@
+import { ExistsRequest, GetRequest, ListChildrenRequest } from "./generated/grove/v1/tree.js";
+import type { BatchReadOperation, BatchReadResult } from "./generated/grove/v1/tree.js";
+import { aclEntriesOf, statOf, text, valueOf, znodeOf, type AclEntry, type Stat, type Znode } from "./model.js";
+
+/** One read of a batch, with a result of type `R`; made by the functions of `reads`. */
+export interface Read<R> {
+  /** The request in the protocol. */
+  readonly request: NonNullable<BatchReadOperation["operation"]>;
+  /** Converts the answer of the protocol. */
+  readonly result: (answer: BatchReadResult["result"]) => R;
+}
+
+/** Reads a znode. */
+export function get(path: string): Read<Znode> {
+  const value = GetRequest.fromPartial({ path: text(path) });
+  return { request: { $case: "get", value }, result: (answer) => znodeOf(valueOf(answer, "get")) };
+}
+
+/** Reads the metadata of a znode; the result is undefined if it does not exist. */
+export function exists(path: string): Read<Stat | undefined> {
+  const result: Read<Stat | undefined>["result"] = (answer) => {
+    const { stat } = valueOf(answer, "exists");
+    return stat && statOf(stat);
+  };
+  return { request: { $case: "exists", value: ExistsRequest.fromPartial({ path: text(path) }) }, result };
+}
+
+/** Reads the names of all children, sorted. */
+export function children(path: string): Read<string[]> {
+  const value = ListChildrenRequest.fromPartial({ path: text(path) });
+  return { request: { $case: "listChildren", value }, result: (answer) => valueOf(answer, "listChildren").names };
+}
+
+/** Reads an access control list. */
+export function getAcl(path: string): Read<AclEntry[]> {
+  return {
+    request: { $case: "getAcl", value: { path: text(path), read: undefined } },
+    result: (answer) => aclEntriesOf(valueOf(answer, "getAcl").acl),
+  };
+}
+
+/** Reads the number of all descendants. */
+export function countDescendants(path: string): Read<number> {
+  return {
+    request: { $case: "countDescendants", value: { path: text(path), read: undefined } },
+    result: (answer) => Number(valueOf(answer, "countDescendants").descendants),
+  };
+}
