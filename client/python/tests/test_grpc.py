@@ -1,14 +1,18 @@
-"""What is no member, or speaks another protocol, causes a typed error."""
+"""The transport, with what proxies and other servers send."""
 
 from __future__ import annotations
 
 import asyncio
 import contextlib
+import socket
+from unittest import mock
 
 import pytest
+from hpack import Encoder
 
 import grove
 from conftest import Ensemble
+from grove import _grpc
 from grove._grpc import Call
 from grove.testing import Member
 
@@ -47,3 +51,76 @@ async def test_tls_on_one_side_only(grove_member: Member, secure: Ensemble) -> N
         await call(grove_member.servers, method, grove.Tls(secure.folder / "certs/ca.crt"))
     with pytest.raises(grove.RequestTimeoutError):
         await call(secure.servers, method)
+
+
+def frame(kind: int, stream: int, body: bytes, flags: int = 0) -> bytes:
+    return len(body).to_bytes(3, "big") + bytes([kind, flags]) + stream.to_bytes(4, "big") + body
+
+
+def headers(status: str) -> bytes:
+    return frame(1, 1, Encoder().encode([(":status", status)]), flags=4)
+
+
+def goaway(last_stream: int, error: int) -> bytes:
+    return frame(7, 0, last_stream.to_bytes(4, "big") + error.to_bytes(4, "big"))
+
+
+def begun(settings: bytes = SETTINGS) -> tuple[Call, mock.Mock]:
+    made, transport = Call("proxy:1", None), mock.Mock(is_closing=lambda: False)
+    made.connection_made(transport)
+    made.data_received(settings)
+    made.begin("/a/B")
+    return made, transport
+
+
+async def test_a_call_continues_after_a_graceful_goaway() -> None:
+    made, _ = begun()
+    parts = (b"\0\0", b"", b"\0\0\3a", b"bc\0\0\0\0\0\0\0\0\0\1d")
+    made.data_received(goaway(1, 0) + headers("200") + b"".join(frame(0, 1, part) for part in parts))
+    assert await made.write(b"more")
+    assert [await made.read() for _ in range(3)] == [b"abc", b"", b"d"]
+
+
+@pytest.mark.parametrize(
+    ("answer", "text"),
+    [
+        (goaway(0, 0), "NO_ERROR"),
+        (goaway(1, 11), "ENHANCE_YOUR_CALM"),
+        (headers("502") + frame(0, 1, b"<html>"), "HTTP status 502"),
+        (headers("200") + frame(0, 1, b"\0\xff\0\0\0"), "too large"),
+    ],
+)
+async def test_the_end_of_a_call_has_its_reason(answer: bytes, text: str) -> None:
+    made, _ = begun()
+    made.data_received(answer)
+    with pytest.raises(grove.RequestTimeoutError, match=text):
+        await made.read()
+
+
+async def test_a_proxy_that_allows_no_stream() -> None:
+    made, _ = begun(frame(4, 0, bytes([0, 3, 0, 0, 0, 0])))
+    assert not await made.write(b"")
+
+
+async def test_nothing_is_written_to_a_transport_that_closes() -> None:
+    made, transport = begun()
+    transport.is_closing, transport.write.side_effect = lambda: True, RuntimeError("as uvloop does")
+    await made.write(b"")
+
+
+async def test_a_slow_address_keeps_its_chance(monkeypatch: pytest.MonkeyPatch) -> None:
+    attempts, second = [], asyncio.Event()
+
+    async def connect_to(address: str) -> str:
+        attempts.append(address)
+        if len(attempts) == 2:
+            second.set()
+            raise OSError("no route")
+        await second.wait()
+        return address
+
+    monkeypatch.setattr(socket, "getaddrinfo", lambda *_, **__: [("one",), ("two",)])
+    monkeypatch.setattr(_grpc, "_connect_to", connect_to)
+    monkeypatch.setattr(_grpc, "_NEXT_ADDRESS_AFTER", 0)
+    connected: object = await _grpc._connect("name", 1)
+    assert connected == attempts[0]

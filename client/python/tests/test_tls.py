@@ -1,5 +1,6 @@
 from __future__ import annotations
 
+import socket
 import ssl
 
 import pytest
@@ -36,3 +37,19 @@ async def test_takes_certificates_from_memory(secure: Ensemble) -> None:
         grove.Tls(ca, certificate, key.decode())
     with pytest.raises(grove.TlsError, match="cannot be used"):
         await secure.client(tls=grove.Tls(ca, ca, key)).open()
+
+
+async def test_trusts_what_grpcio_trusts(secure: Ensemble, monkeypatch: pytest.MonkeyPatch) -> None:
+    ca, certificate, key = (secure.folder / "certs" / name for name in ("ca.crt", "client.crt", "client.key"))
+    host, port = secure.servers.split(":")
+    own = ssl.get_server_certificate((host, int(port))).encode()
+    for trusted in (own, ca.read_bytes().replace(b" CERTIFICATE-", b" TRUSTED CERTIFICATE-")):
+        async with secure.client(tls=grove.Tls(trusted, certificate, key)) as client:
+            assert await client.exists("/")
+
+    addresses = socket.getaddrinfo(host, port, type=socket.SOCK_STREAM)
+    monkeypatch.setattr(socket, "getaddrinfo", lambda *_, **__: addresses)
+    async with grove.Client(f"localhost.:{port}", tls=grove.Tls(ca, certificate, key)) as client:
+        assert await client.exists("/")
+    with pytest.raises(grove.TlsError, match="mismatch"):
+        await grove.Client(f"another.invalid:{port}", tls=grove.Tls(ca, certificate, key)).open()

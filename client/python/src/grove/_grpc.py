@@ -7,11 +7,11 @@ from __future__ import annotations
 
 import asyncio
 import base64
-import contextlib
 import random
 import socket
 import ssl
 import struct
+from collections import deque
 from collections.abc import Iterable
 from typing import Any, cast
 from urllib.parse import unquote
@@ -23,15 +23,47 @@ from h2.exceptions import H2Error
 from h2.settings import SettingCodes
 
 from grove import _threads, errors
-from grove._timeout import timeout
 
 _PREFIX = struct.Struct(">BI")  # Before each message: whether it is compressed, and its length.
 _MESSAGE_BYTES_MAX = 64 << 20
 _WINDOW_BYTES = 8 << 20
 _FRAME_BYTES_MAX = 256 << 10
 _STREAM = 1
+_GOAWAY = 7
 _NEXT_ADDRESS_AFTER = 0.25
 _STATUS = {"4": "DEADLINE_EXCEEDED", "8": "RESOURCE_EXHAUSTED", "12": "UNIMPLEMENTED", "14": "UNAVAILABLE"}
+
+
+class _Connection(H2Connection):
+    """A GOAWAY without an error lets the call continue, but `h2` would refuse every later frame."""
+
+    def _receive_frame(self, frame: Any) -> list[events.Event]:
+        if frame.type == _GOAWAY and not frame.error_code and frame.last_stream_id >= _STREAM:
+            return []
+        return super()._receive_frame(frame)
+
+
+class _Buffer:
+    """The data of frames, which is copied only once, into its message."""
+
+    def __init__(self) -> None:
+        self._parts: deque[memoryview] = deque()
+        self.size = 0
+
+    def add(self, data: bytes) -> None:
+        self._parts.append(memoryview(data))
+        self.size += len(data)
+
+    def take(self, size: int) -> bytes:
+        self.size -= size
+        taken = []
+        while size:
+            part = self._parts.popleft()
+            if len(part) > size:
+                self._parts.appendleft(part[size:])
+            taken.append(part[:size])
+            size -= len(taken[-1])
+        return b"".join(taken)
 
 
 class Call(asyncio.Protocol):
@@ -40,9 +72,9 @@ class Call(asyncio.Protocol):
     def __init__(self, member: str, tls: ssl.SSLContext | None) -> None:
         self._member = member
         self._tls = tls
-        self._h2 = H2Connection(H2Configuration(header_encoding="latin-1"))
+        self._h2 = _Connection(H2Configuration(header_encoding="latin-1"))
         self._transport: asyncio.Transport | None = None
-        self._received = bytearray()
+        self._received = _Buffer()
         self._headers: dict[Any, Any] = {}
         self._is_ready = False
         self._end: errors.GroveError | None = None
@@ -53,12 +85,13 @@ class Call(asyncio.Protocol):
         """Resolve the member's name, and return when one of its addresses speaks HTTP/2."""
         host, _, port = self._member.rpartition(":")
         host = host.strip("[]")
+        name = host.removesuffix(".") if self._tls else None  # A certificate has the name without the dot of the root.
         try:
             connected = await _connect(host, int(port))
             await asyncio.get_running_loop().create_connection(
-                lambda: self, sock=connected, ssl=self._tls, server_hostname=host if self._tls else None
+                lambda: self, sock=connected, ssl=self._tls, server_hostname=name
             )
-        except (OSError, UnicodeError) as problem:
+        except (OSError, ValueError) as problem:
             self._broken(problem)
         while not self._is_ready:
             await self._news()
@@ -67,8 +100,10 @@ class Call(asyncio.Protocol):
         """Begin the call; the first `write` sends this."""
         target = [(":scheme", "https" if self._tls else "http"), (":authority", self._member), (":path", method)]
         content = [("content-type", "application/grpc"), ("te", "trailers")]
-        if not self._end:
+        try:
             self._h2.send_headers(_STREAM, [(":method", "POST"), *target, *content, *metadata])
+        except H2Error as problem:  # An overloaded proxy may allow no stream at all.
+            self._broken(problem)
 
     async def write(self, message: bytes, is_last: bool = False) -> bool:
         """Send a message. Returns False when the call has ended; `read` then says why."""
@@ -86,18 +121,16 @@ class Call(asyncio.Protocol):
         return not self._end
 
     async def read(self) -> bytes:
-        """Return the next message; raises the reason when the call has ended."""
-        while True:
-            if len(self._received) >= _PREFIX.size:
-                is_compressed, length = _PREFIX.unpack_from(self._received)
-                if is_compressed or length > _MESSAGE_BYTES_MAX:
-                    self._received.clear()
-                    self._broken("a message is compressed or too large")
-                elif len(self._received) >= (end := _PREFIX.size + length):
-                    message = bytes(self._received[_PREFIX.size : end])
-                    del self._received[:end]
-                    return message
+        """Return the next message; raises the reason when the call has ended. To cancel it is to give up the call."""
+        while self._received.size < _PREFIX.size:
             await self._news()
+        is_compressed, length = _PREFIX.unpack(self._received.take(_PREFIX.size))
+        if is_compressed or length > _MESSAGE_BYTES_MAX:
+            self._broken("a message is compressed or too large")
+            await self._news()
+        while self._received.size < length:
+            await self._news()
+        return self._received.take(length)
 
     async def _news(self) -> None:
         if self._end:
@@ -133,7 +166,7 @@ class Call(asyncio.Protocol):
 
     def _take(self, event: Any) -> None:
         if isinstance(event, events.DataReceived):
-            self._received += event.data
+            self._received.add(event.data)
             self._h2.acknowledge_received_data(event.flow_controlled_length, _STREAM)
             self._readable.set()
         elif isinstance(event, events.WindowUpdated):
@@ -144,6 +177,8 @@ class Call(asyncio.Protocol):
             self._writable.set()
         elif isinstance(event, events.ResponseReceived | events.TrailersReceived):
             self._headers.update(event.headers)
+            if self._headers.get(":status") != "200":  # The page of a proxy follows.
+                self._finish(self._status())
         elif isinstance(event, events.StreamEnded):
             self._finish(self._status())
         elif isinstance(event, events.StreamReset | events.ConnectionTerminated):
@@ -168,8 +203,10 @@ class Call(asyncio.Protocol):
         self._writable.set()
 
     def _flush(self) -> None:
-        if self._transport and not self._end and (data := self._h2.data_to_send()):
-            self._transport.write(data)
+        """A transport closes before `connection_lost` is called, and that of uvloop then refuses a write."""
+        transport = self._transport
+        if transport and not self._end and not transport.is_closing() and (data := self._h2.data_to_send()):
+            transport.write(data)
 
 
 async def _connect(host: str, port: int) -> socket.socket:
@@ -181,12 +218,31 @@ async def _connect(host: str, port: int) -> socket.socket:
         addresses = await _threads.call("grove-resolver", lambda: resolve(host, port, type=socket.SOCK_STREAM))
     if isinstance(addresses, Exception):
         raise addresses
-    *others, last = random.sample(addresses, len(addresses))
-    for address in others:
-        with contextlib.suppress(OSError):
-            async with timeout(_NEXT_ADDRESS_AFTER):
-                return await _connect_to(*address)
-    return await _connect_to(*last)
+    return await _first_connection(random.sample(addresses, len(addresses)))
+
+
+async def _first_connection(addresses: list[Any]) -> socket.socket:
+    """An address that is slow to answer keeps its chance while the next ones are tried."""
+    attempts: set[asyncio.Task[socket.socket]] = set()
+    try:
+        while True:
+            if addresses:
+                attempts.add(asyncio.create_task(_connect_to(*addresses.pop())))
+            patience = _NEXT_ADDRESS_AFTER if addresses else None
+            done, _ = await asyncio.wait(attempts, timeout=patience, return_when=asyncio.FIRST_COMPLETED)
+            for attempt in done:
+                attempts.remove(attempt)
+                if not attempt.exception() or not (attempts or addresses):
+                    return attempt.result()
+    finally:
+        for attempt in attempts:
+            attempt.cancel()
+            attempt.add_done_callback(_discard)
+
+
+def _discard(attempt: asyncio.Task[socket.socket]) -> None:
+    if not attempt.cancelled() and not attempt.exception():
+        attempt.result().close()
 
 
 async def _connect_to(family: int, kind: int, protocol: int, _name: str, address: Any) -> socket.socket:

@@ -50,9 +50,11 @@ class Tls:
     def _context(self) -> ssl.SSLContext:
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         context.set_alpn_protocols(["h2"])
+        context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN  # `ca` need not have the root of the chain.
         try:
             authorities, key, chain = self._read()
-            context.load_verify_locations(cadata=authorities.decode())
+            with _as_file(authorities) as file:
+                context.load_verify_locations(file)
             if key and chain:
                 with _as_file(key + b"\n" + chain) as file:
                     context.load_cert_chain(file, password="")
@@ -63,13 +65,13 @@ class Tls:
 
 @contextlib.contextmanager
 def _as_file(content: bytes) -> Iterator[str]:
-    """`ssl` reads a key only from a file. On Linux that file is in memory; elsewhere it is in a private folder."""
+    """`ssl` reads a key or a TRUSTED CERTIFICATE only from a file, which is in memory or else in a private folder."""
     if sys.platform == "linux" and hasattr(os, "memfd_create") and os.path.isdir("/proc/self/fd"):
-        with open(os.memfd_create("grove-key"), "wb") as memory:
+        with open(os.memfd_create("grove-tls"), "wb") as memory:
             memory.write(content)
             memory.flush()
             yield f"/proc/self/fd/{memory.fileno()}"
     else:
         with tempfile.TemporaryDirectory() as folder:
-            (file := Path(folder, "key.pem")).write_bytes(content)
+            (file := Path(folder, "tls.pem")).write_bytes(content)
             yield str(file)
