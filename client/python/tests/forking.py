@@ -29,6 +29,8 @@ def in_child(work: Callable[[], None]) -> None:
 def main(servers: str, mode: str) -> None:
     if mode == "gevent":
         patch()
+    from unittest import mock
+
     import grove.sync
 
     client = grove.sync.Client(servers, session_timeout=30).open()
@@ -43,6 +45,13 @@ def main(servers: str, mode: str) -> None:
     def child() -> None:
         if mode == "late-gevent":
             patch()
+        with mock.patch.object(grove, "Client", wraps=grove.Client) as made:
+            first = [threading.Thread(target=cache.get, args=["/n"]) for _ in range(20)]
+            for worker in first:
+                worker.start()
+            for worker in first:
+                worker.join()
+        assert made.call_count == 1, f"{made.call_count} sessions were opened"
         workers = [threading.Thread(target=add_under_a_lock) for _ in range(5)]
         with client.lock("/x"):  # Below gevent, a waiter that blocked the others would never let this end.
             for worker in workers:
@@ -67,6 +76,16 @@ def main(servers: str, mode: str) -> None:
         async with grove.Client(servers) as own:
             await own.counter("/n").add()
 
+    if mode == "gevent":  # Only a greenlet continues to wait in the child.
+        import gevent
+
+        def wait_for_the_loss() -> None:
+            assert waiter.get()
+
+        waiter = gevent.spawn(held.lost.wait)
+        client.sync()
+        in_child(wait_for_the_loss)
+        waiter.kill()
     for work in (child, child, client.close, lambda: None, lambda: asyncio.run(own_client())):
         in_child(work)
     assert (counter.get(), client.session_id, client.ephemerals()) == (11, session, [held.znode])

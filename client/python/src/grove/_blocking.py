@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import threading
 from collections.abc import AsyncGenerator, Callable, Coroutine, Generator
 from typing import Any, Generic, TypeVar
 
@@ -20,16 +21,30 @@ class PerProcess(Generic[T]):
         self._values = {os.getpid(): first}
         self._make = make
         self._discard = discard
+        self._locks: dict[int, threading.RLock] = {}
+        self._failure: errors.GroveError | None = None
 
     def peek(self) -> T | None:
         return self._values.get(os.getpid())
 
     def get(self) -> T:
-        if (value := self.peek()) is None:
-            made = self._make()
-            if (value := self._values.setdefault(os.getpid(), made)) is not made:  # Another thread was faster.
+        """Of all threads that ask at once, one makes the value. The others share it, or its failure."""
+        if (value := self.peek()) is not None:
+            return value
+        earlier = self._failure
+        with self._locks.setdefault(os.getpid(), threading.RLock()):
+            if (value := self.peek()) is not None:
+                return value
+            if self._failure and self._failure is not earlier:
+                raise errors.GroveError.of(self._failure.reason, str(self._failure), self._failure.metadata)
+            try:
+                made = self._make()
+            except errors.GroveError as problem:
+                self._failure = problem
+                raise
+            if (value := self._values.setdefault(os.getpid(), made)) is not made:  # A signal handler was faster.
                 self._discard(made)
-        return value
+            return value
 
 
 class Engine:

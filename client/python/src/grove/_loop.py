@@ -24,6 +24,11 @@ def _selector() -> selectors.BaseSelector:
     return selector
 
 
+def _stays_with_parent() -> errors.ClosedError:
+    text = "this was begun before a fork and stays with the parent process: ask the client for another one"
+    return errors.ClosedError(text, "CLOSED")
+
+
 class Loop:
     """Runs coroutines for other threads of the process that has made it."""
 
@@ -59,8 +64,7 @@ class Loop:
         """Wait for a result. An exception in the caller cancels the work; `undo` receives a result that is too late."""
         if self._pid != os.getpid():
             work.close()
-            text = "this was begun before a fork and stays with the parent process: ask the client for another one"
-            raise errors.ClosedError(text, "CLOSED")
+            raise _stays_with_parent()
         started: list[asyncio.Task[T]] = []
         done = _threads.Signal()
 
@@ -77,7 +81,8 @@ class Loop:
         try:
             self.soon(start)
             while not self.is_closed and not done.wait(_LOOK_INTERVAL):
-                pass
+                if self._pid != os.getpid():  # A greenlet that waits is in the child, too.
+                    raise _stays_with_parent()
             if started and started[0].done():
                 return started[0].result()
         except BaseException:
