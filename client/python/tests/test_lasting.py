@@ -138,6 +138,19 @@ async def test_kept_ephemerals_return_unless_the_program_deleted_them(grove_memb
             assert (await watch.next()).data == b"old"
 
 
+async def test_kept_ephemerals_return_as_this_client_left_them(grove_member: Member, grove_servers: str) -> None:
+    async with scene(grove_member, grove_servers) as s:
+        paths = ("/added", "/committed", "/created")
+        for path in paths:
+            await s.client.create(path, b"1", mode=CreateMode.EPHEMERAL, keep=True)
+        await s.client.add("/added", 2)
+        await s.client.commit(operations.set("/committed", b"10"), operations.add("/committed", -15))
+        await s.client.create("/created", b"new", mode=CreateMode.EPHEMERAL, if_exists=grove.IfExists.SET_DATA)
+        async with s.expiry():
+            reads = asyncio.gather(*map(s.client.get, paths))  # They are repeated after the creations.
+        assert [znode.data for znode in await reads] == [b"3", b"-5", b"new"]
+
+
 async def test_locks_are_lost_and_not_taken_again(grove_member: Member, grove_servers: str) -> None:
     async with scene(grove_member, grove_servers) as s:
         async with s.client.lock("/x") as held:

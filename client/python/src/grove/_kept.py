@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import asyncio
+import copy
 import logging
-from collections.abc import Callable
+from collections.abc import Callable, Coroutine
 from typing import Any
 
 from grove import errors
 from grove._session import Session
-from grove._window import Observer, Pending
+from grove._window import Observer, Pending, is_write
 from grove.v1 import common_pb2, session_pb2, tree_pb2
 
 _LOG = logging.getLogger("grove")
@@ -45,10 +46,10 @@ class Kept:
 
     def observer(self, request: session_pb2.Request) -> Observer | None:
         """Return what has to see the outcome of another request."""
-        if not self._all and not self._creations:
+        if not is_write(request) or not (self._all or self._creations):
             return None
+        request = copy.copy(request)  # The session adds the root to the paths of the original.
         parts: list[Any] = [*request.commit.operations] or [request]
-        sets = {p.set.path: p.set.data if p.set.HasField("data") else None for p in parts if p.HasField("set")}
         paths = {part.delete.path for part in parts if part.HasField("delete")}
         trees = tuple(f"{part.delete_tree.path}/" for part in parts if part.HasField("delete_tree"))
         is_commit, settled = request.HasField("commit"), asyncio.Event()
@@ -65,27 +66,41 @@ class Kept:
                 for path in [*filter(is_deleted, self._all if trees else paths)]:
                     self._all.pop(path, None)
             if response is not None and refusal is None:
-                for path in sets.keys() & self._all.keys():
-                    self._all[path].ClearField("data")
-                    self._all[path].MergeFrom(tree_pb2.CreateRequest(data=sets[path]))
+                for part, result in zip(parts, response.commit.results if is_commit else [response], strict=False):
+                    self._written(part, result)
 
         if paths or trees:
             self._deletions[settled] = is_deleted
-        return answered if sets or paths or trees else None
+        return answered
 
-    async def restore(self, session: Session) -> None:
-        """Create all znodes in this session. One that is refused, or whose path is taken, is tried until it exists."""
-        await asyncio.gather(*(self._restore(session, request) for request in self._all.values()))
+    def _written(self, part: Any, result: Any) -> None:
+        """One operation has succeeded."""
+        if part.HasField("add"):
+            written = tree_pb2.SetRequest(path=part.add.path, data=b"%d" % result.add.value)
+        elif part.HasField("set"):
+            written = part.set
+        elif result.create.outcome == tree_pb2.CREATE_OUTCOME_DATA_SET:
+            written = part.create
+        else:
+            return
+        if kept := self._all.get(written.path):
+            kept.ClearField("data")
+            if written.HasField("data"):
+                kept.data = written.data
 
-    async def _restore(self, session: Session, request: tree_pb2.CreateRequest) -> None:
+    def restore(self, session: Session) -> Coroutine[Any, Any, None]:
+        """Create all znodes, before the program's requests in this session. The result repeats what is refused."""
+        first = [(request, _send(session, request)) for request in self._all.values()]
+
+        async def finish() -> None:
+            await asyncio.gather(*(self._restore(session, request, pending) for request, pending in first))
+
+        return finish()
+
+    async def _restore(self, session: Session, request: tree_pb2.CreateRequest, pending: Pending) -> None:
         delay, reason = _FIRST_DELAY, ""
-        while not session.end and self._all.get(request.path) is request:
-            if deletion := next((d for d, concerns in self._deletions.items() if concerns(request.path)), None):
-                await deletion.wait()
-                continue
+        while True:
             try:
-                pending = Pending(session_pb2.Request(create=request))
-                session.send(pending)
                 if (response := await pending.answer).HasField("error"):
                     raise errors.of_answer(response.error)
                 return
@@ -97,3 +112,17 @@ class Kept:
                 reason = problem.reason
             await asyncio.sleep(delay)
             delay = min(_DELAY_MAX, 2 * delay)
+            while deletion := next((d for d, concerns in self._deletions.items() if concerns(request.path)), None):
+                await deletion.wait()
+            if session.end or self._all.get(request.path) is not request:
+                return
+            pending = _send(session, request)
+
+
+def _send(session: Session, request: tree_pb2.CreateRequest) -> Pending:
+    pending = Pending(session_pb2.Request(create=request))
+    try:
+        session.send(pending)
+    except errors.GroveError as problem:
+        pending.fail(problem)
+    return pending
