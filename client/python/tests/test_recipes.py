@@ -1,6 +1,7 @@
 from __future__ import annotations
 
 import asyncio
+import copy
 
 import pytest
 
@@ -104,15 +105,23 @@ async def test_the_check_of_a_former_holder_fails_when_its_name_repeats(ensemble
     async with ensemble.client() as one, ensemble.client() as two:
         former = one.lock("/fence")
         old = await former.__aenter__()
+        await one.set(old.znode, b"1")
+        await one.commit(operations.check(old.znode), operations.add(old.znode, 1))
+        await one.commit(old.check())
         await two.delete_tree("/fence")
         async with two.lock("/fence") as new:
             assert new.znode == old.znode
-            with pytest.raises(grove.BadVersionError):
-                await one.commit(old.check())
+            for check in (old.check(), operations.check(old.znode), operations.check(copy.deepcopy(old.znode))):
+                with pytest.raises(grove.BadVersionError):
+                    await one.commit(check)
+            await one.commit(operations.check(old.znode, version=0))
             await old.lost.wait()
             await former.__aexit__(None, None, None)
             await one.sync()
             assert await two.commit(new.check()) == [None]
+            await one.set(old.znode, b"of the former holder")
+            with pytest.raises(grove.BadVersionError):
+                await one.commit(operations.check(old.znode))
 
 
 @pytest.mark.parametrize(

@@ -10,6 +10,7 @@ from typing import TypeVar
 
 from grove import errors, operations
 from grove._calls import Calls
+from grove._fence import HolderPath
 from grove._lease import Lease
 from grove._turns import Turn
 from grove._watches import ChangeType
@@ -53,8 +54,8 @@ class Held:
     def __init__(self, znode: str, fencing_token: int, loss: Loss) -> None:
         """Made by `Lock` and `Election`."""
         self._loss = loss
-        self.znode = znode
-        """Path of the holder's znode. A later holder may get the same one, so a commit needs `check`."""
+        self.znode: str = HolderPath.of(znode, fencing_token)
+        """Path of the holder's znode. With this very object, `operations.check` does the same as `check`."""
         self.fencing_token = fencing_token
         """Grows with every holder. The protected resource refuses a token lower than the highest it has seen."""
 
@@ -70,7 +71,7 @@ class Held:
 
     def check(self) -> operations.Operation[None]:
         """Return the condition with which a commit fails once the holder's znode is gone."""
-        return operations.check(self.znode, mzxid=self.fencing_token)
+        return operations.check(self.znode)
 
 
 class OwnZnode:

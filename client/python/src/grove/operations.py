@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from typing import Any, Generic, TypeVar
 
+from grove._fence import HolderPath, seen
 from grove.model import AclEntry, Created, CreateMode, CreateParents, IfExists, Stat, Znode, acl_message, frozen
 from grove.v1 import tree_pb2
 
@@ -58,12 +59,13 @@ def set(  # noqa: A001
 ) -> Operation[Stat]:
     """Set the data of a znode, with `version` or `mzxid` only if it still has this one."""
     request = tree_pb2.SetRequest(path=path, data=frozen(data), expected_version=version, expected_mzxid=mzxid)
-    return Operation("set", request, lambda answer: Stat.of(answer.stat))
+    return Operation("set", request, lambda answer: Stat.of(seen(path, answer).stat))
 
 
 def add(path: str, delta: int) -> Operation[int]:
     """Add to the number in a znode, and return the sum."""
-    return Operation("add", tree_pb2.AddRequest(path=path, delta=delta), lambda answer: int(answer.value))
+    request = tree_pb2.AddRequest(path=path, delta=delta)
+    return Operation("add", request, lambda answer: int(seen(path, answer).value))
 
 
 def delete(path: str, *, version: int | None = None, mzxid: int | None = None) -> Operation[None]:
@@ -79,7 +81,12 @@ def delete_tree(path: str, *, version: int | None = None, mzxid: int | None = No
 
 
 def check(path: str, *, version: int | None = None, mzxid: int | None = None) -> Operation[None]:
-    """Let the commit fail if the znode does not exist, is not in this version, or was not last set at this zxid."""
+    """Let the commit fail if the znode does not exist, is not in this version, or was not last set at this zxid.
+
+    With `held.znode` and no condition, it also fails if a later holder's znode has the same path.
+    """
+    if isinstance(path, HolderPath) and version is None and mzxid is None:
+        mzxid = path.mzxid
     request = tree_pb2.CheckRequest(path=path, expected_version=version, expected_mzxid=mzxid)
     return Operation("check", request, lambda answer: None)
 
