@@ -46,7 +46,7 @@ def main(servers: str, mode: str) -> None:
         if mode == "late-gevent":
             patch()
         with mock.patch.object(grove, "Client", wraps=grove.Client) as made:
-            first = [threading.Thread(target=cache.get, args=["/n"]) for _ in range(20)]
+            first = [threading.Thread(target=client.sync) for _ in range(20)]
             for worker in first:
                 worker.start()
             for worker in first:

@@ -204,7 +204,7 @@ class Player:
     async def _hold(self, name: str, lock: grove.Lock) -> dict[str, str]:
         held = await lock.__aenter__()
         self._locks[name] = lock
-        return {"znode": held.znode, "fencingToken": str(held.fencing_token)}
+        return {"znode": str(held.znode), "fencingToken": str(held.fencing_token)}
 
     async def _release(self, client: grove.Client, name: str) -> None:
         await self._locks.pop(name).__aexit__(None, None, None)
