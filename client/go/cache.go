@@ -48,10 +48,11 @@ func (c *Client) Cache(ctx context.Context, path string) (*Cache, error) {
 	case <-loaded:
 	case <-limit.Done():
 	}
-	if err := cache.Err(); limit.Err() != nil && (err != nil || !isSignaled(loaded)) {
+	if limit.Err() != nil {
 		cancel()
 		return nil, late(limit, "the cache of %s was not loaded in time", path)
-	} else if err != nil {
+	}
+	if err := cache.Err(); err != nil {
 		return nil, err
 	}
 	return cache, nil
@@ -128,19 +129,21 @@ func (c *Cache) change(apply func()) {
 // cacheFeed applies the changes of a watch to a cache.
 //
 // After a change it makes a small read. Events come before each answer that reflects them, so the answer says up to
-// which zxid the changes are complete. When changes or their data are missing, it reads the subtree again.
+// which zxid the changes are complete. When changes or their data are missing, it reads the subtree again. It also does
+// that in each new session, whose ensemble may have been wiped or restored without a sign.
 type cacheFeed struct {
 	client  *Client
 	cache   *Cache
 	path    string
 	watch   *Watch
+	life    *life    // The session in which the subtree was read.
 	zxid    int64    // That of the cache's state.
 	waiting []Change // Taken from the watch, but perhaps not all of their write.
 }
 
 // run returns why the cache ends.
 func (f *cacheFeed) run(ctx context.Context) error {
-	err := f.await(ctx, f.watch.registered)
+	err := f.await(ctx, f.watch.registered, nil)
 	for isIntact := false; err == nil; {
 		if isIntact {
 			isIntact, err = f.advance(ctx)
@@ -155,12 +158,17 @@ func (f *cacheFeed) run(ctx context.Context) error {
 	if ctx.Err() != nil {
 		return context.Cause(ctx)
 	}
+	if isSignaled(f.watch.ended) {
+		return f.watch.err
+	}
 	return err
 }
 
-func (f *cacheFeed) await(ctx context.Context, event <-chan struct{}) error {
+func (f *cacheFeed) await(ctx context.Context, event, other <-chan struct{}) error {
 	select {
 	case <-event:
+		return nil
+	case <-other:
 		return nil
 	case <-f.watch.ended:
 		return f.watch.err
@@ -172,7 +180,7 @@ func (f *cacheFeed) await(ctx context.Context, event <-chan struct{}) error {
 // load replaces the content by the present state.
 func (f *cacheFeed) load(ctx context.Context) error {
 	f.client.session.takeChanges(f.watch)
-	f.waiting = nil
+	f.life, f.waiting = f.client.session.life.Load(), nil
 	nodes, zxid := map[string]Node{}, int64(0)
 	request := func(ctx context.Context, request *grovev1.Request) (*grovev1.Response, error) {
 		response, err := f.client.patient(ctx, request)
@@ -196,12 +204,12 @@ func (f *cacheFeed) load(ctx context.Context) error {
 // advance waits for changes and applies them. It returns false when the subtree has to be read again.
 func (f *cacheFeed) advance(ctx context.Context) (isIntact bool, err error) {
 	if len(f.waiting) == 0 {
-		if err := f.await(ctx, f.watch.news); err != nil {
+		if err := f.await(ctx, f.watch.news, f.life.ctx.Done()); err != nil {
 			return false, err
 		}
 	}
 	response, err := f.client.patient(ctx, OpExists(f.path).request)
-	if err != nil {
+	if err != nil || f.life.ctx.Err() != nil {
 		return false, err
 	}
 	changes := append(f.waiting, f.client.session.takeChanges(f.watch)...)

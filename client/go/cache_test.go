@@ -81,3 +81,23 @@ func TestACacheEndsWithItsContext(t *testing.T) {
 	_, err = client.Cache(ctx, "/uncached")
 	fails(t, err, grove.ErrClosed)
 }
+
+func TestAFollowerReadsOnceForManyChanges(t *testing.T) {
+	ctx := begin(t)
+	client := open(ctx, t, ensemble.Servers)
+	group := client.Group("/crowd")
+	must(client.Create(ctx, "/crowd", nil))(t)
+	members := pull(t, group.Changes(ctx))
+	members()
+	joins := make([]grove.Op, 100)
+	for i := range joins {
+		joins[i] = grove.OpCreate(fmt.Sprint("/crowd/", i), nil, grove.Ephemeral)
+	}
+	for _, call := range startAll(ctx, client, joins) {
+		must(call.Wait(ctx))(t)
+	}
+	equal(t, len(members()), len(joins))
+	check(group.Leave(ctx, "0"))
+	equal(t, len(members()), len(joins)-1)
+	equal(t, client.Unread(), 0)
+}

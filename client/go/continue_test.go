@@ -199,6 +199,47 @@ func TestKeptZnodesReturnUnlessTheyWereDeleted(t *testing.T) {
 	}
 }
 
+func TestAKeptZnodeReturnsAsThisClientHasLeftIt(t *testing.T) {
+	ctx := begin(t)
+	client, _ := openContinuing(ctx, t, "/written")
+	for path := range strings.FieldsSeq("/added /committed /replaced /untouched /refused") {
+		must(client.Keep(ctx, path, []byte("1")))(t)
+	}
+	must(client.Add(ctx, "/added", 41))(t)
+	must(client.Commit(ctx,
+		grove.OpAdd("/added", 1), grove.OpSet("/committed", []byte("10")), grove.OpAdd("/committed", -15)))(t)
+	must(client.Create(ctx, "/replaced", []byte("new"), grove.SetExisting))(t)
+	must(client.Create(ctx, "/untouched", []byte("new"), grove.KeepExisting))(t)
+	_, err := client.Commit(ctx, grove.OpAdd("/refused", 1), grove.OpCheck("/missing"))
+	fails(t, err, grove.ErrNoNode)
+	readOnly := grove.ACL{{Scheme: "world", ID: "anyone", Permissions: "r"}}
+	must(client.SetACL(ctx, "/replaced", readOnly))(t)
+
+	ensemble.Expire(t, client)
+	for path, want := range map[string]string{
+		"/added": "43", "/committed": "-5", "/replaced": "new", "/untouched": "1", "/refused": "1",
+	} {
+		node := must(client.Get(ctx, path))(t)
+		if string(node.Data) != want || node.Stat.EphemeralOwner != client.SessionID() {
+			t.Errorf("%s has %q and the owner %d, not %q", path, node.Data, node.Stat.EphemeralOwner, want)
+		}
+	}
+	acl, _, err := client.ACL(ctx, "/replaced")
+	equal(t, fmt.Sprint(must(acl, err)(t)), fmt.Sprint(readOnly))
+}
+
+func TestTheEndOfAnotherSessionIsOnlyAnAnswer(t *testing.T) {
+	ctx := begin(t)
+	client, other := open(ctx, t, ensemble.Servers), open(ctx, t, ensemble.Servers)
+	list := &grovev1.ListEphemeralsRequest{SessionId: other.SessionID()}
+	check(other.Close())
+	must(client.Sync(ctx))(t)
+	_, err := client.Do(ctx, grove.OpRequest(
+		&grovev1.Request{Operation: &grovev1.Request_ListEphemerals{ListEphemerals: list}}))
+	fails(t, err, grove.ErrSessionExpired)
+	must(client.Sync(ctx))(t)
+}
+
 func TestAKeptZnodeWaitsForItsPath(t *testing.T) {
 	ctx := begin(t)
 	client, line := openContinuing(ctx, t, "/occupied")
@@ -250,4 +291,33 @@ func TestWatchesResyncInAnEnsembleWithAnotherHistory(t *testing.T) {
 	line.mend()
 	equal(t, <-watch.Changes(), grove.Change{Type: grove.Resync, Path: "/app", Zxid: restoredZxid})
 	equal(t, (<-member.watches).GetFromZxid(), restoredZxid)
+}
+
+// The new ensemble has the same name and a later zxid, so the client cannot know that its history is another one.
+func TestCachesAndFollowersReadAgainInANewSession(t *testing.T) {
+	ctx := begin(t)
+	client, line := openContinuing(ctx, t, "")
+	must(client.Create(ctx, "/wiped/member", nil, grove.PersistentParents))(t)
+	cache, members := must(client.Cache(ctx, "/wiped"))(t), pull(t, client.Group("/wiped").Changes(ctx))
+	equal(t, len(members()), 1)
+	wiped := &forgetful{watches: make(chan *grovev1.AddWatchRequest, 10), lead: 1 << 60}
+	wiped.timeout, wiped.limit, wiped.cluster = sessionTimeout, testLimit, client.Cluster()
+	line.divert(wiped.startAs(t, wiped).address)
+	awaitContent(t, cache, "")
+	equal(t, len(members()), 0)
+	check(client.Close())
+}
+
+func TestALearnedAddressWithAnEarlierZxidGetsNoNewSession(t *testing.T) {
+	ctx := begin(t)
+	own, foreign := &forgetful{}, &forgetful{}
+	foreign.timeout, foreign.limit = sessionTimeout, testLimit
+	foreign.isRestored.Store(true)
+	own.timeout, own.limit, own.members = sessionTimeout, testLimit, []string{foreign.startAs(t, foreign).address}
+	line := lineTo(t, own.startAs(t, own).address)
+	client := openWith(ctx, t, grove.Config{Servers: line.address, Continue: true})
+	own.isFull.Store(true)
+	line.divert(own.address)
+	until(t, "the client has left the learned address again", func() bool { return foreign.openings.Load() >= 2 })
+	equal(t, client.SessionID(), 0)
 }

@@ -235,7 +235,10 @@ func lineTo(t *testing.T, target string) *line {
 }
 
 func (l *line) serve(near net.Conn) {
-	far, err := net.Dial("tcp", l.target)
+	l.mu.Lock()
+	target := l.target
+	l.mu.Unlock()
+	far, err := net.Dial("tcp", target)
 	if err != nil {
 		_ = near.Close()
 		return
@@ -267,6 +270,15 @@ func (l *line) cut() {
 	for end := range l.ends {
 		_ = end.Close()
 	}
+}
+
+// divert cuts the line, and lets it lead to another member.
+func (l *line) divert(target string) {
+	l.mu.Lock()
+	l.target = target
+	l.mu.Unlock()
+	l.cut()
+	l.mend()
 }
 
 func (l *line) mend() {

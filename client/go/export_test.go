@@ -14,5 +14,22 @@ func (c *Client) Watches() int {
 	return len(c.session.watches.all)
 }
 
+// Unread returns how many changes wait in the queues of the client's watches.
+func (c *Client) Unread() (sum int) {
+	c.session.mu.Lock()
+	defer c.session.mu.Unlock()
+	for _, w := range c.session.watches.all {
+		sum += len(w.unread)
+	}
+	return sum
+}
+
+// Cluster returns the name of the client's ensemble.
+func (c *Client) Cluster() string {
+	c.session.mu.Lock()
+	defer c.session.mu.Unlock()
+	return c.session.cluster
+}
+
 // Tasks are goroutines that can be waited for.
 type Tasks = tasks

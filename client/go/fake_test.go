@@ -164,6 +164,8 @@ const restoredZxid = fakeZxid - 4
 type forgetful struct {
 	fakeMember
 	watches    chan *grovev1.AddWatchRequest
+	lead       int64 // The later sessions begin so far after restoredZxid.
+	openings   atomic.Int32
 	isRestored atomic.Bool
 	isFull     atomic.Bool // It opens no session.
 }
@@ -179,10 +181,12 @@ func (f *forgetful) Connect(stream grovev1.SessionService_ConnectServer) error {
 			return refused("SESSION_EXPIRED")
 		case frame.GetOpen() != nil && f.isFull.Load():
 			return refused("OVERLOADED")
+		case frame.GetOpen() != nil:
+			f.openings.Add(1)
 		}
 		for _, answer := range f.answers(frame) {
 			if opened := answer.GetOpened(); opened != nil && f.isRestored.Load() {
-				opened.Header.Zxid = restoredZxid
+				opened.Header.Zxid = restoredZxid + f.lead
 			}
 			if err := stream.Send(answer); err != nil {
 				return err

@@ -6,7 +6,8 @@ import (
 	"iter"
 )
 
-// follow yields what read returns, now and whenever that differs after a change of the znode or its children.
+// follow yields what read returns, now and whenever that differs after a change of the znode or its children. Like
+// a [Cache], it also reads in each new session.
 func follow[T any](
 	ctx context.Context, c *Client, path string, read func(context.Context) (T, error), isSame func(a, b T) bool,
 ) iter.Seq2[T, error] {
@@ -20,6 +21,7 @@ func follow[T any](
 			return
 		}
 		for isFirst := true; ; isFirst = false {
+			in := c.session.life.Load()
 			value, err := read(ctx)
 			for c.awaitRetry(ctx, err) {
 				value, err = read(ctx)
@@ -32,7 +34,12 @@ func follow[T any](
 				return
 			}
 			known = value
-			if _, isOpen := <-watch.Changes(); !isOpen {
+			select {
+			case <-watch.Changes():
+			case <-in.ctx.Done():
+			}
+			c.session.takeChanges(watch) // The next read reflects them, too.
+			if isSignaled(watch.ended) {
 				yield(none, watch.Err())
 				return
 			}

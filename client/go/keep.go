@@ -5,6 +5,7 @@ import (
 	"errors"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	"google.golang.org/protobuf/proto"
@@ -13,8 +14,9 @@ import (
 )
 
 // Keep creates an ephemeral znode, and missing parents as persistent ones. A client with [Config.Continue] creates it
-// again in each new session, before any other request and with the data that this client has last set. While the path
-// is taken, by the expired session or by another client, it waits for the deletion of that znode.
+// again in each new session, before any other request, with the data and the [ACL] that this client's last answered
+// write has left. While the path is taken, by the expired session or by another client, it waits for the deletion of
+// that znode.
 //
 // The znode does not return once this client has deleted it, by any call. The options may be [Parents] and an [ACL].
 func (c *Client) Keep(ctx context.Context, path string, data []byte, options ...CreateOption) (Node, error) {
@@ -53,7 +55,9 @@ func (k kept) all() []*keptNode {
 
 // write is what a request and an operation of a commit have in common.
 type write interface {
+	GetCreate() *grovev1.CreateRequest
 	GetSet() *grovev1.SetRequest
+	GetAdd() *grovev1.AddRequest
 	GetDelete() *grovev1.DeleteRequest
 	GetDeleteTree() *grovev1.DeleteTreeRequest
 }
@@ -97,11 +101,10 @@ func (k kept) observe(p *pending, request *grovev1.Request) {
 		isApplied := p.err == nil && refusal == nil
 		if isApplied && p.isKept {
 			k[request.GetCreate().Path] = &keptNode{create: request.GetCreate()}
-		}
-		for _, one := range writes {
-			if node := k[one.GetSet().GetPath()]; node != nil && isApplied {
-				node.create = proto.CloneOf(node.create)
-				node.create.Data = one.GetSet().Data
+		} else if isApplied {
+			k.applied(request, p.response)
+			for i, result := range p.response.GetCommit().GetResults() {
+				k.applied(request.GetCommit().Operations[i], result)
 			}
 		}
 		// A deletion also counts when its znode is gone without it.
@@ -111,6 +114,27 @@ func (k kept) observe(p *pending, request *grovev1.Request) {
 				delete(k, node.create.Path)
 			}
 		}
+	}
+}
+
+// applied notes what a write has left in a kept znode.
+func (k kept) applied(one write, result answer) {
+	if set := one.GetSet(); set != nil {
+		k.change(set.Path, func(next *grovev1.CreateRequest) { next.Data = set.Data })
+	} else if create := one.GetCreate(); IfExists(create.GetIfExists()) == SetExisting {
+		k.change(create.Path, func(next *grovev1.CreateRequest) { next.Data = create.Data })
+	} else if add := one.GetAdd(); add != nil {
+		sum := result.GetAdd().GetValue()
+		k.change(add.Path, func(next *grovev1.CreateRequest) { next.Data = strconv.AppendInt(nil, sum, 10) })
+	} else if request, isSingle := one.(*grovev1.Request); isSingle && request.GetSetAcl() != nil {
+		k.change(request.GetSetAcl().Path, func(next *grovev1.CreateRequest) { next.Acl = request.GetSetAcl().Acl })
+	}
+}
+
+func (k kept) change(path string, edit func(*grovev1.CreateRequest)) {
+	if node := k[path]; node != nil {
+		node.create = proto.CloneOf(node.create)
+		edit(node.create)
 	}
 }
 

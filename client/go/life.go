@@ -68,13 +68,17 @@ func (s *session) renew(why *Error) {
 	s.life.Swap(next).end(why)
 }
 
+// isOtherHistory says whether this present state cannot follow from what the client has seen.
+func (s *session) isOtherHistory(present *grovev1.ResponseHeader) bool {
+	return present.GetCluster() != s.cluster || present.GetZxid() < s.lastZxid
+}
+
 // begin notes that a member has opened a session. After an expiry that may be in an ensemble with another history, such
 // as one that was restored from a backup, where the zxids that the client has seen mean nothing.
 func (s *session) begin(answer *grovev1.Opened) {
-	cluster, zxid := answer.Header.GetCluster(), answer.Header.GetZxid()
-	if isSignaled(s.opened) && (cluster != s.cluster || zxid < s.lastZxid) {
-		s.lastZxid = zxid
-		s.watches.restartAt(zxid)
+	if isSignaled(s.opened) && s.isOtherHistory(answer.Header) {
+		s.lastZxid = answer.Header.GetZxid()
+		s.watches.restartAt(s.lastZxid)
 	}
-	s.credential, s.cluster = answer.Session, cluster
+	s.credential, s.cluster = answer.Session, answer.Header.GetCluster()
 }

@@ -288,25 +288,33 @@ func (s *session) answered(response *grovev1.Response) *Error {
 	if p == nil {
 		return nil
 	}
-	if refusal := response.GetError(); refusal != nil {
-		switch refusal.Reason {
-		case grovev1.ErrorReason_ERROR_REASON_SESSION_EXPIRED, grovev1.ErrorReason_ERROR_REASON_SESSION_MOVED,
-			grovev1.ErrorReason_ERROR_REASON_WRITE_OUT_OF_ORDER:
-			return ofAnswer(refusal) // It concerns the session or the stream. The request is sent again.
-		case grovev1.ErrorReason_ERROR_REASON_OVERLOADED, grovev1.ErrorReason_ERROR_REASON_NO_LEADER,
-			grovev1.ErrorReason_ERROR_REASON_OUTCOME_UNKNOWN:
-			// A write beyond the limit of a tenant has used its number.
-			isRepeated := p.isWrite && refusal.Metadata["tenant"] == ""
-			if (isRepeated || p.isOfStream) && !s.watches.isExcess(p, refusal) {
-				return ofAnswer(refusal)
-			}
-		}
+	if refusal := response.GetError(); refusal != nil && s.endsStream(p, refusal) {
+		return ofAnswer(refusal)
 	}
 	s.window.answeredTo(p)
 	s.saw(response.Zxid)
 	s.watches.completeUpTo(response.Zxid)
 	p.complete(response, nil)
 	return nil
+}
+
+// endsStream says whether a refusal ends the stream, so that the next one repeats the request. Otherwise it is the
+// request's outcome.
+func (s *session) endsStream(p *pending, refusal *grovev1.Error) bool {
+	switch refusal.Reason {
+	case grovev1.ErrorReason_ERROR_REASON_SESSION_EXPIRED:
+		named := p.request.GetListEphemerals().GetSessionId()
+		return named == 0 || named == s.credential.GetSessionId()
+	case grovev1.ErrorReason_ERROR_REASON_SESSION_MOVED, grovev1.ErrorReason_ERROR_REASON_WRITE_OUT_OF_ORDER:
+		return true
+	case grovev1.ErrorReason_ERROR_REASON_OVERLOADED, grovev1.ErrorReason_ERROR_REASON_NO_LEADER,
+		grovev1.ErrorReason_ERROR_REASON_OUTCOME_UNKNOWN:
+		// The next stream would meet these limits, too, and a write beyond that of a tenant has used its number.
+		limit := refusal.Metadata["limited_by"]
+		isFinal := limit == "watches" || limit == "watches_bytes" || refusal.Metadata["tenant"] != ""
+		return s.watches.isCarriedOver(p) || (!isFinal && (p.isWrite || p.isOfStream))
+	}
+	return false
 }
 
 func (s *session) saw(zxid int64) {

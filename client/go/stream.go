@@ -60,6 +60,9 @@ func (s *session) serve(ctx context.Context, member *address) *Error {
 	if member.isLearned && opened.Header.GetCluster() != s.cluster {
 		return failure(ErrTimeout, "member %s belongs to the ensemble %q", member.name, opened.Header.GetCluster())
 	}
+	if member.isLearned && s.credential == nil && s.isOtherHistory(opened.Header) { // Only this goroutine changes them.
+		return failure(ErrTimeout, "member %s is behind the client, and may belong to another ensemble", member.name)
+	}
 	s.attached(opened, asked, isLocal(socket.RemoteAddr().String()))
 
 	var running tasks
@@ -104,7 +107,7 @@ func (s *session) believes(ctx context.Context, refusal *Error, connection *grpc
 	status, err := grovev1.NewClusterServiceClient(connection).GetStatus(ctx, &grovev1.GetStatusRequest{})
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if err != nil || status.Header.GetCluster() != s.cluster || status.Header.GetZxid() < s.lastZxid {
+	if err != nil || s.isOtherHistory(status.Header) {
 		return false
 	}
 	return s.members.denied() && s.lease().Load().remaining() == 0

@@ -49,11 +49,10 @@ func (ws *watches) registration(w *Watch, request *grovev1.AddWatchRequest) *pen
 	return p
 }
 
-// isExcess says whether a member has no room for a new watch. Only that watch fails: each new stream would end alike.
-func (ws *watches) isExcess(p *pending, refusal *grovev1.Error) bool {
-	w, limit := ws.all[p.request.GetAddWatch().GetWatchId()], refusal.Metadata["limited_by"]
-	return (w == nil || !w.isRegistered) &&
-		(limit == "watches" || limit == "watches_bytes" || refusal.Metadata["tenant"] != "")
+// isCarriedOver says whether a request registers a watch that an earlier stream has had, and that must not be lost.
+func (ws *watches) isCarriedOver(p *pending) bool {
+	w := ws.all[p.request.GetAddWatch().GetWatchId()]
+	return w != nil && w.isRegistered
 }
 
 func (ws *watches) completeUpTo(zxid int64) {
@@ -168,7 +167,7 @@ func (s *session) nextChange(w *Watch) (change Change, isThere bool) {
 	return w.next(), true
 }
 
-// takeChanges returns all unread changes of a watch that has no goroutine to deliver them.
+// takeChanges returns all unread changes of a watch, which are then not delivered.
 func (s *session) takeChanges(w *Watch) []Change {
 	s.mu.Lock()
 	defer s.mu.Unlock()
