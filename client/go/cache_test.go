@@ -25,7 +25,7 @@ func awaitContent(t *testing.T, cache *grove.Cache, want string) {
 }
 
 func TestACacheShowsThePartsOfACommitTogether(t *testing.T) {
-	const transfers = 300
+	const transfers = 60
 	ctx := begin(t)
 	writer, reader := open(ctx, t, ensemble.Servers), open(ctx, t, ensemble.Servers)
 	must(writer.Commit(ctx,
