@@ -13,6 +13,7 @@ from conftest import SESSION_TIMEOUT, Line, line_to
 from fake_member import fake_member
 from grove import ChangeType, CreateMode, State, operations
 from grove.testing import Member
+from grove.v1 import session_pb2
 
 
 class Scene:
@@ -200,6 +201,27 @@ async def test_an_ensemble_at_an_earlier_zxid_leads_to_a_resync() -> None:
         assert (await member.request("add_watch")).add_watch.from_zxid == 0
         member.send(items={"items": [{"event": {**event, "zxid": 2}}]})
         assert (await watch.next()).zxid == 2
+
+
+async def test_a_cache_reads_again_in_a_new_session() -> None:
+    async with (
+        fake_member() as member,
+        grove.Client(member.address, session_timeout=60, lasting=True) as client,
+        client.cache("/x"),
+    ):
+        await member.request("scan")
+        member.refuse("SESSION_EXPIRED")
+        member.refusal = ""
+        assert (await member.request("scan")).scan.path == "/x"
+
+
+async def test_the_end_of_another_session_is_not_that_of_the_own(grove_member: Member) -> None:
+    async with grove.Client(grove_member.servers) as client:
+        async with grove.Client(grove_member.servers) as other:
+            request = session_pb2.Request(list_ephemerals={"session_id": other.session_id})
+        with pytest.raises(grove.SessionExpiredError):
+            await client.request(request)
+        await client.sync()
 
 
 async def test_closes_between_two_sessions(grove_member: Member, grove_servers: str) -> None:

@@ -72,7 +72,7 @@ class Cache:
         """Load the subtree. Each request has the client's `request_timeout`."""
         if self._watch:
             raise RuntimeError("a cache is opened once; ask the client for another one")
-        watch = self._watch = self._client.watch(self._path, recursive=True, with_data=True)
+        watch = self._watch = self._client.watch(self._path, recursive=True, with_data=True)._of_a_copy()
         await watch.__aenter__()
         try:
             await self._load(self._client)

@@ -38,6 +38,7 @@ class Link:
             if self.kept and not self._is_closing:
                 self._track(session.task)
                 self.session = Session(self._settings, self.watches, self._changed, former=session)
+                self.watches.next_session()
                 self.in_background(self.kept.restore(self.session))
                 return
         self.watches.end(session.end)

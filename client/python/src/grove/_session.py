@@ -344,7 +344,9 @@ class Session:
             # A write beyond the limit of a tenant has used its number.
             is_repeated = pending.is_write and "tenant" not in error.metadata
             is_tried_again = (is_repeated or pending.is_of_stream) and error.reason in _IS_TRIED_AGAIN
-            if error.reason in _ENDS_STREAM or (is_tried_again and not self.watches.is_excess(pending, error)):
+            is_of_another = error.reason == "SESSION_EXPIRED" and pending.request.list_ephemerals.session_id != 0
+            ends_stream = error.reason in _ENDS_STREAM and not is_of_another
+            if ends_stream or (is_tried_again and not self.watches.is_excess(pending, error)):
                 raise error
         self.window.answered(pending)
         self._saw(response.zxid)

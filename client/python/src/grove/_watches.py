@@ -60,6 +60,7 @@ class Watch:
         self._failure: errors.GroveError | None = None
         self._registered: asyncio.Future[None] | None = None
         self._is_of_session = False  # It ends with the session, also in a lasting client.
+        self._rereads = False  # Its owner reads the state again in each new session.
         # Where to resume: events up to `_zxid` were received, and `_at_zxid` of them had this very zxid.
         self._is_moving = request.HasField("from_zxid")
         self._from_zxid = request.from_zxid
@@ -117,6 +118,11 @@ class Watch:
         change = self._unread.popleft()
         self._unread_bytes -= _size(change)
         return change
+
+    def _of_a_copy(self) -> Watch:
+        """Ask for a RESYNC in each new session: a wiped ensemble that has passed the old zxid gives no sign of that."""
+        self._rereads = True
+        return self
 
     def _take_all(self) -> list[Change]:
         """Take the changes that have arrived."""
@@ -273,6 +279,12 @@ class Watches:
         for watch in self._all.values():
             watch._from_zxid, watch._zxid, watch._at_zxid = zxid, 0, 0
             watch._put(Change(ChangeType.RESYNC, watch._request.path, zxid))
+
+    def next_session(self) -> None:
+        """A new session replaces one that has expired."""
+        for watch in self._all.values():
+            if watch._rereads:
+                watch._put(Change(ChangeType.RESYNC, watch._request.path, self._complete))
 
     def end_of_session(self, why: errors.GroveError) -> None:
         """End the watches that do not continue in another session."""

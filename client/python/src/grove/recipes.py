@@ -158,7 +158,7 @@ class Election(Lock):
         To follow is not to take part. Only the start has a time limit.
         """
         patient = self._client._patient()
-        async with self._client.watch(self._path or "/", recursive=True, depth=1) as watch:
+        async with self._client.watch(self._path or "/", recursive=True, depth=1)._of_a_copy() as watch:
             known = None
             while True:
                 watch._take_all()
@@ -213,7 +213,7 @@ class Group:
         Only the start has a time limit; afterwards it waits as long as the client lives.
         """
         patient = Group(self._client._patient(), self._path)
-        async with self._client.watch(self._path or "/") as watch:
+        async with self._client.watch(self._path or "/")._of_a_copy() as watch:
             known: list[str] | None = None
             while True:
                 members = await repeated(patient.members)
