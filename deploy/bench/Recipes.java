@@ -16,7 +16,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.ToIntFunction;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.atomic.DistributedAtomicLong;
@@ -136,15 +135,14 @@ public final class Recipes {
     }
 
     /** The rate of each recipe at one ensemble, with new clients. */
-    private static Map<String, Double> rates(Column column, int contenders, ToIntFunction<String> seconds)
-            throws Exception {
+    private static Map<String, Double> rates(Column column, int contenders, int seconds) throws Exception {
         List<Client> clients = new ArrayList<>();
         for (int i = 0; i < contenders; i++) {
             clients.add(column.ensemble().connect());
         }
         Map<String, Double> rates = new TreeMap<>();
         for (String recipe : NAMES) {
-            rates.put(recipe, rate(clients, recipe, seconds.applyAsInt(recipe)));
+            rates.put(recipe, rate(clients, recipe, seconds));
             System.err.printf("%s, %s: %.0f/s%n", recipe, column.name(), rates.get(recipe));
         }
         for (Client client : clients) {
@@ -168,15 +166,14 @@ public final class Recipes {
                 new Column("Grove", () -> grove(arguments[4])), new Column("Curator", () -> curator(arguments[5])));
         System.err.println("warm-up");
         for (Column column : columns) {
-            // The mutex runs most of the code that the other recipes need.
-            rates(column, contenders, recipe -> recipe.equals("mutex") ? warmupSeconds : seconds);
+            rates(column, contenders, warmupSeconds);
         }
         Map<String, List<Double>> rates = new TreeMap<>();
         for (int round = 1; round <= rounds; round++) {
             System.err.println("round " + round);
             for (int i = 0; i < columns.size(); i++) {
                 Column column = columns.get((round + i) % columns.size());
-                rates(column, contenders, recipe -> seconds)
+                rates(column, contenders, seconds)
                         .forEach((recipe, rate) -> rates.computeIfAbsent(
                                         recipe + column.name(), key -> new ArrayList<>())
                                 .add(rate));
