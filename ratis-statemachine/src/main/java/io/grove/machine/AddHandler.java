@@ -12,8 +12,6 @@ import io.grove.tree.Permission;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
 import java.util.OptionalLong;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,8 +22,8 @@ final class AddHandler {
     /** Longer data is refused unread, so that the work does not depend on the size of a znode. */
     private static final int TEXT_BYTES_MAX = 64;
 
-    /** The classes are those of ASCII, so the result does not depend on the version of Unicode. */
-    private static final Pattern NUMBER = Pattern.compile("\\uFEFF?\\s*+([+-]?[0-9]+)?\\s*");
+    private static final String BYTE_ORDER_MARK = "\uFEFF";
+    private static final String WHITE_SPACE = " \t\n\013\f\r";
 
     private AddHandler() {}
 
@@ -68,14 +66,26 @@ final class AddHandler {
         if (data == null) {
             return OptionalLong.of(0);
         }
-        Matcher text = data.length > TEXT_BYTES_MAX ? null : NUMBER.matcher(new String(data, UTF_8));
-        if (text == null || !text.matches()) {
+        if (data.length > TEXT_BYTES_MAX) {
+            return OptionalLong.empty();
+        }
+        String text = new String(data, UTF_8);
+        text = text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
+        if (!text.chars().allMatch(AddHandler::isAllowed)) {
             return OptionalLong.empty();
         }
         try {
-            return OptionalLong.of(text.group(1) == null ? 0 : Long.parseLong(text.group(1)));
-        } catch (NumberFormatException outOfRange) {
+            return OptionalLong.of(text.isBlank() ? 0 : Long.parseLong(text.strip()));
+        } catch (NumberFormatException malformed) {
             return OptionalLong.empty();
         }
+    }
+
+    /** Only ASCII is allowed, so that the result does not depend on the version of Unicode that a member knows. */
+    private static boolean isAllowed(int character) {
+        return (character >= '0' && character <= '9')
+                || character == '+'
+                || character == '-'
+                || WHITE_SPACE.indexOf(character) >= 0;
     }
 }
