@@ -94,7 +94,7 @@ public final class SnapshotReader {
         item = next();
         AccessTable access = readAccess(header);
         readQuotas();
-        readSessions();
+        readSessions(access);
         footprint = Footprint.of(sessions, quotas, access);
         ContentCheck contents = new ContentCheck(header.zxid(), header.timeMs());
         TreeLoader loader = new TreeLoader((path, znode) -> {
@@ -178,11 +178,14 @@ public final class SnapshotReader {
         }
     }
 
-    private void readSessions() throws IOException {
+    private void readSessions(AccessTable access) throws IOException {
         SessionId last = SessionId.NONE;
         while (item instanceof SnapshotItem.OfSession session) {
             if (session.id().compareTo(last) <= 0) {
                 throw new FormatException("session " + session.id() + " stands after session " + last);
+            }
+            if (!session.tenant().isEmpty() && !access.tenants().containsKey(session.tenant())) {
+                throw new FormatException("session " + session.id() + " belongs to a tenant that does not exist");
             }
             last = session.id();
             item = next();
