@@ -174,8 +174,11 @@ class OwnersViewTest {
             assertThat(browser.get("api/locks").body()).contains("ann-client").doesNotContain(MARK, "/shop2");
             String page = browser.call("SessionService/ListSessions", "{\"pageSize\":1}");
             String token = page.replaceAll("(?s).*\"nextPageToken\":\\s*\"([^\"]+).*", "$1");
-            assertThat(PageToken.parse(token).position())
-                    .isEqualTo(Long.toString(own.session().orElseThrow().id()));
+            // The clients open their sessions at the same time, so either one may be the first.
+            long first = Math.min(
+                    own.session().orElseThrow().id(),
+                    second.session().orElseThrow().id());
+            assertThat(PageToken.parse(token).position()).isEqualTo(Long.toString(first));
         }
         assertThat(ann.ok("audit", "--operation=close_session"))
                 .contains("ann-client")
