@@ -163,7 +163,7 @@ class EdgesTest {
 
     private static boolean isWrite(FieldDescriptor operation) {
         return switch (Request.OperationCase.forNumber(operation.getNumber())) {
-            case CREATE, DELETE, DELETE_TREE, SET, SET_ACL, SET_QUOTA, COMMIT -> true;
+            case CREATE, DELETE, DELETE_TREE, SET, ADD, SET_ACL, SET_QUOTA, COMMIT -> true;
             default -> false;
         };
     }
