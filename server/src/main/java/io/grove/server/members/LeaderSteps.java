@@ -178,6 +178,9 @@ final class LeaderSteps {
 
     /** The running voter that follows best, if one answers within a short time. */
     Optional<MemberId> bestHeir() throws ChangeRefusedException {
+        if (members.membership().voters().size() == 1) {
+            return Optional.empty();
+        }
         return waitedAsLeader(ANSWER_MS, () -> presentHeir().isPresent()) ? presentHeir() : Optional.empty();
     }
 

@@ -28,6 +28,7 @@ class EndpointBytesFuzzTest {
             byte[] bytes = Arrays.copyOf(new byte[] {(byte) place}, 1 + message.getSerializedSize());
             System.arraycopy(message.toByteArray(), 0, bytes, 1, bytes.length - 1);
             seeds.add(bytes);
+            seeds.add(new byte[] {(byte) place});
         }
         return seeds;
     }
