@@ -27,6 +27,13 @@ interface ComparedSystem extends AutoCloseable {
     /** The member that leads. */
     String leader() throws Exception;
 
+    /** Refuses a measurement of the leader during which another member was elected. */
+    default void requireLeader(String measured) throws Exception {
+        if (!leader().equals(measured)) {
+            throw new IllegalStateException(name() + " has changed its leader during a measurement");
+        }
+    }
+
     /** The process of a member that runs, or ran. */
     ChildProcess process(String member);
 
@@ -40,7 +47,12 @@ interface ComparedSystem extends AutoCloseable {
     Writer writer(int number) throws Exception;
 
     /** A client for a load, connected to one member. */
-    LoadClient loadClient(String member) throws Exception;
+    default LoadClient loadClient(String member) throws Exception {
+        return library().connect(address(member));
+    }
+
+    /** The library of such clients. */
+    ClientLibrary library();
 
     /** Where the clients of a member connect to, as {@code HOST:PORT}. */
     String address(String member);

@@ -1,101 +1,122 @@
 package io.grove.comparison;
 
-import io.grove.cli.bench.BenchResult;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/** The results as a human-readable table. */
+/** The results of workloads in closed loops, as human-readable tables. All figures are medians of the rounds. */
 final class ComparisonTable {
-    private static final String HEAD = """
-            | workload | load | system | ops/s | lowest to highest | p50 ms | p99 ms | members' CPU µs/op \
-            | client's CPU µs/op | CPU-bound ops/s | Grove to the better peer: ops/s | CPU-bound |
-            |---|---|---|---|---|---|---|---|---|---|---|---|
-            """;
+    private final Map<ComparedWorkload, Map<String, List<Figures>>> results = new EnumMap<>(ComparedWorkload.class);
 
-    private final Map<ComparedWorkload, Map<String, List<BenchResult>>> results = new EnumMap<>(ComparedWorkload.class);
-
-    /** One round of a system. */
-    void add(ComparedWorkload workload, String system, BenchResult result) {
-        results.computeIfAbsent(workload, none -> new LinkedHashMap<>())
-                .merge(
-                        system,
-                        List.of(result),
-                        (before, one) ->
-                                Stream.concat(before.stream(), one.stream()).toList());
+    /** The rounds of each system, by its name. All workloads have the same systems in the same order. */
+    void add(ComparedWorkload workload, Map<String, List<Figures>> systems) {
+        results.put(workload, systems);
     }
 
-    /** The table, below the terms under which it was measured. */
-    String markdown(String terms) {
-        long failures = results.values().stream()
+    /** A row for each workload, with the systems side by side, and this CPU time for each operation. */
+    String compact(String cpuName, ToDoubleFunction<Figures> cpu) {
+        List<String> systems = List.copyOf(results.values().iterator().next().keySet());
+        Map<String, List<String>> rivals = rivals(systems);
+        List<String> head = new ArrayList<>(List.of("workload", "load"));
+        systems.forEach(system -> head.addAll(List.of(system + ": ops/s", "p99 ms", cpuName + " µs")));
+        head.addAll(rivals.keySet());
+        MarkdownTable table = new MarkdownTable(2, head);
+        results.forEach((workload, all) -> {
+            List<String> row = new ArrayList<>(List.of(workload.toString(), load(workload)));
+            for (List<Figures> rounds : all.values()) {
+                row.addAll(List.of(cell(rounds, Figures::rate), cell(rounds, Figures::p99Ms), cell(rounds, cpu)));
+            }
+            rivals.values().forEach(others -> row.add(ratio(all, others)));
+            table.add(row);
+        });
+        return table.toString();
+    }
+
+    /** A row for each workload and system, with all figures. */
+    String detailed() {
+        MarkdownTable table = new MarkdownTable(
+                3,
+                List.of(
+                        "workload",
+                        "load",
+                        "system",
+                        "ops/s",
+                        "lowest to highest",
+                        "p50 ms",
+                        "p99 ms",
+                        "members' CPU µs",
+                        "client's CPU µs",
+                        "CPU-bound ops/s"));
+        results.forEach((workload, all) -> all.forEach((system, rounds) -> {
+            Spread rate = Spread.of(rounds, Figures::rate);
+            table.add(List.of(
+                    workload.toString(),
+                    load(workload),
+                    system,
+                    MarkdownTable.figure(rate.median()),
+                    MarkdownTable.figure(rate.lowest()) + " to " + MarkdownTable.figure(rate.highest()),
+                    cell(rounds, Figures::p50Ms),
+                    cell(rounds, Figures::p99Ms),
+                    cell(rounds, Figures::membersCpuMicros),
+                    cell(rounds, Figures::clientCpuMicros),
+                    cell(rounds, Figures::cpuBoundRate)));
+        }));
+        return table.toString();
+    }
+
+    /** The number of operations that failed. */
+    long failures() {
+        return results.values().stream()
                 .flatMap(systems -> systems.values().stream())
                 .flatMap(List::stream)
-                .mapToLong(BenchResult::failures)
+                .mapToLong(Figures::failures)
                 .sum();
-        String rows = results.entrySet().stream()
-                .flatMap(workload -> workload.getValue().keySet().stream()
-                        .sorted()
-                        .map(system -> row(workload.getKey(), system, workload.getValue())))
-                .collect(Collectors.joining());
-        return terms + "\n" + failures + " operations failed.\n\n" + HEAD + rows;
     }
 
-    private static String row(ComparedWorkload workload, String system, Map<String, List<BenchResult>> all) {
-        List<BenchResult> rounds = all.get(system);
-        Spread rate = spread(rounds, BenchResult::rate);
+    /** The systems by whose best rate that of Grove is divided, for each heading of a ratio. */
+    private static Map<String, List<String>> rivals(List<String> systems) {
+        Map<String, List<String>> rivals = new LinkedHashMap<>();
+        if (subject(systems).isPresent()) {
+            rivals.put(
+                    "Grove to the better peer",
+                    systems.stream()
+                            .filter(name -> !name.startsWith(GroveSystem.NAME))
+                            .toList());
+            rivals.put(
+                    "new to old",
+                    systems.stream().filter(OldGrove.OLD_NAME::equals).toList());
+            rivals.values().removeIf(List::isEmpty);
+        }
+        return rivals;
+    }
+
+    private static Optional<String> subject(Collection<String> systems) {
+        return systems.stream()
+                .filter(name -> name.startsWith(GroveSystem.NAME) && !name.equals(OldGrove.OLD_NAME))
+                .findFirst();
+    }
+
+    private static String ratio(Map<String, List<Figures>> all, List<String> others) {
+        ToDoubleFunction<String> rate =
+                system -> Spread.of(all.get(system), Figures::rate).median();
+        double best = others.stream().mapToDouble(rate).max().orElseThrow();
         return String.format(
                 Locale.ROOT,
-                "| %s | %d × %d | %s | %,.0f | %,.0f to %,.0f | %.2f | %.1f | %.1f | %.1f | %,.0f | %s | %s |%n",
-                workload,
-                workload.clients(),
-                workload.outstanding(),
-                system,
-                rate.median(),
-                rate.lowest(),
-                rate.highest(),
-                spread(rounds, round -> round.latencyMicros(50) / 1e3).median(),
-                spread(rounds, round -> round.latencyMicros(99) / 1e3).median(),
-                spread(rounds, ComparisonTable::membersCpu).median(),
-                spread(rounds, ComparisonTable::clientCpu).median(),
-                spread(rounds, ComparisonTable::cpuBoundRate).median(),
-                ratio(system, all, BenchResult::rate),
-                ratio(system, all, ComparisonTable::cpuBoundRate));
+                "**%.2f**",
+                rate.applyAsDouble(subject(all.keySet()).orElseThrow()) / best);
     }
 
-    private static double membersCpu(BenchResult round) {
-        return round.membersCpuMicrosPerOperation().orElse(Double.NaN);
+    private static String load(ComparedWorkload workload) {
+        return workload.clients() + " × " + workload.outstanding();
     }
 
-    private static double clientCpu(BenchResult round) {
-        return round.generatorCpuMicrosPerOperation().orElse(Double.NaN);
-    }
-
-    /** What this machine could do if it never waited: for the disk, or for a hand-over. */
-    private static double cpuBoundRate(BenchResult round) {
-        return Runtime.getRuntime().availableProcessors() * 1e6 / (membersCpu(round) + clientCpu(round));
-    }
-
-    /** Of medians; nothing but for Grove, or when it is alone. */
-    private static String ratio(
-            String system, Map<String, List<BenchResult>> all, ToDoubleFunction<BenchResult> figure) {
-        if (!system.equals(GroveSystem.NAME) || all.size() == 1) {
-            return "";
-        }
-        double best = all.entrySet().stream()
-                .filter(other -> !other.getKey().equals(GroveSystem.NAME))
-                .mapToDouble(other -> spread(other.getValue(), figure).median())
-                .max()
-                .orElseThrow();
-        return String.format(
-                Locale.ROOT, "**%.2f**", spread(all.get(system), figure).median() / best);
-    }
-
-    private static Spread spread(List<BenchResult> rounds, ToDoubleFunction<BenchResult> figure) {
-        return Spread.of(rounds.stream().map(figure::applyAsDouble));
+    private static String cell(List<Figures> rounds, ToDoubleFunction<Figures> figure) {
+        return MarkdownTable.figure(Spread.of(rounds, figure).median());
     }
 }

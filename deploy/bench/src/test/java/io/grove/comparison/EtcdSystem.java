@@ -172,8 +172,8 @@ final class EtcdSystem implements ComparedSystem {
     }
 
     @Override
-    public LoadClient loadClient(String member) {
-        return new EtcdLoad("127.0.0.1", ports.get(ComparedSystem.members().indexOf(member)));
+    public ClientLibrary library() {
+        return ClientLibrary.ETCD;
     }
 
     @Override

@@ -17,6 +17,7 @@ import io.grove.deploy.ensemble.LocalEnsemble;
 import io.grove.deploy.time.Deadline;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -29,13 +30,20 @@ class GroveSystem implements ComparedSystem {
     private final Launcher launcher;
 
     GroveSystem(Path folder, Launcher launcher, JvmTerms terms) throws Exception {
+        if (!Files.isExecutable(launcher.script())) {
+            throw new IllegalArgumentException("no launcher " + launcher.script());
+        }
         this.launcher = launcher;
+        // Members are given nothing then, so that each build runs with its own defaults.
+        boolean isDefault = terms.equals(JvmTerms.DEFAULT);
         ensemble = LocalEnsemble.at(
                 EnsembleLayout.atFreePorts(folder, members().size()),
                 launcher,
-                List.of("--snapshot.entries=" + terms.snapshotEntries()),
+                isDefault ? List.of() : List.of("--snapshot.entries=" + terms.snapshotEntries()),
                 (id, member) -> {
-                    member.environment().put("GROVE_HEAP", terms.heap());
+                    if (!isDefault) {
+                        member.environment().put("GROVE_HEAP", terms.heap());
+                    }
                     return member;
                 });
     }
@@ -101,6 +109,19 @@ class GroveSystem implements ComparedSystem {
         return ensemble.layout().dataFolder(member);
     }
 
+    /** How many records of the audit the members have dropped since their start. */
+    long lostAuditRecords() throws IOException {
+        long lost = 0;
+        for (String member : members()) {
+            lost += ReadinessPage.text(ensemble.layout().member(member).admin(), "/metrics", Ensembles.PATIENCE)
+                    .lines()
+                    .filter(line -> line.startsWith("grove_audit_lost_total"))
+                    .mapToLong(line -> Math.round(Double.parseDouble(line.substring(line.lastIndexOf(' ')))))
+                    .sum();
+        }
+        return lost;
+    }
+
     /** Where clients connect to. */
     String addresses() {
         return ensemble.layout().clientAddresses();
@@ -134,9 +155,8 @@ class GroveSystem implements ComparedSystem {
     }
 
     @Override
-    public LoadClient loadClient(String member) {
-        return new GroveLoad(
-                Grove.connect(ClientConfig.of(List.of(ensemble.layout().clientAddress(member)))));
+    public ClientLibrary library() {
+        return ClientLibrary.GROVE;
     }
 
     @Override

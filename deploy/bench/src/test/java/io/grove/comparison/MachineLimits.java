@@ -51,7 +51,7 @@ import java.util.stream.Stream;
  * The limits of this machine: writes forced to its disk, messages over gRPC, commands through Raft without a service
  * around it. They show how close a service is to the possible. All ends run in this process.
  */
-final class MachineLimits {
+final class MachineLimits implements Measurement {
     private static final Duration WARMUP = Duration.ofSeconds(10);
     private static final Duration MEASURED = Duration.ofSeconds(3);
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -63,10 +63,20 @@ final class MachineLimits {
     private static final int ENTRIES_OUTSTANDING = 8;
     private static final int COMMANDS_PER_ENTRY = 64;
 
-    private MachineLimits() {}
+    private final Path folder;
+
+    MachineLimits(Path folder) {
+        this.folder = folder;
+    }
+
+    @Override
+    public List<ComparedWorkload> workloads() {
+        return List.of();
+    }
 
     /** Measures all of them, in about 40 s. */
-    static String markdown(Path folder) throws Exception {
+    @Override
+    public String markdown(Ensembles ensembles) throws Exception {
         return "| limit of this machine | per second | CPU µs each |\n|---|---:|---:|\n"
                 + row("4 KiB forced to disk, one after the other", forcedWrites(folder), 1)
                 + row("100 bytes there and back on a gRPC stream, 8 × 32", echoes(), 1)

@@ -1,6 +1,7 @@
 package io.grove.comparison;
 
 import java.util.List;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
@@ -11,6 +12,10 @@ import java.util.stream.Stream;
  * @param highest the highest
  */
 record Spread(double lowest, double median, double highest) {
+    static <T> Spread of(List<T> rounds, ToDoubleFunction<T> figure) {
+        return of(rounds.stream().map(figure::applyAsDouble));
+    }
+
     static Spread of(Stream<Double> values) {
         List<Double> sorted = values.sorted().toList();
         int last = sorted.size() - 1;

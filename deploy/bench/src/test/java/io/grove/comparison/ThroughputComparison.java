@@ -1,238 +1,108 @@
 package io.grove.comparison;
 
-import io.grove.cli.bench.BenchResult;
-import io.grove.cli.bench.ClosedLoop;
-import io.grove.deploy.ensemble.ChildProcess;
 import io.grove.deploy.ensemble.Launcher;
-import io.grove.deploy.time.Deadline;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Supplier;
-import picocli.CommandLine;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * The same loads on each system: a workload runs until each is warm, and is then measured in rounds. Each ensemble
- * is started once. The others stay idle meanwhile: a pause would end in an election, after which Java members compile
- * their code again for their new roles. {@code deploy/bench/compare --help} explains the options.
+ * The same loads on each system, in parts. The ensembles are started and warmed once, for all parts. {@code
+ * deploy/bench/compare --help} explains the options.
  */
 @Command(name = "compare")
 final class ThroughputComparison implements Callable<Integer> {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    /** In the order in which they run. Memory is measured first: the other parts leave keys and connect to the VMs. */
+    private enum Part {
+        ALLOCATION("allocation"),
+        CLOSED("comparison"),
+        LIMITS("limits");
 
-    private static final Duration QUIET = Duration.ofSeconds(4);
+        private final String section;
 
-    /** A Java VM optimises a method after up to 15,000 calls. During fewer, its compilers may only seem to rest. */
-    private static final long QUIET_OPERATIONS = 15_000;
+        Part(String section) {
+            this.section = section;
+        }
+    }
 
-    @Option(names = "--grove", required = true)
-    private Path launcher;
+    @Mixin
+    private final RunOptions options = new RunOptions();
 
-    @Option(names = "--page", required = true)
-    private Path page;
+    @Option(names = "--old")
+    private @Nullable Path oldLauncher;
 
-    @Option(names = "--print-only")
-    private boolean isPrintOnly;
-
-    @Option(names = "--systems", split = ",")
+    @Option(names = "--systems", split = RunOptions.COMMA)
     private List<String> systems = List.of("grove", "zookeeper", "etcd");
 
-    @Option(names = "--workloads", split = ",")
-    private List<ComparedWorkload> workloads = List.of(ComparedWorkload.values());
+    @Option(names = "--parts", split = RunOptions.COMMA)
+    private Set<Part> parts = EnumSet.complementOf(EnumSet.of(Part.LIMITS));
 
-    @Option(names = "--rounds")
-    private int rounds = 7;
+    @Option(names = "--workloads", split = RunOptions.COMMA)
+    private Set<ComparedWorkload> workloads = Set.of();
 
-    /** Longest warm-up for a workload: Java VMs on two busy cores take minutes to compile their code. */
-    @Option(names = "--first")
-    private int firstSeconds = 120;
-
-    @Option(names = "--warmup")
-    private int warmupSeconds = 1;
-
-    @Option(names = "--seconds")
-    private int seconds = 2;
-
-    private final List<ComparedSystem> started = new CopyOnWriteArrayList<>();
-    private final ComparisonTable table = new ComparisonTable();
-
-    /** Runs the comparison, prints its table, and writes it into the page. */
+    /** Runs the comparison, prints its tables, and writes them into the page. */
     public static void main(String[] arguments) {
-        System.exit(new CommandLine(new ThroughputComparison()).execute(arguments));
+        System.exit(RunOptions.execute(new ThroughputComparison(), arguments));
     }
 
     @Override
     public Integer call() throws Exception {
         Path folder = Files.createTempDirectory("grove-comparison");
-        // Members must not outlive this process when it is asked to terminate.
-        Runtime.getRuntime().addShutdownHook(new Thread(this::killAll));
-        StolenTime before = StolenTime.now();
-        say("first what the machine can do");
-        String limits = MachineLimits.markdown(folder);
-        try {
-            for (String name : systems) {
-                start(ComparedSystem.named(name, folder.resolve(name), new Launcher(launcher)));
-            }
-            for (ComparedWorkload workload : workloads) {
-                for (ComparedSystem system : started) {
-                    warm(system, workload);
-                }
-                for (int round = 1; round <= rounds; round++) {
-                    measure(round, workload);
-                }
-            }
-        } finally {
-            killAll();
+        if (oldLauncher != null) {
+            options.printOnly();
         }
-        String result = table.markdown(terms() + " " + StolenTime.now().since(before)) + "\n" + limits;
-        System.out.println(result);
-        if (!isPrintOnly) {
-            GeneratedSection.write(page, "comparison", result);
+        for (Part part : parts) {
+            options.requireSection(part.section);
+        }
+        Map<Part, Measurement> measurements = new EnumMap<>(Part.class);
+        parts.forEach(part -> measurements.put(part, measurement(part, folder)));
+        Set<ComparedWorkload> used = EnumSet.noneOf(ComparedWorkload.class);
+        measurements.values().forEach(measurement -> used.addAll(measurement.workloads()));
+        try (Ensembles ensembles = new Ensembles()) {
+            if (!used.isEmpty()) {
+                start(ensembles, folder);
+            }
+            for (ComparedSystem system : ensembles.all()) {
+                WarmUp.run(system, used, options.first());
+            }
+            for (Map.Entry<Part, Measurement> part : measurements.entrySet()) {
+                options.publish(part.getKey().section, part.getValue(), ensembles);
+            }
         }
         return 0;
     }
 
-    private String terms() {
-        return "%d cores, %s, Java %s. Medians of %d rounds of %d s, each after %d s with new clients."
-                .formatted(
-                        Runtime.getRuntime().availableProcessors(),
-                        System.getProperty("os.name"),
-                        System.getProperty("java.version"),
-                        rounds,
-                        seconds,
-                        warmupSeconds);
+    private Measurement measurement(Part part, Path folder) {
+        return switch (part) {
+            case ALLOCATION -> new Allocations(options.rounds(Allocations.ROUNDS));
+            case CLOSED -> new ClosedLoops(chosen(List.of(ComparedWorkload.values())), options.rounds(ClosedLoops.ROUNDS));
+            case LIMITS -> new MachineLimits(folder);
+        };
     }
 
-    private void start(ComparedSystem system) throws Exception {
-        system.start();
-        started.add(system);
-        system.awaitReady(Deadline.after(PATIENCE));
-        EqualTerms.require(system);
-        say(system.name() + " is ready");
+    /** Those of {@code --workloads}, or else the usual ones of a part. */
+    private List<ComparedWorkload> chosen(List<ComparedWorkload> usual) {
+        return workloads.isEmpty() ? usual : workloads.stream().sorted().toList();
     }
 
-    /** All systems, beginning with another one in each round. */
-    private void measure(int round, ComparedWorkload workload) throws Exception {
-        for (int i = 0; i < started.size(); i++) {
-            ComparedSystem system = started.get((round + i) % started.size());
-            BenchResult result = loaded(
-                    system,
-                    workload,
-                    loop -> loop.measure(
-                            Duration.ofSeconds(warmupSeconds), Duration.ofSeconds(seconds), system::cpu, rate -> {}));
-            table.add(workload, system.name(), result);
-            say("round %d of %d, %s, %s: %,.0f op/s, %d failed"
-                    .formatted(round, rounds, workload, system.name(), result.rate(), result.failures()));
+    private void start(Ensembles ensembles, Path folder) throws Exception {
+        for (String name : systems.stream()
+                .map(typed -> typed.strip().toLowerCase(Locale.ROOT))
+                .distinct()
+                .toList()) {
+            ensembles.start(ComparedSystem.named(name, folder.resolve(name), options.launcher()));
         }
-    }
-
-    private void warm(ComparedSystem system, ComparedWorkload workload) throws Exception {
-        Deadline limit = Deadline.after(Duration.ofSeconds(firstSeconds));
-        boolean isWarm = loaded(system, workload, loop -> awaitCompilers(system, loop, limit));
-        say("%s, %s: %s after %d s"
-                .formatted(
-                        workload,
-                        system.name(),
-                        isWarm ? "warm" : "still compiling",
-                        limit.elapsed().toSeconds()));
-    }
-
-    /** Whether the compilers of the members and of this process came to rest in time. */
-    private static boolean awaitCompilers(ComparedSystem system, ClosedLoop loop, Deadline limit) throws Exception {
-        long operationsMin = Compilers.areIn(system) ? QUIET_OPERATIONS : 1;
-        while (!limit.isOver()) {
-            Compilers before = Compilers.of(system);
-            Deadline begun = Deadline.after(PATIENCE);
-            long operations = 0;
-            while (operations < operationsMin && !limit.isOver()) {
-                operations +=
-                        loop.measure(Duration.ZERO, QUIET, Map::of, rate -> {}).operations();
-            }
-            if (operations >= operationsMin && Compilers.of(system).haveRested(before, begun.elapsed())) {
-                return true;
-            }
+        if (oldLauncher != null) {
+            ensembles.start(new OldGrove(folder.resolve("old"), new Launcher(oldLauncher)));
         }
-        return false;
-    }
-
-    /** What is done while a load runs. */
-    private interface Meanwhile<T> {
-        T run(ClosedLoop loop) throws Exception;
-    }
-
-    private static <T> T loaded(ComparedSystem system, ComparedWorkload workload, Meanwhile<T> meanwhile)
-            throws Exception {
-        system.awaitReady(Deadline.after(PATIENCE));
-        ClosedLoop loop = new ClosedLoop();
-        List<LoadClient> clients = connect(system, workload);
-        try {
-            operations(clients, workload).forEach(loop::keep);
-            return meanwhile.run(loop);
-        } finally {
-            loop.end();
-            LoadClient.closeAll(clients);
-        }
-    }
-
-    private static List<LoadClient> connect(ComparedSystem system, ComparedWorkload workload) throws Exception {
-        int leader = ComparedSystem.members().indexOf(system.leader());
-        List<LoadClient> clients = new ArrayList<>();
-        for (int i = 0; i < workload.clients(); i++) {
-            clients.add(system.loadClient(ComparedSystem.members().get((leader + workload.placeOf(i)) % 3)));
-        }
-        return clients;
-    }
-
-    /** All concurrent operations. The key of each client exists, and so does the common one. */
-    private static List<Supplier<CompletableFuture<?>>> operations(
-            List<LoadClient> clients, ComparedWorkload workload) {
-        List<CompletableFuture<?>> created = new ArrayList<>();
-        for (int i = 0; i < clients.size(); i++) {
-            for (String key : List.of(key(i), ComparedWorkload.SHARED)) {
-                // It is there from the second time on.
-                created.add(clients.get(i).create(key, ComparedWorkload.VALUE).handle((done, exists) -> true));
-            }
-        }
-        created.forEach(CompletableFuture::join);
-        ComparedWorkload.Load load = workload.load();
-        List<Supplier<CompletableFuture<?>>> operations = new ArrayList<>();
-        for (int i = 0; i < clients.size(); i++) {
-            for (int j = 0; j < workload.outstanding(); j++) {
-                operations.add(load.operation(clients.get(i), key(i)));
-            }
-        }
-        return operations;
-    }
-
-    private static String key(int client) {
-        return "/c" + client;
-    }
-
-    private synchronized void killAll() {
-        for (ComparedSystem system : started) {
-            ComparedSystem.members().forEach(member -> kill(system.process(member)));
-            system.close();
-        }
-        started.clear();
-    }
-
-    private static void kill(ChildProcess process) {
-        try {
-            process.kill();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private static void say(String line) {
-        System.err.println(line);
     }
 }

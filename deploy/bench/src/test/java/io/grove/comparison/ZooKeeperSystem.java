@@ -143,8 +143,8 @@ final class ZooKeeperSystem implements ComparedSystem {
     }
 
     @Override
-    public LoadClient loadClient(String member) throws Exception {
-        return loadClientAt(address(member));
+    public ClientLibrary library() {
+        return ClientLibrary.ZOOKEEPER;
     }
 
     static LoadClient loadClientAt(String address) throws IOException {

@@ -1,0 +1,27 @@
+package io.grove.comparison;
+
+import java.time.Duration;
+import java.util.List;
+
+/** The rates of workloads whose clients begin an operation whenever one has ended. */
+record ClosedLoops(List<ComparedWorkload> workloads, Rounds rounds) implements Measurement {
+    static final Rounds ROUNDS = new Rounds(3, Duration.ofMillis(500), Duration.ofMillis(1_500));
+
+    @Override
+    public String markdown(Ensembles ensembles) throws Exception {
+        ComparisonTable table = new ComparisonTable();
+        for (ComparedWorkload workload : workloads) {
+            table.add(
+                    workload,
+                    Ensembles.inTurns(ensembles.all(), rounds, workload.toString(), system -> turn(system, workload)));
+        }
+        System.out.println(table.detailed());
+        return "%s\nMedians of %s. %d operations failed."
+                .formatted(table.compact("CPU", Figures::membersCpuMicros), rounds, table.failures());
+    }
+
+    private Figures turn(ComparedSystem system, ComparedWorkload workload) throws Exception {
+        return Figures.of(Clients.loaded(
+                system, workload, loop -> loop.measure(rounds.warmup(), rounds.length(), system::cpu, rate -> {})));
+    }
+}

@@ -1,0 +1,92 @@
+package io.grove.comparison;
+
+import io.grove.deploy.ensemble.ChildProcess;
+import io.grove.deploy.time.Deadline;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * The running systems of a comparison. While one has its turn, the others are idle, and not paused: a pause would end
+ * in an election, after which Java members compile their code again for their new roles.
+ */
+final class Ensembles implements AutoCloseable {
+    static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    private final List<ComparedSystem> started = new CopyOnWriteArrayList<>();
+
+    Ensembles() {
+        // Members must not outlive this process when it is asked to terminate.
+        Runtime.getRuntime().addShutdownHook(new Thread(this::close));
+    }
+
+    /** What is measured of a system in one round. */
+    interface Turn<T> {
+        T measure(ComparedSystem system) throws Exception;
+    }
+
+    void start(ComparedSystem system) throws Exception {
+        system.start();
+        started.add(system);
+        system.awaitReady(Deadline.after(PATIENCE));
+        EqualTerms.require(system);
+        say(system.name() + " is ready");
+    }
+
+    List<ComparedSystem> all() {
+        return List.copyOf(started);
+    }
+
+    /** The results of each system by its name, in the order of the list. Another system begins in each round. */
+    static <T> Map<String, List<T>> inTurns(List<ComparedSystem> systems, Rounds rounds, String what, Turn<T> turn)
+            throws Exception {
+        Map<String, List<T>> results = new LinkedHashMap<>();
+        systems.forEach(system -> results.put(system.name(), new ArrayList<>()));
+        for (int round = 1; round <= rounds.count(); round++) {
+            for (int i = 0; i < systems.size(); i++) {
+                ComparedSystem system = systems.get((round + i) % systems.size());
+                T result = turn.measure(system);
+                results.get(system.name()).add(result);
+                say("%s, round %d of %d, %s: %s".formatted(what, round, rounds.count(), system.name(), result));
+            }
+        }
+        return results;
+    }
+
+    /** How many records the members of Grove have not written so far. Each is work that they were spared. */
+    long lostAuditRecords() throws IOException {
+        long lost = 0;
+        for (ComparedSystem system : started) {
+            if (system instanceof GroveSystem grove && !(system instanceof OldGrove)) {
+                lost += grove.lostAuditRecords();
+            }
+        }
+        return lost;
+    }
+
+    /** Reports progress. */
+    static void say(String line) {
+        System.err.println(line);
+    }
+
+    @Override
+    public synchronized void close() {
+        for (ComparedSystem system : started) {
+            ComparedSystem.members().forEach(member -> kill(system.process(member)));
+            system.close();
+        }
+        started.clear();
+    }
+
+    private static void kill(ChildProcess process) {
+        try {
+            process.kill();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

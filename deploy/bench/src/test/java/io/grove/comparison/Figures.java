@@ -1,0 +1,37 @@
+package io.grove.comparison;
+
+import io.grove.cli.bench.BenchResult;
+
+/**
+ * The results of one turn in a closed loop. What is not known is NaN.
+ *
+ * @param rate operations per second
+ * @param p50Ms the median of the latencies
+ * @param p99Ms their 99th percentile
+ * @param membersCpuMicros CPU time of all members for each operation
+ * @param clientCpuMicros that of the process of the clients
+ * @param failures the number of operations that failed
+ */
+record Figures(
+        double rate, double p50Ms, double p99Ms, double membersCpuMicros, double clientCpuMicros, long failures) {
+    static Figures of(BenchResult result) {
+        boolean isEmpty = result.operations() == 0;
+        return new Figures(
+                result.rate(),
+                isEmpty ? Double.NaN : result.latencyMicros(50) / 1e3,
+                isEmpty ? Double.NaN : result.latencyMicros(99) / 1e3,
+                result.membersCpuMicrosPerOperation().orElse(Double.NaN),
+                result.generatorCpuMicrosPerOperation().orElse(Double.NaN),
+                result.failures());
+    }
+
+    /** What this machine could do if it never waited: for the disk, or for a hand-over. */
+    double cpuBoundRate() {
+        return Runtime.getRuntime().availableProcessors() * 1e6 / (membersCpuMicros + clientCpuMicros);
+    }
+
+    @Override
+    public String toString() {
+        return "%,.0f op/s, p99 %.1f ms, %d failed".formatted(rate, p99Ms, failures);
+    }
+}

@@ -1,0 +1,18 @@
+package io.grove.comparison;
+
+import io.grove.deploy.ensemble.Launcher;
+import java.nio.file.Path;
+
+/** Another build of Grove, which takes turns with this one. */
+final class OldGrove extends GroveSystem {
+    static final String OLD_NAME = NAME + ", old";
+
+    OldGrove(Path folder, Launcher launcher) throws Exception {
+        super(folder, launcher, JvmTerms.DEFAULT);
+    }
+
+    @Override
+    public String name() {
+        return OLD_NAME;
+    }
+}

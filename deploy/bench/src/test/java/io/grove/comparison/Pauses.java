@@ -1,0 +1,45 @@
+package io.grove.comparison;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** The pauses of the collector of a member on a Java VM, from a log that it is asked to write while it runs. */
+record Pauses(Path log) {
+    /** G1, the parallel and the serial collector, Shenandoah and ZGC end a pause with such a line. */
+    private static final Pattern PAUSE = Pattern.compile("GC\\(\\d+\\) (?:\\w: )?Pause .* (\\d+)[.,](\\d+)ms\\n");
+
+    /** The log begins with the first call for a member. */
+    static Pauses of(ComparedSystem system, String member) throws Exception {
+        long pid = system.process(member).pid();
+        Path log = system.data(member).resolveSibling("pauses-" + pid + ".log").toAbsolutePath();
+        if (!Files.exists(log)) {
+            String answer = Tool.output(
+                    log.getParent(),
+                    Tool.ofJdk("jcmd"),
+                    Long.toString(pid),
+                    "VM.log",
+                    "output=\"" + log + "\"",
+                    "output_options=filecount=0",
+                    "what=gc,gc+phases");
+            if (!Files.exists(log)) {
+                throw new IllegalStateException(system.name() + " " + member + " logs no pauses: " + answer);
+            }
+        }
+        return new Pauses(log);
+    }
+
+    /** The length of each pause so far, in their order. */
+    List<Double> allMs() throws IOException {
+        return parse(Files.readString(log));
+    }
+
+    static List<Double> parse(String log) {
+        return PAUSE.matcher(log)
+                .results()
+                .map(pause -> Double.valueOf(pause.group(1) + "." + pause.group(2)))
+                .toList();
+    }
+}

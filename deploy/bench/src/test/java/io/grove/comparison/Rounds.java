@@ -1,0 +1,38 @@
+package io.grove.comparison;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+
+/**
+ * How often and how long each system is measured.
+ *
+ * @param count the number of rounds; each system has one turn in each
+ * @param warmup how long the load of a turn runs before it is measured
+ * @param length how long it is measured
+ */
+record Rounds(int count, Duration warmup, Duration length) {
+    Rounds {
+        if (count < 1 || length.isZero()) {
+            throw new IllegalArgumentException("--rounds and --seconds must be above 0");
+        }
+    }
+
+    /** A duration such as {@code 2} or {@code 0.5}. */
+    static Duration parseSeconds(String text) {
+        if (!text.strip().matches("\\d{1,6}(\\.\\d{1,3})?")) {
+            throw new IllegalArgumentException("not a number of seconds");
+        }
+        return Duration.ofMillis(new BigDecimal(text.strip()).movePointRight(3).longValueExact());
+    }
+
+    /** A duration such as {@code 2 s} or {@code 0.5 s}. */
+    static String seconds(Duration duration) {
+        return BigDecimal.valueOf(duration.toMillis(), 3).stripTrailingZeros().toPlainString() + " s";
+    }
+
+    @Override
+    public String toString() {
+        return "%d round%s of %s, after %s of load"
+                .formatted(count, count == 1 ? "" : "s", seconds(length), seconds(warmup));
+    }
+}

@@ -1,0 +1,120 @@
+package io.grove.comparison;
+
+import io.grove.deploy.ensemble.Launcher;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Option;
+
+/** The options that all measurements in rounds have: which Grove, how long, and where the results are written. */
+final class RunOptions {
+    /** What separates the values of a list. */
+    static final String COMMA = "\\s*,\\s*";
+
+    @Option(names = "--grove", required = true)
+    private Path launcher;
+
+    @Option(names = "--page", required = true)
+    private Path page;
+
+    @Option(names = "--print-only")
+    private boolean isPrintOnly;
+
+    @Option(names = "--rounds")
+    private @Nullable Integer rounds;
+
+    @Option(names = "--first")
+    private Duration first = Duration.ofSeconds(100);
+
+    @Option(names = "--warmup")
+    private @Nullable Duration warmup;
+
+    @Option(names = "--seconds")
+    private @Nullable Duration length;
+
+    /** Runs a command whose durations are given in seconds; returns its exit code. */
+    static int execute(Callable<Integer> command, String[] arguments) {
+        Locale.setDefault(Locale.ROOT);
+        return new CommandLine(command)
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .registerConverter(Duration.class, Rounds::parseSeconds)
+                .setExecutionExceptionHandler((failure, line, parsed) -> {
+                    if (!(failure instanceof IllegalArgumentException)) {
+                        throw failure;
+                    }
+                    System.err.println("compare: " + failure.getMessage());
+                    return CommandLine.ExitCode.USAGE;
+                })
+                .execute(arguments);
+    }
+
+    Launcher launcher() {
+        return new Launcher(launcher);
+    }
+
+    /** The longest warm-up of a system. */
+    Duration first() {
+        return first;
+    }
+
+    /** The usual rounds of a measurement, with what the options change. */
+    Rounds rounds(Rounds usual) {
+        return new Rounds(
+                rounds == null ? usual.count() : rounds,
+                warmup == null ? usual.warmup() : warmup,
+                length == null ? usual.length() : length);
+    }
+
+    void printOnly() {
+        isPrintOnly = true;
+    }
+
+    /** The page, unless it must not be changed. */
+    Optional<Path> page() {
+        return isPrintOnly ? Optional.empty() : Optional.of(page);
+    }
+
+    /** Refuses a page without this section, so that no measurement is made for nothing. */
+    void requireSection(String section) throws IOException {
+        if (!isPrintOnly) {
+            GeneratedSection.replace(Files.readString(page), section, "");
+        }
+    }
+
+    /** Measures, prints the result with its conditions, and replaces the section of the page by it. */
+    void publish(String section, Measurement measurement, Ensembles ensembles) throws Exception {
+        StolenTime before = StolenTime.now();
+        long lostBefore = ensembles.lostAuditRecords();
+        String result = measurement.markdown(ensembles);
+        long lost = ensembles.lostAuditRecords() - lostBefore;
+        String text = "%s\n%d cores, %s, Java %s. %s%s%s\n"
+                .formatted(
+                        result,
+                        Runtime.getRuntime().availableProcessors(),
+                        System.getProperty("os.name"),
+                        System.getProperty("java.version"),
+                        StolenTime.now().since(before),
+                        lost == 0 ? "" : " Grove's audit lost %,d records.".formatted(lost),
+                        variables());
+        System.out.println("## " + section + "\n\n" + text);
+        if (!isPrintOnly) {
+            GeneratedSection.write(page, section, text);
+        }
+    }
+
+    /** Members inherit these, and then do not run with their defaults. Values are left out, since some are secrets. */
+    private static String variables() {
+        List<String> names = System.getenv().keySet().stream()
+                .filter(name -> name.matches("GROVE_.*|ETCD_.*|(JAVA_TOOL|JDK_JAVA|_JAVA)_OPTIONS"))
+                .sorted()
+                .toList();
+        return names.isEmpty() ? "" : " The environment had " + String.join(", ", names) + ".";
+    }
+}

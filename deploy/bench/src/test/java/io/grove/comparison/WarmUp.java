@@ -1,0 +1,66 @@
+package io.grove.comparison;
+
+import io.grove.deploy.time.Deadline;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Loads a system until Java's compilers rest. The workloads alternate, because code that was compiled for one of them
+ * alone would be compiled again for the next.
+ */
+final class WarmUp {
+    private static final Duration PASS_MIN = Duration.ofSeconds(6);
+    private static final Duration SLICE_MIN = Duration.ofSeconds(2);
+
+    /** A Java VM optimises a method after up to 15,000 calls. During fewer, its compilers may only seem to rest. */
+    private static final long QUIET_OPERATIONS = 15_000;
+
+    /** These leave many keys or buffers in a member, and others run the same code. */
+    private static final Map<ComparedWorkload, ComparedWorkload> SUBSTITUTES = Map.of(
+            ComparedWorkload.CREATE, ComparedWorkload.EPHEMERAL, ComparedWorkload.WATCH_1000, ComparedWorkload.WATCH_10);
+
+    private WarmUp() {}
+
+    /** Takes at most the given time, and a third of it where only the client is a Java VM. */
+    static void run(ComparedSystem system, Collection<ComparedWorkload> workloads, Duration longest) throws Exception {
+        List<ComparedWorkload> mix = workloads.stream()
+                .map(workload -> SUBSTITUTES.getOrDefault(workload, workload))
+                .distinct()
+                .toList();
+        Deadline limit = Deadline.after(Compilers.areIn(system) ? longest : longest.dividedBy(3));
+        boolean isWarm = false;
+        while (!isWarm && !limit.isOver()) {
+            Compilers before = Compilers.of(system);
+            Deadline begun = Deadline.after(longest);
+            long operations = 0;
+            while (operations < QUIET_OPERATIONS && !limit.isOver()) {
+                operations += pass(system, mix, limit);
+            }
+            isWarm = !limit.isOver() && Compilers.of(system).haveRested(before, begun.elapsed());
+        }
+        Ensembles.say("%s: %s after %d s"
+                .formatted(
+                        system.name(),
+                        isWarm ? "warm" : "still compiling",
+                        limit.elapsed().toSeconds()));
+    }
+
+    /** Runs each workload once; returns the number of operations. */
+    private static long pass(ComparedSystem system, List<ComparedWorkload> mix, Deadline limit) throws Exception {
+        Duration slice = Collections.max(List.of(SLICE_MIN, PASS_MIN.dividedBy(mix.size())));
+        long operations = 0;
+        for (ComparedWorkload workload : mix) {
+            if (!limit.isOver()) {
+                operations += Clients.loaded(
+                                system,
+                                workload,
+                                loop -> Clients.pass(loop, limit.within(slice).remaining()))
+                        .operations();
+            }
+        }
+        return operations;
+    }
+}
