@@ -54,6 +54,11 @@ interface ComparedSystem extends AutoCloseable {
     /** The library of such clients. */
     ClientLibrary library();
 
+    /** The class path with which another process runs such clients. */
+    default String clientClassPath() {
+        return System.getProperty("java.class.path");
+    }
+
     /** Where the clients of a member connect to, as {@code HOST:PORT}. */
     String address(String member);
 

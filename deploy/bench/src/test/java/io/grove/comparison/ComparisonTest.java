@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -61,6 +62,77 @@ class ComparisonTest {
                 | heap, MB | 12.3 |  |
                 | rate | 12,345 | 1.23 |
                 """);
+    }
+
+    @Test
+    void aWorkloadHasOneRowInWhichAnOldGroveIsNoPeer() {
+        Map<String, List<Figures>> systems = new LinkedHashMap<>();
+        systems.put("Grove", List.of(figures(3_000), figures(9_000), figures(2_000)));
+        systems.put("ZooKeeper", List.of(figures(1_000)));
+        systems.put("etcd", List.of(figures(1_500)));
+        systems.put(OldGrove.OLD_NAME, List.of(figures(4_000)));
+        ComparisonTable table = new ComparisonTable();
+        table.add(ComparedWorkload.SET, systems);
+
+        assertThat(table.compact("CPU", Figures::membersCpuMicros))
+                .hasLineCount(3)
+                .contains("| set | 8 × 32 | 3,000 | 12.3 | 0.57 | 1,000 |")
+                .endsWith("| **2.00** | **0.75** |\n");
+    }
+
+    private static Figures figures(double rate) {
+        return new Figures(rate, 1, 12.34, 0.567, Double.NaN, 2);
+    }
+
+    @Test
+    void figuresPassBetweenProcesses() {
+        assertThat(Figures.parse("a warning\n" + figures(1e7).line() + "\n")).isEqualTo(figures(1e7));
+    }
+
+    @Test
+    void secondsMayHaveAFraction() {
+        assertThat(Rounds.parseSeconds(" 0.5")).hasMillis(500);
+        assertThat(Rounds.seconds(Rounds.parseSeconds("60"))).isEqualTo("60 s");
+        assertThatThrownBy(() -> Rounds.parseSeconds("-1")).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
+    void onlyPausesAreReadFromTheLogOfACollector() {
+        assertThat(Pauses.parse("""
+                [1.0s][info][gc,phases] GC(1)   Evacuate Collection Set: 9.6ms
+                [1.0s][info][gc       ] GC(1) Pause Young (Normal) (G1 Evacuation Pause) 30M->18M(40M) 13.540ms
+                [2.0s][info][gc       ] GC(2) Concurrent Mark Cycle 80.100ms
+                [3.0s][info][gc,phases] GC(3) Y: Pause Mark Start (Major) 0,012ms
+                """)).containsExactly(13.54, 0.012);
+    }
+
+    @Test
+    void sentBytesAreThoseOfOneProcess() {
+        String socket = "ESTAB 0 0 127.0.0.1:1 127.0.0.1:%d users:((java,pid=%d,fd=9)) bytes_acked:%d segs_out:7\n";
+        SentBytes before = SentBytes.parse(socket.formatted(2, 77, 100) + socket.formatted(3, 77, 900), 77);
+        SentBytes after = SentBytes.parse(
+                socket.formatted(2, 77, 130) + socket.formatted(4, 77, 5) + socket.formatted(5, 777, 1_000), 77);
+
+        assertThat(after.since(before)).isEqualTo(35);
+    }
+
+    @Test
+    void aLogScaleCoversItsValuesWithFewTicks() {
+        assertThat(LogScale.covering(1_000, 40_000).ticks()).containsExactly(1e3, 2e3, 5e3, 1e4, 2e4, 5e4);
+        assertThat(LogScale.covering(0.3, 700).ticks()).containsExactly(0.1, 1.0, 10.0, 100.0, 1_000.0);
+        assertThat(LogScale.covering(5, 5).ticks()).containsExactly(5.0, 10.0);
+        assertThat(LogScale.covering(1, 100).share(10)).isBetween(0.499, 0.501);
+    }
+
+    @Test
+    void thePlotHasAGapAtARateThatWasNotHeld() {
+        LatencyPlot plot = new LatencyPlot();
+        plot.add("a<b", new LatencyPlot.Point(1_000, true, 1, 10));
+        plot.add("a<b", new LatencyPlot.Point(2_000, false, 0, 9_000));
+        plot.add("a<b", new LatencyPlot.Point(5_000, true, 1, 10));
+        plot.add("a<b", new LatencyPlot.Point(10_000, true, 10, 100));
+
+        assertThat(plot.svg()).contains("d='M62.0 258.0M250.7 258.0L332.0 160.0'", ">a&lt;b<");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.grove.comparison;
 
 import io.grove.cli.bench.BenchResult;
+import java.util.Arrays;
 
 /**
  * The results of one turn in a closed loop. What is not known is NaN.
@@ -23,6 +24,19 @@ record Figures(
                 result.membersCpuMicrosPerOperation().orElse(Double.NaN),
                 result.generatorCpuMicrosPerOperation().orElse(Double.NaN),
                 result.failures());
+    }
+
+    /** Reads the last line of an output, which is a {@link #line}. */
+    static Figures parse(String output) {
+        String last = output.strip().substring(output.strip().lastIndexOf('\n') + 1);
+        double[] all =
+                Arrays.stream(last.split(" ", -1)).mapToDouble(Double::parseDouble).toArray();
+        return new Figures(all[0], all[1], all[2], all[3], all[4], (long) all[5]);
+    }
+
+    /** All figures, for another process. */
+    String line() {
+        return rate + " " + p50Ms + " " + p99Ms + " " + membersCpuMicros + " " + clientCpuMicros + " " + failures;
     }
 
     /** What this machine could do if it never waited: for the disk, or for a hand-over. */

@@ -15,6 +15,7 @@ import io.grove.deploy.ensemble.EnsembleLayout;
 import io.grove.deploy.ensemble.Launcher;
 import io.grove.deploy.ensemble.LocalEnsemble;
 import io.grove.deploy.time.Deadline;
+import java.io.File;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -157,6 +158,12 @@ class GroveSystem implements ComparedSystem {
     @Override
     public ClientLibrary library() {
         return ClientLibrary.GROVE;
+    }
+
+    /** The jars of the launcher come first, so that each build is loaded by its own client. */
+    @Override
+    public String clientClassPath() {
+        return launcher.script().resolveSibling("../lib/*") + File.pathSeparator + ComparedSystem.super.clientClassPath();
     }
 
     @Override

@@ -17,8 +17,13 @@ final class Memory {
 
     /** Bytes of physical memory. */
     static long resident(long pid) throws IOException {
+        return status(pid, "VmRSS");
+    }
+
+    /** Bytes of a kind of memory, by its name in Linux's status of a process. */
+    static long status(long pid, String field) throws IOException {
         return Files.readAllLines(Path.of("/proc", Long.toString(pid), "status")).stream()
-                .filter(line -> line.startsWith("VmRSS:"))
+                .filter(line -> line.startsWith(field + ":"))
                 .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) * 1024)
                 .sum();
     }

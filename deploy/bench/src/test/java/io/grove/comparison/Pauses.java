@@ -3,6 +3,7 @@ package io.grove.comparison;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -29,6 +30,26 @@ record Pauses(Path log) {
             }
         }
         return new Pauses(log);
+    }
+
+    /** Those of all members; none unless they are Java VMs. */
+    static List<Pauses> ofAll(ComparedSystem system) throws Exception {
+        List<Pauses> all = new ArrayList<>();
+        if (Compilers.areIn(system)) {
+            for (String member : ComparedSystem.members()) {
+                all.add(of(system, member));
+            }
+        }
+        return all;
+    }
+
+    /** The number of pauses of these members so far. */
+    static int count(List<Pauses> members) throws IOException {
+        int count = 0;
+        for (Pauses member : members) {
+            count += member.allMs().size();
+        }
+        return count;
     }
 
     /** The length of each pause so far, in their order. */

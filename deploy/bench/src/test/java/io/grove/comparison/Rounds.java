@@ -17,6 +17,11 @@ record Rounds(int count, Duration warmup, Duration length) {
         }
     }
 
+    /** The same after another time of load. */
+    Rounds after(Duration otherWarmup) {
+        return new Rounds(count, otherWarmup, length);
+    }
+
     /** A duration such as {@code 2} or {@code 0.5}. */
     static Duration parseSeconds(String text) {
         if (!text.strip().matches("\\d{1,6}(\\.\\d{1,3})?")) {

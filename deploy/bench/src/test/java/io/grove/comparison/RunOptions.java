@@ -18,6 +18,9 @@ final class RunOptions {
     /** What separates the values of a list. */
     static final String COMMA = "\\s*,\\s*";
 
+    /** The variables from which each Java VM takes flags, as a pattern. */
+    static final String JAVA_VARIABLES = "(JAVA_TOOL|JDK_JAVA|_JAVA)_OPTIONS";
+
     @Option(names = "--grove", required = true)
     private Path launcher;
 
@@ -112,7 +115,7 @@ final class RunOptions {
     /** Members inherit these, and then do not run with their defaults. Values are left out, since some are secrets. */
     private static String variables() {
         List<String> names = System.getenv().keySet().stream()
-                .filter(name -> name.matches("GROVE_.*|ETCD_.*|(JAVA_TOOL|JDK_JAVA|_JAVA)_OPTIONS"))
+                .filter(name -> name.matches("GROVE_.*|ETCD_.*|" + JAVA_VARIABLES))
                 .sorted()
                 .toList();
         return names.isEmpty() ? "" : " The environment had " + String.join(", ", names) + ".";

@@ -3,6 +3,7 @@ package io.grove.comparison;
 import io.grove.deploy.ensemble.Launcher;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -23,7 +24,10 @@ import picocli.CommandLine.Option;
 final class ThroughputComparison implements Callable<Integer> {
     /** In the order in which they run. Memory is measured first: the other parts leave keys and connect to the VMs. */
     private enum Part {
+        MEMORY("memory"),
         ALLOCATION("allocation"),
+        YOUNG("young-client"),
+        FIXED("fixed-rate"),
         CLOSED("comparison"),
         LIMITS("limits");
 
@@ -48,6 +52,15 @@ final class ThroughputComparison implements Callable<Integer> {
 
     @Option(names = "--workloads", split = RunOptions.COMMA)
     private Set<ComparedWorkload> workloads = Set.of();
+
+    @Option(names = "--rates", split = RunOptions.COMMA)
+    private List<Integer> rates = List.of(1_000, 2_500, 5_000, 10_000, 20_000, 40_000);
+
+    @Option(names = "--age")
+    private Duration age = YoungClients.ROUNDS.warmup();
+
+    @Option(names = "--rest")
+    private Duration rest = Duration.ofMinutes(1);
 
     /** Runs the comparison, prints its tables, and writes them into the page. */
     public static void main(String[] arguments) {
@@ -83,7 +96,10 @@ final class ThroughputComparison implements Callable<Integer> {
 
     private Measurement measurement(Part part, Path folder) {
         return switch (part) {
+            case MEMORY -> new Footprints(options.rounds(Footprints.ROUNDS).length(), rest);
             case ALLOCATION -> new Allocations(options.rounds(Allocations.ROUNDS));
+            case YOUNG -> new YoungClients(chosen(YoungClients.WORKLOADS), options.rounds(YoungClients.ROUNDS).after(age));
+            case FIXED -> FixedRates.of(rates, options.rounds(FixedRates.ROUNDS), options.page());
             case CLOSED -> new ClosedLoops(chosen(List.of(ComparedWorkload.values())), options.rounds(ClosedLoops.ROUNDS));
             case LIMITS -> new MachineLimits(folder);
         };

@@ -41,11 +41,12 @@ final class WarmUp {
             }
             isWarm = !limit.isOver() && Compilers.of(system).haveRested(before, begun.elapsed());
         }
+        report(system.name(), isWarm, limit);
+    }
+
+    static void report(String who, boolean isWarm, Deadline limit) {
         Ensembles.say("%s: %s after %d s"
-                .formatted(
-                        system.name(),
-                        isWarm ? "warm" : "still compiling",
-                        limit.elapsed().toSeconds()));
+                .formatted(who, isWarm ? "warm" : "still compiling", limit.elapsed().toSeconds()));
     }
 
     /** Runs each workload once; returns the number of operations. */

@@ -1,0 +1,134 @@
+package io.grove.comparison;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
+
+/**
+ * The latency of writes that arrive at fixed rates, from the clients of {@link ComparedWorkload#SET}.
+ *
+ * @param schedules one for each rate, ascending
+ * @param rounds the turns at each rate
+ * @param plot where the plot is written, if anywhere
+ */
+record FixedRates(List<Schedule> schedules, Rounds rounds, Optional<Path> plot) implements Measurement {
+    static final Rounds ROUNDS = new Rounds(2, Duration.ofSeconds(1), Duration.ofSeconds(10));
+
+    /** At low rates, most writes take the path of a lone one. */
+    static final List<ComparedWorkload> WORKLOADS =
+            List.of(ComparedWorkload.SET, ComparedWorkload.SET_1X1, ComparedWorkload.SET_1X1_FOLLOWER);
+
+    /** The plot is written beside the page. */
+    static FixedRates of(Collection<Integer> rates, Rounds rounds, Optional<Path> page) {
+        return new FixedRates(
+                rates.stream()
+                        .distinct()
+                        .sorted()
+                        .map(rate -> new Schedule(rate, rounds.length()))
+                        .toList(),
+                rounds,
+                page.map(file -> file.resolveSibling("latency.svg")));
+    }
+
+    @Override
+    public List<ComparedWorkload> workloads() {
+        return WORKLOADS;
+    }
+
+    @Override
+    public String markdown(Ensembles ensembles) throws Exception {
+        List<String> head = new ArrayList<>(List.of("`set` a second"));
+        ensembles.all().forEach(system -> head.addAll(List.of(system.name() + ": p50, p99, p99.9 ms", "CPU µs")));
+        MarkdownTable table = new MarkdownTable(0, head);
+        MarkdownTable details = new MarkdownTable(
+                2, List.of("`set` a second", "system", "p99 ms of each round", "longest ms", "pauses of Java members"));
+        LatencyPlot picture = new LatencyPlot();
+        for (Schedule schedule : schedules) {
+            String rate = "%,d".formatted(schedule.rate());
+            List<String> row = new ArrayList<>(List.of(rate));
+            Ensembles.inTurns(ensembles.all(), rounds, rate + " a second", system -> turn(system, schedule))
+                    .forEach((system, turns) -> {
+                        row.addAll(cells(turns));
+                        details.add(details(rate, system, turns));
+                        picture.add(system, point(schedule, turns));
+                    });
+            table.add(row);
+        }
+        System.out.println(details);
+        String text = "%s\nAll requests of %s.".formatted(table, rounds);
+        if (plot.isEmpty()) {
+            return text;
+        }
+        Files.writeString(plot.get(), picture.svg());
+        return "![The latency of writes over their rate. The table has the figures.](%s)\n\n%s"
+                .formatted(plot.get().getFileName(), text);
+    }
+
+    private RateTurn turn(ComparedSystem system, Schedule schedule) throws Exception {
+        List<Pauses> pauses = Pauses.ofAll(system);
+        return Clients.connected(system, ComparedWorkload.SET, clients -> {
+            List<Supplier<CompletableFuture<?>>> writes = clients.operations(1);
+            new OpenLoop().run(new Schedule(schedule.rate(), rounds.warmup()), writes);
+            int earlierPauses = Pauses.count(pauses);
+            Duration before = cpu(system);
+            OpenLoop.Outcome outcome = new OpenLoop().run(schedule, writes);
+            return new RateTurn(
+                    outcome,
+                    cpu(system).minus(before),
+                    Pauses.count(pauses) - earlierPauses);
+        });
+    }
+
+    private static Duration cpu(ComparedSystem system) {
+        return system.cpu().values().stream().reduce(Duration.ZERO, Duration::plus);
+    }
+
+    /** At a rate that is not held, latencies would only say how long the turn was. */
+    static List<String> cells(List<RateTurn> turns) {
+        long missed = RateTurn.missed(turns);
+        if (missed > 0) {
+            long failures =
+                    turns.stream().mapToLong(turn -> turn.outcome().failures()).sum();
+            return List.of(
+                    "not held%s: %,.0f a second%s"
+                            .formatted(
+                                    missed == turns.size() ? "" : " in " + missed + " of " + turns.size(),
+                                    Spread.of(turns, turn -> turn.outcome().rate())
+                                            .lowest(),
+                                    failures == 0 ? "" : ", %,d failed".formatted(failures)),
+                    "-");
+        }
+        return List.of(
+                list(DoubleStream.of(50, 99, 99.9).map(percentile -> RateTurn.latencyMs(turns, percentile))),
+                MarkdownTable.figure(RateTurn.cpuMicros(turns)));
+    }
+
+    private static List<String> details(String rate, String system, List<RateTurn> turns) {
+        return List.of(
+                rate,
+                system,
+                list(turns.stream().mapToDouble(turn -> RateTurn.latencyMs(List.of(turn), 99))),
+                MarkdownTable.figure(RateTurn.latencyMs(turns, 100)),
+                turns.stream().map(turn -> Integer.toString(turn.pauses())).collect(Collectors.joining(", ")));
+    }
+
+    private static String list(DoubleStream figures) {
+        return figures.mapToObj(MarkdownTable::figure).collect(Collectors.joining(", "));
+    }
+
+    private static LatencyPlot.Point point(Schedule schedule, List<RateTurn> turns) {
+        return new LatencyPlot.Point(
+                schedule.rate(),
+                RateTurn.missed(turns) == 0,
+                RateTurn.latencyMs(turns, 50),
+                RateTurn.latencyMs(turns, 99));
+    }
+}

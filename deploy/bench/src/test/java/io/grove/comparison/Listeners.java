@@ -1,0 +1,73 @@
+package io.grove.comparison;
+
+import io.grove.Grove;
+import io.grove.client.ChangeOptions;
+import io.grove.client.ClientConfig;
+import io.grove.client.GroveAdmin;
+import io.grove.client.NewMember;
+import io.grove.deploy.ensemble.EnsembleLayout;
+import io.grove.deploy.ensemble.MemberPorts;
+import io.grove.deploy.time.Deadline;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The listeners of an ensemble of Grove. Each has one idle client, because a member without clients learns of commits
+ * later, which costs the leader less.
+ */
+final class Listeners implements AutoCloseable {
+    private final GroveSystem system;
+    private final List<Listener> running = new ArrayList<>();
+    private int started;
+
+    private record Listener(String id, LoadClient client) {}
+
+    Listeners(GroveSystem system) {
+        this.system = system;
+    }
+
+    /** Adds or removes listeners until there is this number of them, and all members are ready. */
+    void resize(int count) throws Exception {
+        try (GroveAdmin admin = Grove.admin(ClientConfig.of(system.addresses()))) {
+            while (running.size() < count) {
+                add(admin);
+            }
+            while (running.size() > count) {
+                Listener last = running.remove(running.size() - 1);
+                last.client().close();
+                admin.removeMember(last.id(), ChangeOptions.DEFAULT).join();
+                system.ensemble.forget(last.id());
+            }
+        }
+        system.awaitReady(Deadline.after(Ensembles.PATIENCE));
+    }
+
+    private void add(GroveAdmin admin) throws Exception {
+        MemberPorts free = EnsembleLayout.atFreePorts(system.ensemble.layout().folder(), 1)
+                .members()
+                .get(0);
+        started++;
+        MemberPorts ports = new MemberPorts(
+                "l" + started,
+                free.host(),
+                free.client(),
+                free.peer(),
+                free.raft(),
+                free.admin(),
+                free.zookeeper(),
+                free.console());
+        system.ensemble.join(ports, Deadline.after(Ensembles.PATIENCE));
+        admin.addMember(NewMember.at(ports.peerAddress()), false, ChangeOptions.DEFAULT)
+                .join();
+        system.awaitReady(Deadline.after(Ensembles.PATIENCE));
+        Listener listener = new Listener(ports.id(), system.loadClient(ports.id()));
+        running.add(listener);
+        listener.client().get("/").join();
+    }
+
+    /** Closes their clients. The processes end with the ensemble. */
+    @Override
+    public void close() {
+        running.forEach(listener -> listener.client().close());
+    }
+}

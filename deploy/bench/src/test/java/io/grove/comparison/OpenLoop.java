@@ -1,0 +1,110 @@
+package io.grove.comparison;
+
+import io.grove.server.time.Ticker;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.HdrHistogram.ConcurrentHistogram;
+import org.HdrHistogram.Histogram;
+
+/**
+ * Sends requests by a schedule, whether or not earlier ones have been answered. A latency counts from the time at which
+ * its request was due, so a stall is seen by all requests that it delays, also by those that could not be sent.
+ */
+final class OpenLoop {
+    /** Unanswered requests of one client. Grove refuses more than 1,000 writes of a session. */
+    static final int OUTSTANDING_MAX = 512;
+
+    /** When a request can't be sent for this time after it was due, the rest of the schedule is given up. */
+    static final Duration LATE_MAX = Duration.ofSeconds(2);
+
+    /** A rate is held if the answers until the last request have reached this share of it. */
+    private static final int ANSWERED_PERCENT_MIN = 97;
+
+    private final Ticker clock;
+    private final LongConsumer pause;
+
+    /**
+     * What has become of a schedule.
+     *
+     * @param latencies of the requests that succeeded, in nanoseconds
+     * @param failures the number of requests that failed
+     * @param isHeld whether all requests were sent, none failed, and the answers kept up with them
+     * @param rate the answers per second while requests were sent
+     */
+    record Outcome(Histogram latencies, long failures, boolean isHeld, double rate) {}
+
+    OpenLoop() {
+        this(WriteClock.CLOCK, LockSupport::parkNanos);
+    }
+
+    /** With a function that waits for about the given nanoseconds of this clock. */
+    OpenLoop(Ticker clock, LongConsumer pause) {
+        this.clock = clock;
+        this.pause = pause;
+    }
+
+    /** Sends from this thread, with one client after the other, and waits for all answers. */
+    Outcome run(Schedule schedule, List<Supplier<CompletableFuture<?>>> clients) throws TimeoutException {
+        Histogram latencies = new ConcurrentHistogram(TimeUnit.HOURS.toNanos(1), 3);
+        LongAdder failures = new LongAdder();
+        List<AtomicInteger> outstanding =
+                Stream.generate(AtomicInteger::new).limit(clients.size()).toList();
+        long begun = clock.nanos();
+        long sent = 0;
+        while (sent < schedule.requests()) {
+            long due = begun + schedule.dueNanos(sent);
+            int client = (int) (sent % clients.size());
+            AtomicInteger open = outstanding.get(client);
+            awaitTime(due);
+            if (!awaitAtMost(open, OUTSTANDING_MAX - 1, due + LATE_MAX.toNanos())) {
+                break;
+            }
+            open.incrementAndGet();
+            var unused = clients.get(client).get().whenComplete((answer, failure) -> {
+                if (failure == null) {
+                    latencies.recordValue(clock.nanos() - due);
+                } else {
+                    failures.increment();
+                }
+                open.decrementAndGet();
+            });
+            sent++;
+        }
+        awaitTime(begun + schedule.dueNanos(sent));
+        double rate = latencies.getTotalCount() * 1e9 / Math.max(1, clock.nanos() - begun);
+        long limit = clock.nanos() + Ensembles.PATIENCE.toNanos();
+        if (!outstanding.stream().allMatch(open -> awaitAtMost(open, 0, limit))) {
+            throw new TimeoutException("requests are not answered within " + Rounds.seconds(Ensembles.PATIENCE));
+        }
+        boolean isHeld = sent == schedule.requests()
+                && failures.sum() == 0
+                && 100 * rate >= (double) ANSWERED_PERCENT_MIN * schedule.rate();
+        return new Outcome(latencies, failures.sum(), isHeld, rate);
+    }
+
+    private void awaitTime(long time) {
+        for (long left = time - clock.nanos(); left > 0; left = time - clock.nanos()) {
+            pause.accept(left);
+        }
+    }
+
+    /** Whether no more than this number of requests were unanswered before the limit. */
+    private boolean awaitAtMost(AtomicInteger open, int count, long limit) {
+        while (clock.nanos() - limit < 0) {
+            if (open.get() <= count) {
+                return true;
+            }
+            pause.accept(TimeUnit.MICROSECONDS.toNanos(200));
+        }
+        return false;
+    }
+}

@@ -1,0 +1,52 @@
+package io.grove.comparison;
+
+import io.grove.deploy.time.Deadline;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * What a program gets soon after its start: each turn has a {@link YoungClient}, and the members are warm. The load
+ * before the measurement is the client's age.
+ */
+record YoungClients(List<ComparedWorkload> workloads, Rounds rounds) implements Measurement {
+    static final Rounds ROUNDS = new Rounds(1, Duration.ofSeconds(10), Duration.ofSeconds(4));
+
+    static final List<ComparedWorkload> WORKLOADS = List.of(
+            ComparedWorkload.SET_1X1,
+            ComparedWorkload.SET_1X1_FOLLOWER,
+            ComparedWorkload.LOCK_8,
+            ComparedWorkload.WATCH_10);
+
+    @Override
+    public String markdown(Ensembles ensembles) throws Exception {
+        ComparisonTable table = new ComparisonTable();
+        for (ComparedWorkload workload : workloads) {
+            table.add(
+                    workload,
+                    Ensembles.inTurns(ensembles.all(), rounds, "young " + workload, system -> turn(system, workload)));
+        }
+        System.out.println(table.detailed());
+        return "%s\nMedians of %s in a new Java VM. %d operations failed."
+                .formatted(table.compact("client's CPU", Figures::clientCpuMicros), rounds, table.failures());
+    }
+
+    private Figures turn(ComparedSystem system, ComparedWorkload workload) throws Exception {
+        String logging = "logback.configurationFile";
+        ProcessBuilder client = new ProcessBuilder(
+                Tool.ofJdk("java"),
+                "-D" + logging + "=" + System.getProperty(logging),
+                "-cp",
+                system.clientClassPath(),
+                YoungClient.class.getName(),
+                system.library().name(),
+                String.join(",", Clients.addresses(system)),
+                workload.name(),
+                rounds.warmup().toString(),
+                rounds.length().toString());
+        client.environment().keySet().removeIf(name -> name.matches(RunOptions.JAVA_VARIABLES));
+        Path folder = system.data(ComparedSystem.members().get(0)).getParent();
+        Duration longest = Ensembles.PATIENCE.plus(rounds.warmup()).plus(rounds.length());
+        return Figures.parse(Tool.output(folder, client, Deadline.after(longest)));
+    }
+}
