@@ -17,6 +17,7 @@ final class AllocatedBytes implements AutoCloseable {
     }
 
     /** Starts the local management agent of that VM, which then takes some of its memory. */
+    @SuppressWarnings("BanJNDI") // The address is that of a member which this process has started.
     static AllocatedBytes of(long pid) throws Exception {
         VirtualMachine machine = VirtualMachine.attach(Long.toString(pid));
         try {

@@ -29,8 +29,9 @@ record Figures(
     /** Reads the last line of an output, which is a {@link #line}. */
     static Figures parse(String output) {
         String last = output.strip().substring(output.strip().lastIndexOf('\n') + 1);
-        double[] all =
-                Arrays.stream(last.split(" ", -1)).mapToDouble(Double::parseDouble).toArray();
+        double[] all = Arrays.stream(last.split(" ", -1))
+                .mapToDouble(Double::parseDouble)
+                .toArray();
         return new Figures(all[0], all[1], all[2], all[3], all[4], (long) all[5]);
     }
 

@@ -80,10 +80,7 @@ record FixedRates(List<Schedule> schedules, Rounds rounds, Optional<Path> plot) 
             int earlierPauses = Pauses.count(pauses);
             Duration before = cpu(system);
             OpenLoop.Outcome outcome = new OpenLoop().run(schedule, writes);
-            return new RateTurn(
-                    outcome,
-                    cpu(system).minus(before),
-                    Pauses.count(pauses) - earlierPauses);
+            return new RateTurn(outcome, cpu(system).minus(before), Pauses.count(pauses) - earlierPauses);
         });
     }
 

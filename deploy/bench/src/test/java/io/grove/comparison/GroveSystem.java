@@ -163,7 +163,9 @@ class GroveSystem implements ComparedSystem {
     /** The jars of the launcher come first, so that each build is loaded by its own client. */
     @Override
     public String clientClassPath() {
-        return launcher.script().resolveSibling("../lib/*") + File.pathSeparator + ComparedSystem.super.clientClassPath();
+        return launcher.script().resolveSibling("../lib/*")
+                + File.pathSeparator
+                + ComparedSystem.super.clientClassPath();
     }
 
     @Override

@@ -118,7 +118,10 @@ final class LatencyPlot {
                 }
                 isJoined = point.isHeld();
             }
-            draw(index++, line.toString(), points.stream().filter(Point::isHeld).map(panel::at).toList());
+            draw(
+                    index++,
+                    line.toString(),
+                    points.stream().filter(Point::isHeld).map(panel::at).toList());
         }
     }
 

@@ -155,7 +155,9 @@ final class ListenerCost implements Callable<Integer>, Measurement {
         Duration before = system.cpu().get(leader);
         Deadline idle = Deadline.after(rounds.length().multipliedBy(2));
         idle.pause(idle.remaining());
-        return 100.0 * system.cpu().get(leader).minus(before).toNanos() / idle.elapsed().toNanos();
+        return 100.0
+                * system.cpu().get(leader).minus(before).toNanos()
+                / idle.elapsed().toNanos();
     }
 
     private static List<String> row(int count, List<Cost> costs, double idlePercent) {

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
  * @param ticks its labelled values, ascending; the first and the last are its ends
  */
 record LogScale(List<Double> ticks) {
-    private static final int TICKS_MAX = 8;
+    private static final int TICKS_MAX = 11;
 
     /** The shortest axis with these positive values whose ticks begin with 1, 2 or 5; with 1 if they are too many. */
     static LogScale covering(double lowest, double highest) {

@@ -90,7 +90,8 @@ class OpenLoopTest {
 
     @Test
     void aStallCountsForRequestsThatCouldNotBeSent() throws TimeoutException {
-        Server server = new Server(arrival -> arrival >= 4_000 * MS && arrival < 5_500 * MS ? 5_500 * MS : arrival + MS);
+        Server server =
+                new Server(arrival -> arrival >= 4_000 * MS && arrival < 5_500 * MS ? 5_500 * MS : arrival + MS);
 
         OpenLoop.Outcome outcome = server.load(1_000);
 

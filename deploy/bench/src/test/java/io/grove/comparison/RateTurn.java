@@ -26,7 +26,8 @@ record RateTurn(OpenLoop.Outcome outcome, Duration membersCpu, int pauses) {
 
     /** The members' CPU time for each request that succeeded. */
     static double cpuMicros(List<RateTurn> turns) {
-        double nanos = turns.stream().mapToLong(turn -> turn.membersCpu.toNanos()).sum();
+        double nanos =
+                turns.stream().mapToLong(turn -> turn.membersCpu.toNanos()).sum();
         long requests = turns.stream()
                 .mapToLong(turn -> turn.outcome.latencies().getTotalCount())
                 .sum();

@@ -26,7 +26,8 @@ final class ReadinessPage {
 
     /** The content of this or another page of a member. */
     static String text(int port, String page, Duration patience) throws IOException {
-        URLConnection connection = URI.create("http://127.0.0.1:" + port + page).toURL().openConnection();
+        URLConnection connection =
+                URI.create("http://127.0.0.1:" + port + page).toURL().openConnection();
         connection.setReadTimeout(Math.toIntExact(patience.toMillis()));
         try (InputStream answer = connection.getInputStream()) {
             return new String(answer.readAllBytes(), UTF_8);

@@ -98,9 +98,13 @@ final class ThroughputComparison implements Callable<Integer> {
         return switch (part) {
             case MEMORY -> new Footprints(options.rounds(Footprints.ROUNDS).length(), rest);
             case ALLOCATION -> new Allocations(options.rounds(Allocations.ROUNDS));
-            case YOUNG -> new YoungClients(chosen(YoungClients.WORKLOADS), options.rounds(YoungClients.ROUNDS).after(age));
+            case YOUNG ->
+                new YoungClients(
+                        chosen(YoungClients.WORKLOADS),
+                        options.rounds(YoungClients.ROUNDS).after(age));
             case FIXED -> FixedRates.of(rates, options.rounds(FixedRates.ROUNDS), options.page());
-            case CLOSED -> new ClosedLoops(chosen(List.of(ComparedWorkload.values())), options.rounds(ClosedLoops.ROUNDS));
+            case CLOSED ->
+                new ClosedLoops(chosen(List.of(ComparedWorkload.values())), options.rounds(ClosedLoops.ROUNDS));
             case LIMITS -> new MachineLimits(folder);
         };
     }

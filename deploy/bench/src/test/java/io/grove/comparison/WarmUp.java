@@ -20,7 +20,10 @@ final class WarmUp {
 
     /** These leave many keys or buffers in a member, and others run the same code. */
     private static final Map<ComparedWorkload, ComparedWorkload> SUBSTITUTES = Map.of(
-            ComparedWorkload.CREATE, ComparedWorkload.EPHEMERAL, ComparedWorkload.WATCH_1000, ComparedWorkload.WATCH_10);
+            ComparedWorkload.CREATE,
+            ComparedWorkload.EPHEMERAL,
+            ComparedWorkload.WATCH_1000,
+            ComparedWorkload.WATCH_10);
 
     private WarmUp() {}
 
@@ -46,7 +49,10 @@ final class WarmUp {
 
     static void report(String who, boolean isWarm, Deadline limit) {
         Ensembles.say("%s: %s after %d s"
-                .formatted(who, isWarm ? "warm" : "still compiling", limit.elapsed().toSeconds()));
+                .formatted(
+                        who,
+                        isWarm ? "warm" : "still compiling",
+                        limit.elapsed().toSeconds()));
     }
 
     /** Runs each workload once; returns the number of operations. */
