@@ -10,11 +10,14 @@ import io.grove.replication.MembershipException;
 import io.grove.replication.Progress;
 import io.grove.replication.ProposalException;
 import io.grove.replication.ReplicationStatus;
+import io.grove.replication.Witness;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The log of this member, as {@link RatisNode} asks it; the ports of that class describe the methods. It is a
@@ -31,6 +34,12 @@ interface LocalLog {
     }
 
     default void confirmLeadership(long term, long spacingMs, Runnable confirmed) {}
+
+    default void findReadPoint(long term, @Nullable Witness witness, LongConsumer found) {}
+
+    default @Nullable Witness witness() {
+        return null;
+    }
 
     default ReplicationStatus status() {
         return new ReplicationStatus(ReplicationStatus.Role.STARTING, 0, -1, -1, -1, -1);

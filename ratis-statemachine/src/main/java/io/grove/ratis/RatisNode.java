@@ -25,6 +25,7 @@ import io.grove.replication.Recognition;
 import io.grove.replication.ReplicatedLog;
 import io.grove.replication.ReplicationStatus;
 import io.grove.replication.Succession;
+import io.grove.replication.Witness;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.util.IntSummaryStatistics;
@@ -34,10 +35,12 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.util.Timestamp;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -258,6 +261,16 @@ public final class RatisNode implements ReplicatedLog, MembershipLog, Succession
     @Override
     public void confirmLeadership(long term, long spacingMs, Runnable confirmed) {
         log.confirmLeadership(term, spacingMs, confirmed);
+    }
+
+    @Override
+    public void findReadPoint(long term, @Nullable Witness witness, LongConsumer found) {
+        log.findReadPoint(term, witness, found);
+    }
+
+    @Override
+    public @Nullable Witness witness() {
+        return log.witness();
     }
 
     @Override

@@ -65,6 +65,7 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
     private final int knownFeatureLevel;
     private final AtomicBoolean isLeaderMissed = new AtomicBoolean();
     private final HeapRoom room = new HeapRoom();
+    private final IndexWaits waits = new IndexWaits();
 
     /** The largest footprint that the log could lead to when the heap became tight; 0 before. For the apply thread. */
     private long stateBytesMax;
@@ -162,6 +163,7 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
         position = new Position(at.getIndex(), restored);
         setLastAppliedTermIndex(at);
         listener.restored(restored);
+        waits.applied(at.getIndex(), restored.zxid());
     }
 
     // Writes
@@ -250,6 +252,11 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
         List<Applied> done = apply(before, batch, knownFeatureLevel);
         position = new Position(index, after(before, done));
         listener.applied(done);
+        waits.applied(index, position.state().zxid());
+    }
+
+    IndexWaits waits() {
+        return waits;
     }
 
     /** Applies the commands of an entry, one after the other. */
@@ -317,6 +324,7 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
     public void notifyTermIndexUpdated(long term, long index) {
         position = new Position(Math.max(index, position.index()), position.state());
         super.notifyTermIndexUpdated(term, index);
+        waits.applied(position.index(), position.state().zxid());
     }
 
     /**

@@ -15,12 +15,14 @@ import io.grove.replication.Progress;
 import io.grove.replication.Recognition;
 import io.grove.replication.ReplicationStatus;
 import io.grove.replication.ReplicationStatus.Role;
+import io.grove.replication.Witness;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
 import org.apache.ratis.rpc.RpcType;
@@ -35,12 +37,12 @@ final class RunningLog implements LocalLog {
     private final LongSupplier clock;
     private final LeadershipWatch leadership;
     private final MeterRegistry meters;
-    private final Majority majority = new Majority();
     private final RatisSnapshots snapshots;
     private final RatisServer server;
     private final RaftServer.Division division;
     private final LeaderContact contact;
     private final RatisLog log;
+    private final RatisConfirmations confirmations;
     private final RatisMembership membership;
     private final RatisSuccession succession;
     private final MemberDisk memory;
@@ -67,6 +69,7 @@ final class RunningLog implements LocalLog {
         meters = collaborators.meters();
         int level = collaborators.knownFeatureLevel();
         snapshots = new RatisSnapshots(settings, guard.historyFiles(), level, guard.toRestore());
+        Majority majority = new Majority();
         AppendsReceived appends = new AppendsReceived();
         TransportSettings transport = RatisProperties.transport(
                         settings, appends::received, collaborators.recognition())
@@ -81,6 +84,7 @@ final class RunningLog implements LocalLog {
                 division,
                 division.getMemberId().getGroupId(),
                 settings.storage().log().batchBytesMax());
+        confirmations = new RatisConfirmations(division, majority, machine.waits(), guard.standing()::admission);
         membership = new RatisMembership(division.getRaftServer(), division, settings.members());
         succession = new RatisSuccession(division.getRaftServer(), division, membership, settings.route());
         memory = new MemberDisk(division, membership, snapshots, timing, guard.memory());
@@ -141,7 +145,17 @@ final class RunningLog implements LocalLog {
 
     @Override
     public void confirmLeadership(long term, long spacingMs, Runnable confirmed) {
-        majority.confirm(division, term, spacingMs, confirmed);
+        confirmations.confirmLeadership(term, spacingMs, confirmed);
+    }
+
+    @Override
+    public void findReadPoint(long term, @Nullable Witness witness, LongConsumer found) {
+        confirmations.findReadPoint(term, witness, found);
+    }
+
+    @Override
+    public @Nullable Witness witness() {
+        return confirmations.witness();
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.grove.replication;
 
 import io.grove.command.Batch;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** The port to consensus: one totally ordered log that every member applies. Thread-safe unless said otherwise. */
 public interface ReplicatedLog extends AutoCloseable {
@@ -28,6 +30,22 @@ public interface ReplicatedLog extends AutoCloseable {
      * @param confirmed may run within the call, or on a thread of the log: it must be short, and must not block
      */
     void confirmLeadership(long term, long spacingMs, Runnable confirmed);
+
+    /**
+     * Finds the zxid that linearizable reads have to wait for: it includes everything that was committed before this
+     * call, or before the witness was taken. The majority is asked at once, and nothing is written to the log. There is
+     * no answer if this member has lost its leadership. May wait for the lock of the log in memory.
+     *
+     * @param term a term in which this member was {@linkplain Leadership#isReadyHere ready to lead}
+     * @param witness another member that asks, and need not be asked in turn
+     * @param found may run within the call, or on a thread of the log: it must be short, and must not block
+     */
+    void findReadPoint(long term, @Nullable Witness witness, LongConsumer found);
+
+    /** This member in its present term, which may be later than that of {@link #leadership}; null if it is unsure. */
+    default @Nullable Witness witness() {
+        return null;
+    }
 
     /** Role, term and indexes of this member. Cheap enough for every request. */
     ReplicationStatus status();

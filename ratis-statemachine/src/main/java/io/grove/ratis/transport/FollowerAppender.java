@@ -48,6 +48,7 @@ final class FollowerAppender extends LogAppenderBase {
 
     private final SocketTransport transport;
     private final Majority majority;
+    private final RoundBeats roundBeats;
     private final AppendMessages messages;
     private final CatchUp catchUp;
     private final int electionTimeoutMinMs;
@@ -59,6 +60,7 @@ final class FollowerAppender extends LogAppenderBase {
 
     // Used by the follower's own thread only.
     private int failures;
+    private @Nullable PeerConnection beside;
 
     /** The request without an answer. Until the answer arrives, only heartbeats are sent, on the second connection. */
     private volatile @Nullable Sent due;
@@ -76,6 +78,7 @@ final class FollowerAppender extends LogAppenderBase {
     FollowerAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower, Majority majority) {
         super(server, state, follower);
         this.majority = majority;
+        roundBeats = new RoundBeats(majority.rounds()::isWaiting, this::roundCalled);
         transport = (SocketTransport) getServerRpc();
         messages = new AppendMessages(this, this::getNextIndexForInconsistency);
         catchUp = new CatchUp(this, transport, majority);
@@ -102,6 +105,16 @@ final class FollowerAppender extends LogAppenderBase {
     public void notifyLogAppender() {
         EntryStream open = stream;
         if (open != null && due == null && shouldSendAppendEntries() && !hasSentAtOnce(open)) {
+            open.wake();
+        }
+    }
+
+    /** The follower's own thread wakes in any case: now, or with the answer to a heartbeat. */
+    private void roundCalled() {
+        EntryStream open = stream;
+        Sent awaited = due;
+        if (open != null
+                && (awaited == null ? !(shouldSendAppendEntries() && hasSentAtOnce(open)) : awaited.hasEntries())) {
             open.wake();
         }
     }
@@ -140,7 +153,7 @@ final class FollowerAppender extends LogAppenderBase {
 
     /**
      * As in Ratis, but with the configured timeout: right after its start a member itself has a longer one. A question
-     * for the majority may need the heartbeat earlier.
+     * for the majority, or a round, may need the heartbeat earlier.
      */
     private long beatWaitMs() {
         long usualMs = Math.max(
@@ -148,7 +161,11 @@ final class FollowerAppender extends LogAppenderBase {
                         - getFollower().getLastRpcResponseTime().elapsedTimeMs(),
                 electionTimeoutMinMs / 4
                         - getFollower().getLastHeartbeatSendTime().elapsedTimeMs());
-        return Math.min(usualMs, majority.beatWaitMs(sentNanos));
+        Sent awaited = due;
+        long roundMs = awaited == null
+                ? roundBeats.waitMs()
+                : roundBeats.waitBesideMs(awaited.time().elapsedTimeMs());
+        return Math.min(Math.min(usualMs, roundMs), majority.beatWaitMs(sentNanos));
     }
 
     private void questionAsked(long spacingMs) {
@@ -175,6 +192,7 @@ final class FollowerAppender extends LogAppenderBase {
         }
         LongConsumer questions = this::questionAsked;
         majority.add(questions);
+        majority.rounds().add(getFollowerId(), roundBeats);
         try {
             while (isRunning()) {
                 proceed();
@@ -182,6 +200,7 @@ final class FollowerAppender extends LogAppenderBase {
             }
         } finally {
             majority.remove(questions);
+            majority.rounds().remove(getFollowerId(), roundBeats);
             disconnect();
             catchUp.releaseLog();
         }
@@ -243,6 +262,7 @@ final class FollowerAppender extends LogAppenderBase {
 
     /** Waits for the sending thread, because its request will not be answered. */
     private void disconnect() {
+        closeBeside();
         turn.lock();
         try {
             EntryStream open = stream;
@@ -302,7 +322,6 @@ final class FollowerAppender extends LogAppenderBase {
 
     /** Waits until the follower has the entries on its disk, and sends heartbeats meanwhile. */
     private void awaitAnswer(EntryStream open, Sent awaited) throws IOException {
-        PeerConnection beside = null;
         try {
             Frame answer = open.answer();
             while (answer == null && !Thread.currentThread().isInterrupted()) {
@@ -312,12 +331,12 @@ final class FollowerAppender extends LogAppenderBase {
                 if (awaited.time().elapsedTimeMs() > ANSWER_MAX_MS || (!awaited.hasEntries() && left <= 0)) {
                     throw new IOException("no answer within " + awaited.time().elapsedTimeMs() + " ms");
                 }
-                if (left > 0) {
-                    open.await(left);
-                } else {
-                    beside = beside == null ? transport.connect(getFollowerId()) : beside;
-                    beat(beside);
+                if (left <= 0) {
+                    beat();
+                    // Rounds may follow each other without a pause, and must not keep the answer from being read.
+                    open.wake();
                 }
+                open.await(left);
                 answer = open.answer();
             }
             if (answer != null) {
@@ -327,15 +346,24 @@ final class FollowerAppender extends LogAppenderBase {
                 catchUp.answered();
             }
         } finally {
-            if (beside != null) {
-                transport.disconnect(getFollowerId(), beside);
+            if (!roundBeats.isBusy()) {
+                closeBeside();
             }
         }
     }
 
-    private void beat(PeerConnection beside) throws IOException {
+    private void closeBeside() {
+        if (beside != null) {
+            transport.disconnect(getFollowerId(), beside);
+            beside = null;
+        }
+    }
+
+    private void beat() throws IOException {
+        PeerConnection second = beside == null ? transport.connect(getFollowerId()) : beside;
+        beside = second;
         Sent sent = sending(Objects.requireNonNull(messages.newRequest(true), "a heartbeat can always be made"));
-        answered(sent, beside.ask(RaftCall.APPEND_ENTRIES, sent.request(), transport.requestTimeoutMs()));
+        answered(sent, second.ask(RaftCall.APPEND_ENTRIES, sent.request(), transport.requestTimeoutMs()));
     }
 
     private void answered(Sent sent, AppendEntriesReplyProto reply) throws IOException {
@@ -343,6 +371,7 @@ final class FollowerAppender extends LogAppenderBase {
         FollowerInfo follower = getFollower();
         follower.updateLastRpcResponseTime();
         follower.updateLastRespondedAppendEntriesSendTime(sent.time());
+        roundBeats.answered(sent.nanos(), !sent.hasEntries());
         messages.answered(sent.request(), reply);
         if (reply.getTerm() == sent.request().getLeaderTerm()) {
             majority.answered(getServer(), getFollowerId(), reply.getTerm(), sent.nanos());

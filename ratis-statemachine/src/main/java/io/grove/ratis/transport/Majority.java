@@ -1,5 +1,6 @@
 package io.grove.ratis.transport;
 
+import io.grove.replication.Witness;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -31,6 +32,7 @@ public final class Majority {
     private final Map<RaftPeerId, Answer> answers = new ConcurrentHashMap<>();
     private final Set<LongConsumer> appenders = ConcurrentHashMap.newKeySet();
     private final ArrayDeque<Question> questions = new ArrayDeque<>();
+    private final Rounds rounds = new Rounds(this);
 
     /** Null while no question waits. */
     private volatile @Nullable Demand demand;
@@ -66,6 +68,11 @@ public final class Majority {
         appenders.forEach(appender -> appender.accept(spacingMs));
     }
 
+    /** The confirmations that cannot wait for a spacing. */
+    public Rounds rounds() {
+        return rounds;
+    }
+
     private static Demand with(@Nullable Demand earlier, Question question) {
         long spacingMs = earlier == null ? question.spacingMs() : Math.min(earlier.spacingMs(), question.spacingMs());
         return new Demand(question.askedNanos(), spacingMs);
@@ -73,17 +80,24 @@ public final class Majority {
 
     /** Whether a majority has answered requests of this term that were sent after this time. */
     public boolean hasAnswered(RaftServer.Division division, long term, long sinceNanos) {
-        RaftConfiguration members = division.getRaftConf();
-        Collection<RaftPeer> previous = members.getPreviousPeers();
-        return hasAnswered(members.getCurrentPeers(), division.getId(), term, sinceNanos)
-                && (previous.isEmpty() || hasAnswered(previous, division.getId(), term, sinceNanos));
+        return hasAnswered(division, term, sinceNanos, null);
     }
 
-    private boolean hasAnswered(Collection<RaftPeer> voters, RaftPeerId self, long term, long sinceNanos) {
+    /** The same with a witness in the place of one answer. */
+    boolean hasAnswered(RaftServer.Division division, long term, long sinceNanos, @Nullable Witness witness) {
+        RaftConfiguration members = division.getRaftConf();
+        Collection<RaftPeer> previous = members.getPreviousPeers();
+        return hasAnswered(members.getCurrentPeers(), division.getId(), term, sinceNanos, witness)
+                && (previous.isEmpty() || hasAnswered(previous, division.getId(), term, sinceNanos, witness));
+    }
+
+    private boolean hasAnswered(
+            Collection<RaftPeer> voters, RaftPeerId self, long term, long sinceNanos, @Nullable Witness witness) {
         int count = 0;
         for (RaftPeer voter : voters) {
             Answer answer = answers.get(voter.getId());
             if (voter.getId().equals(self)
+                    || isWitness(voter, witness, term)
                     || (answer != null && answer.term() == term && answer.sentNanos() - sinceNanos > 0)) {
                 count++;
             }
@@ -91,10 +105,19 @@ public final class Majority {
         return count > voters.size() / 2;
     }
 
+    /** A replaced member may still run, and says nothing about the voter that has its id now. */
+    static boolean isWitness(RaftPeer voter, @Nullable Witness witness, long term) {
+        return witness != null
+                && witness.term() == term
+                && witness.member().value().equals(voter.getId().toString())
+                && witness.admission() == Admissions.of(voter);
+    }
+
     /** A follower in this term has answered a request of the same term. */
     void answered(RaftServer.Division division, RaftPeerId follower, long term, long sentNanos) {
         // The answer to entries may come after those to later heartbeats.
         answers.merge(follower, new Answer(term, sentNanos), Answer::later);
+        rounds.check(division);
         if (demand != null) {
             answerQuestions(division);
         }

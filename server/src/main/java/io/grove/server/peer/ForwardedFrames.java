@@ -61,8 +61,12 @@ final class ForwardedFrames {
         };
         AtomicReference<@Nullable ForwardResponse> answerDue = new AtomicReference<>();
         Consumer<ForwardResponse> onAnswer = answer -> {
-            answerDue.set(answer);
-            socket.wake();
+            if (answer.hasReadPoint()) {
+                sendAtOnce(answer, socket);
+            } else {
+                answerDue.set(answer);
+                socket.wake();
+            }
         };
         boolean isProbed = false;
         while (true) {
@@ -92,6 +96,17 @@ final class ForwardedFrames {
         }
     }
 
+    /** Reads wait for this answer, so it waits for no other thread. A member that does not read asks again. */
+    private static void sendAtOnce(ForwardResponse answer, MemberStream socket) {
+        try {
+            if (!socket.isBackedUp()) {
+                socket.send(answer.toByteArray());
+            }
+        } catch (IOException ended) {
+            socket.close();
+        }
+    }
+
     /** The report that commands may have been lost. */
     ForwardResponse loss() {
         String leader = log.leadership().leader().map(MemberId::value).orElse("");
@@ -104,13 +119,17 @@ final class ForwardedFrames {
      * Passes a frame on.
      *
      * @param onLost see {@link PeerInbox#commandsReceived}
-     * @param onAnswer sends the answer to a report, without blocking; a later answer may replace it
+     * @param onAnswer sends the answer to a report or a question, without blocking; it may be lost
      * @throws FormatException when a command cannot be read; the stream has to end
      */
     void received(String sender, ForwardRequest frame, Runnable onLost, Consumer<ForwardResponse> onAnswer)
             throws FormatException {
         if (frame.hasCommands()) {
             inbox.commandsReceived(envelopes(sender, frame.getCommands()), onLost);
+        } else if (frame.getActivity().hasReadRound()) {
+            inbox.questionReceived(
+                    ReadFrames.question(sender, frame.getActivity()),
+                    answer -> onAnswer.accept(ReadFrames.frame(answer)));
         } else if (frame.hasActivity()) {
             received(frame.getActivity(), onAnswer);
         }

@@ -16,13 +16,13 @@ import io.grove.server.time.Scheduler;
 import io.grove.server.time.Ticker;
 import io.grove.server.write.PeerInbox;
 import io.grove.server.write.PeerLink;
+import io.grove.server.write.ReadAnswer;
+import io.grove.server.write.ReadQuestion;
 import io.grove.server.write.UnverifiedHeartbeat;
-import io.grove.tree.SessionId;
 import io.grpc.Status;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
-import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -82,7 +82,7 @@ public final class PeerForwarder implements PeerLink, PeerStream.Listener, AutoC
         this.backoff = new Backoff(ticker);
     }
 
-    /** Sets the listener for losses and for answers to reports. Must be called once, before anything is sent. */
+    /** Sets the listener for losses and for answers. Must be called once, before anything is sent. */
     public void onLoss(PeerInbox listener) {
         inbox = listener;
     }
@@ -111,8 +111,8 @@ public final class PeerForwarder implements PeerLink, PeerStream.Listener, AutoC
     }
 
     @Override
-    public boolean sendActivity(MemberId leader, Collection<SessionId> alive) {
-        return send(leader, current -> current.offerActivity(alive));
+    public boolean sendQuestion(MemberId leader, ReadQuestion question) {
+        return send(leader, current -> current.offerQuestion(question));
     }
 
     @Override
@@ -201,6 +201,14 @@ public final class PeerForwarder implements PeerLink, PeerStream.Listener, AutoC
         PeerInbox listener = inbox;
         if (listener != null) {
             listener.reportAnswered(from.leader(), answer);
+        }
+    }
+
+    @Override
+    public void answered(PeerStream from, ReadAnswer answer) {
+        PeerInbox listener = inbox;
+        if (listener != null) {
+            listener.questionAnswered(from.leader(), answer);
         }
     }
 

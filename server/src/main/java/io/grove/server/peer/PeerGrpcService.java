@@ -209,7 +209,7 @@ public final class PeerGrpcService extends PeerServiceGrpc.PeerServiceImplBase i
             }
         }
 
-        /** A member that does not read misses the answer, and reports again. */
+        /** A member that does not read misses the answer, and asks again. */
         synchronized void answer(ForwardResponse answer) {
             if (!isEnded && ((ServerCallStreamObserver<ForwardResponse>) responses).isReady()) {
                 responses.onNext(answer);

@@ -12,10 +12,11 @@ import io.grove.replication.MemberId;
 import io.grove.server.collection.FairQueue;
 import io.grove.server.session.ActivityReport;
 import io.grove.server.session.Confirmation;
+import io.grove.server.write.ReadAnswer;
+import io.grove.server.write.ReadQuestion;
 import io.grove.server.write.UnverifiedHeartbeat;
 import io.grove.tree.SessionId;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -50,6 +51,9 @@ final class PeerStream {
     /** The newest report among them. */
     private @Nullable ActivityReport report;
 
+    /** The question of the newest round. It is sent first. */
+    private @Nullable ReadQuestion question;
+
     private boolean isEnded;
     private volatile @Nullable Carrier carrier;
 
@@ -57,6 +61,9 @@ final class PeerStream {
     interface Listener {
         /** The leader has answered a report. */
         void answered(PeerStream stream, Confirmation answer);
+
+        /** The leader has answered a question. */
+        void answered(PeerStream stream, ReadAnswer answer);
 
         /** The leader reports that commands may have been lost. */
         void lost(PeerStream stream);
@@ -99,12 +106,14 @@ final class PeerStream {
         return true;
     }
 
-    boolean offerActivity(Collection<SessionId> sessions) {
+    boolean offerQuestion(ReadQuestion asked) {
         synchronized (this) {
             if (isEnded) {
                 return false;
             }
-            alive.addAll(sessions);
+            if (question == null || asked.round() >= question.round()) {
+                question = asked;
+            }
         }
         send();
         return true;
@@ -141,7 +150,11 @@ final class PeerStream {
     }
 
     synchronized boolean hasFrames() {
-        return !commands.isEmpty() || hasActivity();
+        return hasCommands() || hasActivity() || question != null;
+    }
+
+    synchronized boolean hasCommands() {
+        return !commands.isEmpty();
     }
 
     private boolean hasActivity() {
@@ -151,8 +164,9 @@ final class PeerStream {
     /** Whether at most one small command and a few heartbeats are waiting. */
     synchronized boolean hasLittle() {
         CommandEnvelope next = commands.peek();
+        int readers = question == null ? 0 : question.readers().size();
         return (next == null || (commands.size() == 1 && next.encodedBytesMax() <= LITTLE_BYTES))
-                && alive.size() + unverified.size() <= LITTLE_HEARTBEATS;
+                && alive.size() + unverified.size() + readers <= LITTLE_HEARTBEATS;
     }
 
     /** Takes the next frame; null if nothing waits. Only one thread at a time may take and send frames. */
@@ -160,6 +174,11 @@ final class PeerStream {
         synchronized (this) {
             if (isEnded) {
                 return null;
+            }
+            if (question != null) {
+                ForwardRequest frame = ReadFrames.frame(question);
+                question = null;
+                return frame;
             }
             if (hasActivity()) {
                 return nextActivity();
@@ -208,6 +227,8 @@ final class PeerStream {
             listener.lost(this);
         } else if (response.hasConfirmed()) {
             listener.answered(this, confirmation(response.getConfirmed()));
+        } else if (response.hasReadPoint()) {
+            listener.answered(this, ReadFrames.answer(response.getReadPoint()));
         }
     }
 
@@ -238,6 +259,7 @@ final class PeerStream {
     private synchronized void end() {
         isEnded = true;
         commands.clear();
+        question = null;
         report = null;
         alive.clear();
         unverified.clear();

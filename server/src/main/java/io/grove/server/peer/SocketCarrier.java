@@ -10,8 +10,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries a stream on a connection to the Raft port. A lone command is sent by the thread that has it, so that it
- * waits for no other thread. Under load the stream's own thread sends, and commands gather meanwhile.
+ * Carries a stream on a connection to the Raft port. A lone command or question is sent by the thread that has it, so
+ * that it waits for no other thread. Under load the stream's own thread sends, and commands gather meanwhile.
  *
  * <p>After a silence of the leader this sends an empty frame, which the leader answers with an empty one.
  */
@@ -114,7 +114,8 @@ final class SocketCarrier implements Carrier {
             return false;
         }
         try {
-            return !isUnderLoad && ticker.nanos() - sentAtNanos >= LONE_GAP_NS && stream.hasLittle() && hasSentFrame();
+            boolean isLone = !isUnderLoad && ticker.nanos() - sentAtNanos >= LONE_GAP_NS;
+            return (isLone || !stream.hasCommands()) && stream.hasLittle() && hasSentFrame();
         } catch (IOException | RuntimeException e) {
             // The stream's own thread notices the end, and reports it.
             socket.close();

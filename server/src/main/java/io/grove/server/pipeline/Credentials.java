@@ -166,7 +166,7 @@ public final class Credentials {
                         : Proof.failed(FeatureLevel.notReached(what, FeatureLevel.ACCESS)));
     }
 
-    /** This member may only be behind, and AUTH_FAILED ends a client for good: a refusal waits for a barrier. */
+    /** This member may only be behind, and AUTH_FAILED ends a client for good: a refusal waits for the leader. */
     private CompletableFuture<Proof> whenCertain(
             Owner owner, Predicate<MachineState> passes, Function<MachineState, Proof> proof) {
         MachineState current = state.current();

@@ -18,7 +18,6 @@ import io.grove.server.write.Forwarder;
 import io.grove.server.write.UnverifiedHeartbeat;
 import io.grove.session.Session;
 import io.grove.tree.SessionId;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * The ways in which the leader's expirer learns of live sessions. Every tick a member reports the sessions from which
  * it received data ({@link Confirmations}). This alone is too late after the ensemble has answered a session: the
  * member may lose its connection between the answer and its next report, and the session would expire before its
- * timeout is over. So the leader also counts the commands that it receives, and a member reports the session before it
- * asks the leader for a barrier for a read.
+ * timeout is over. So the leader also counts the commands that it receives, and the sessions in a question for
+ * linearizable reads.
  *
  * <p>Thread-safe; never takes the state lock.
  */
@@ -131,15 +130,6 @@ final class Heartbeats {
         synchronized (keepAlivesBySession) {
             keepAlivesBySession.computeIfPresent(session, (id, count) -> count == 1 ? null : count - 1);
             keepAlives--;
-        }
-    }
-
-    /** Reports sessions at once, without a request to confirm them. */
-    void report(Collection<SessionId> alive) {
-        if (forwarder.leadership().isReadyHere()) {
-            expirer.touched(alive);
-        } else {
-            forwarder.sendActivity(alive);
         }
     }
 

@@ -16,6 +16,8 @@ import io.grove.server.read.ContactMonitor;
 import io.grove.server.read.CostlyReads;
 import io.grove.server.read.ReadGate;
 import io.grove.server.read.ReadPath;
+import io.grove.server.read.ReadPoints;
+import io.grove.server.read.ReadRounds;
 import io.grove.server.security.PasswordGuard;
 import io.grove.server.session.ConfirmationTimes;
 import io.grove.server.session.SessionConnection;
@@ -102,12 +104,13 @@ public final class MemberCore {
                 new ConfirmationTimes(config.get(Settings.TICK)));
         CostlyReads.Limits costLimits =
                 new CostlyReads.Limits(config.get(Settings.CHEAP_READ_MAX), config.get(Settings.READ_COST_MAX));
-        reads = new ReadPath(
-                roots,
-                new ReadGate(state, writes.barriers(), contact, writes.forwarder(), ports.scheduler()),
-                new CostlyReads(costLimits, ports.reads()));
         duties = new LeaderDuties(
                 self, members, this::proposeForEnsemble, this::isTermCurrent, clock, ports.ticker(), config);
+        ReadRounds rounds = new ReadRounds(state, writes, new ReadPoints(duties.expirer()), ports.scheduler());
+        reads = new ReadPath(
+                roots,
+                new ReadGate(state, rounds, contact, writes.forwarder(), ports.scheduler()),
+                new CostlyReads(costLimits, ports.reads()));
         confirmations = new Confirmations(state, registry, writes, duties.expirer(), contact, config, ports);
         Heartbeats heartbeats = new Heartbeats(
                 state,
@@ -119,7 +122,7 @@ public final class MemberCore {
                 config.get(Settings.SESSIONS_MAX));
         ClientSessions sessions = new ClientSessions(state, registry, writes.internal(), ports.secrets(), config);
         pipeline = new RequestPipeline(state, writes, reads, sessions, heartbeats, config, ports);
-        inbox = new PeerMessages(writes, heartbeats, confirmations, duties.expirer());
+        inbox = new PeerMessages(writes, rounds, heartbeats, confirmations, duties.expirer());
         state.observe(new ApplyFanout(writes, registry, duties, clock));
         state.observe(sessions.places());
         state.observe(pipeline.revocations());
@@ -146,6 +149,7 @@ public final class MemberCore {
         state.locked(() -> {
             log = startedLog;
             confirmations.start(startedLog);
+            reads.gate().rounds().points().start(startedLog);
             timers.add(ports.lifeScheduler().repeat(confirmations.reporter()::tick, config.get(Settings.TICK)));
             timers.add(ports.scheduler().repeat(this::tick, config.get(Settings.TICK)));
             timers.add(ports.scheduler().repeat(this::sweep, config.get(Settings.REAP_INTERVAL)));
@@ -170,6 +174,7 @@ public final class MemberCore {
             duties.expirer().demote();
         }
         confirmations.leaderChanged(leadership);
+        reads.gate().rounds().leaderChanged();
         writes.lanes().resendAll();
     }
 
@@ -178,6 +183,7 @@ public final class MemberCore {
             if (log != null) {
                 contact.check();
                 writes.tick();
+                reads.gate().rounds().tick();
             }
         });
         duties.expirer().tick();

@@ -3,9 +3,12 @@ package io.grove.server.pipeline;
 import io.grove.command.CommandEnvelope;
 import io.grove.replication.MemberId;
 import io.grove.server.leader.SessionExpirer;
+import io.grove.server.read.ReadRounds;
 import io.grove.server.session.ActivityReport;
 import io.grove.server.session.Confirmation;
 import io.grove.server.write.PeerInbox;
+import io.grove.server.write.ReadAnswer;
+import io.grove.server.write.ReadQuestion;
 import io.grove.server.write.UnverifiedHeartbeat;
 import io.grove.server.write.WritePath;
 import io.grove.tree.SessionId;
@@ -14,7 +17,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Passes each message of another member to the part that it is meant for. Thread-safe. */
-record PeerMessages(WritePath writes, Heartbeats heartbeats, Confirmations confirmations, SessionExpirer expirer)
+record PeerMessages(
+        WritePath writes, ReadRounds rounds, Heartbeats heartbeats, Confirmations confirmations, SessionExpirer expirer)
         implements PeerInbox {
     @Override
     public void commandsReceived(List<CommandEnvelope> commands, Runnable onLost) {
@@ -35,6 +39,16 @@ record PeerMessages(WritePath writes, Heartbeats heartbeats, Confirmations confi
     @Override
     public void reportAnswered(MemberId by, Confirmation answer) {
         confirmations.answered(by, answer);
+    }
+
+    @Override
+    public void questionReceived(ReadQuestion question, Consumer<ReadAnswer> answer) {
+        rounds.points().received(question, answer);
+    }
+
+    @Override
+    public void questionAnswered(MemberId by, ReadAnswer answer) {
+        rounds.answered(by, answer);
     }
 
     @Override

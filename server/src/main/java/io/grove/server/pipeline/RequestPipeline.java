@@ -48,14 +48,14 @@ import java.util.function.LongSupplier;
  * once, because its session numbers its writes and the state machine accepts each number once and in order
  * (APPLIED_ONCE).
  *
- * <p><b>Requests without a session</b> use one of the member: unary writes, the opening, attaching and closing of
- * sessions, and barriers are numbered writes of the member's {@code InternalSession}s. So there is one mechanism, not
+ * <p><b>Requests without a session</b> use one of the member: unary writes, and the opening, attaching and closing of
+ * sessions are numbered writes of the member's {@code InternalSession}s. So there is one mechanism, not
  * two.
  *
  * <p><b>A read</b> is answered from the newest root without any lock, if its session has no request in flight and this
  * member is fresh enough ({@code ReadGate}). After writes of its own session it waits in the lane and runs when the
  * last of them is applied, on the root after that command (READ_YOUR_WRITES, and nothing newer: SESSION_FIFO). A
- * linearizable read waits for a barrier that was proposed after its arrival ({@code BarrierGate}), and delays later
+ * linearizable read waits for a round that began after its arrival ({@code ReadRounds}), and delays later
  * writes of its session, which it must not see. STALE reads never wait.
  *
  * <p><b>Without a leader</b> writes of streams stay in their lanes, which are limited, and are sent when there is a
@@ -211,7 +211,7 @@ public final class RequestPipeline {
         StreamWrites ownWrites =
                 new StreamWrites(state, writes, connection, share, watches, tenant, lastWriteNumber, end);
         StreamOrder order =
-                new StreamOrder(state, reads.gate(), heartbeats, config, connection, share, ownWrites.lane());
+                new StreamOrder(state, reads.gate(), config, connection, share, ownWrites.lane());
         StreamReads ownReads = new StreamReads(state, reads, ports.scheduler(), connection, share, order, watches);
         StreamIdentity identity = new StreamIdentity(state, credentials, connection, ownWrites::endBehindWrites);
         return new StreamRequests(state, connection, order, ownWrites, ownReads, watches, identity, reports);
@@ -246,6 +246,11 @@ public final class RequestPipeline {
         return state.current().access().version() == 0
                 ? CompletableFuture.completedFuture(Answer.at(state.current().zxid(), new Reply.Synced()))
                 : submitUnary(new Request.Sync(), caller, timeoutMs);
+    }
+
+    /** Writes a barrier, so that the state of an idle ensemble has the present time. Completes as above. */
+    public CompletableFuture<Answer> markTime(long timeoutMs) {
+        return unaryCalls.markTime(timeoutMs);
     }
 
     /** Opens a session outside of session streams: answers {@link Reply.SessionOpened}. Completes as above. */

@@ -5,14 +5,12 @@ import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
 import io.grove.server.read.ReadGate;
 import io.grove.server.request.Answer;
-import io.grove.server.request.Consistency;
 import io.grove.server.request.Overload;
 import io.grove.server.request.ReadOptions;
 import io.grove.server.request.Reply;
 import io.grove.server.session.SessionConnection;
 import io.grove.server.state.LocalState;
 import io.grove.server.write.SessionLane;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -27,7 +25,6 @@ final class StreamOrder {
 
     private final LocalState state;
     private final ReadGate gate;
-    private final Heartbeats heartbeats;
     private final SessionConnection connection;
     private final AdmissionController.Share share;
     private final SessionLane lane;
@@ -44,14 +41,12 @@ final class StreamOrder {
     StreamOrder(
             LocalState state,
             ReadGate gate,
-            Heartbeats heartbeats,
             GroveConfig config,
             SessionConnection connection,
             AdmissionController.Share share,
             SessionLane lane) {
         this.state = state;
         this.gate = gate;
-        this.heartbeats = heartbeats;
         this.connection = connection;
         this.share = share;
         this.lane = lane;
@@ -113,9 +108,6 @@ final class StreamOrder {
             lane.read(current, step, overtaken);
             return;
         }
-        if (options.consistency() == Consistency.LINEARIZABLE) {
-            heartbeats.report(List.of(connection.sessionId()));
-        }
         SessionLane.ReadStep waiting = lane.waitingRead(step, overtaken);
         Consumer<Reply.Refusal> refuse = refusal -> {
             if (!connection.isReleased()) {
@@ -124,7 +116,8 @@ final class StreamOrder {
             connection.answer(request.xid(), refusal);
             lane.skip(waiting, state.current());
         };
-        Runnable pass = () -> gate.pass(options, timeoutMs, root -> lane.ready(waiting, root), refuse);
+        Runnable pass =
+                () -> gate.pass(options, connection.sessionId(), timeoutMs, root -> lane.ready(waiting, root), refuse);
         if (turn == null) {
             pass.run();
         } else {

@@ -209,6 +209,10 @@ final class UnaryCalls {
                 applied -> applied.result() instanceof Result.Done ? new Reply.Synced() : Reply.of(applied));
     }
 
+    CompletableFuture<Answer> markTime(long timeoutMs) {
+        return propose(writes.internal(), new Client(Caller.ENSEMBLE), new Command.Barrier(), timeoutMs, Reply::of);
+    }
+
     /** Members of earlier versions cannot read these commands, so they must not reach the log before their level. */
     CompletableFuture<Answer> atSecondLevel(Command change, String what, Client client, long timeoutMs) {
         Reply.Refusal refusal = rules.checkSize(change);
@@ -236,8 +240,8 @@ final class UnaryCalls {
     }
 
     /**
-     * Continues if the credential is right. A session that is not known here may be too new: checks again after a
-     * barrier.
+     * Continues if the credential is right. A session that is not known here may be too new: checks again with
+     * a linearizable read.
      */
     private CompletableFuture<Answer> verified(
             Credential credential, Room room, long timeoutMs, Supplier<CompletableFuture<Answer>> then) {

@@ -9,29 +9,33 @@ import io.grove.server.state.LocalState;
 import io.grove.server.state.ZxidWait;
 import io.grove.server.time.ScheduledTask;
 import io.grove.server.time.Scheduler;
-import io.grove.server.write.BarrierGate;
 import io.grove.server.write.Forwarder;
+import io.grove.tree.SessionId;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Admits a read when this member is fresh enough for it: immediately, or after a barrier, or when a zxid is applied.
+ * Admits a read when this member is fresh enough for it: immediately, or after a round, or when a zxid is applied.
  * Refuses the read after a time limit. Guarded by the state lock, except {@link #isOpen}.
  */
 public final class ReadGate {
     private final LocalState state;
-    private final BarrierGate barriers;
+    private final ReadRounds rounds;
     private final ContactMonitor contact;
     private final Forwarder forwarder;
     private final Scheduler scheduler;
 
     public ReadGate(
-            LocalState state, BarrierGate barriers, ContactMonitor contact, Forwarder forwarder, Scheduler scheduler) {
+            LocalState state, ReadRounds rounds, ContactMonitor contact, Forwarder forwarder, Scheduler scheduler) {
         this.state = state;
-        this.barriers = barriers;
+        this.rounds = rounds;
         this.contact = contact;
         this.forwarder = forwarder;
         this.scheduler = scheduler;
+    }
+
+    public ReadRounds rounds() {
+        return rounds;
     }
 
     /** Whether a read may be answered from this root immediately. Needs no lock. */
@@ -50,6 +54,16 @@ public final class ReadGate {
      */
     public void pass(
             ReadOptions options, long timeoutMs, Consumer<MachineState> then, Consumer<Reply.Refusal> refused) {
+        pass(options, SessionId.NONE, timeoutMs, then, refused);
+    }
+
+    /** The same for a read of a session, which the leader renews for a linearizable one. */
+    public void pass(
+            ReadOptions options,
+            SessionId reader,
+            long timeoutMs,
+            Consumer<MachineState> then,
+            Consumer<Reply.Refusal> refused) {
         if (options.consistency() == Consistency.SESSION && !contact.isInContact()) {
             refused.accept(Reply.Refusal.of(
                     RefusalReason.STALE_READ_REFUSED,
@@ -63,7 +77,7 @@ public final class ReadGate {
                             + " added to the ensemble"));
             return;
         }
-        new Passage(options, then, refused).begin(timeoutMs);
+        new Passage(options, then, refused).begin(reader, timeoutMs);
     }
 
     /** The wait of one read. */
@@ -72,7 +86,7 @@ public final class ReadGate {
         private final Consumer<MachineState> then;
         private final Consumer<Reply.Refusal> refused;
         private boolean isOver;
-        private BarrierGate.@Nullable Waiter barrier;
+        private ReadRounds.@Nullable Waiter round;
         private @Nullable ZxidWait zxidWait;
         private @Nullable ScheduledTask timer;
 
@@ -82,19 +96,19 @@ public final class ReadGate {
             this.refused = refused;
         }
 
-        void begin(long timeoutMs) {
+        void begin(SessionId reader, long timeoutMs) {
             if (options.consistency() == Consistency.LINEARIZABLE) {
-                barrier = barriers.await(root -> awaitZxid());
+                round = rounds.await(reader, this::awaitZxid);
             } else {
-                awaitZxid();
+                awaitZxid(0);
             }
             if (!isOver) {
                 timer = scheduler.schedule(() -> state.locked(this::timeOut), timeoutMs);
             }
         }
 
-        private void awaitZxid() {
-            zxidWait = state.await(options.minZxid(), this::open);
+        private void awaitZxid(long committedZxid) {
+            zxidWait = state.await(Math.max(committedZxid, options.minZxid()), this::open);
         }
 
         private void open(MachineState root) {
@@ -110,8 +124,8 @@ public final class ReadGate {
                 return;
             }
             isOver = true;
-            if (barrier != null) {
-                barriers.giveUp(barrier);
+            if (round != null) {
+                rounds.giveUp(round);
             }
             if (zxidWait != null) {
                 state.giveUp(zxidWait);

@@ -179,6 +179,19 @@ public final class LocalState implements AppliedListener {
         }
     }
 
+    /** Runs something short under the state lock if no thread holds it, not even this one; returns whether it ran. */
+    public boolean tryLocked(Runnable step) {
+        if (lock.isHeldByCurrentThread() || !lock.tryLock()) {
+            return false;
+        }
+        try {
+            step.run();
+            return true;
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** Computes a value under the state lock, which must be quick. May be nested. */
     public <T extends @Nullable Object> T computeLocked(Supplier<T> step) {
         lock.lock();

@@ -1,11 +1,11 @@
 package io.grove.server.time;
 
 /** Handles unforeseen exceptions of tasks without a caller that could receive them. */
-final class Defects {
+public final class Defects {
     private Defects() {}
 
     /** Passes the exception to the current thread's handler, as if it had ended the thread. */
-    static void report(Throwable defect) {
+    public static void report(Throwable defect) {
         Thread thread = Thread.currentThread();
         thread.getUncaughtExceptionHandler().uncaughtException(thread, defect);
     }

@@ -4,8 +4,6 @@ import io.grove.command.CommandEnvelope;
 import io.grove.replication.Leadership;
 import io.grove.replication.MemberId;
 import io.grove.server.session.ActivityReport;
-import io.grove.tree.SessionId;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -60,13 +58,12 @@ public final class Forwarder {
         return leadership.leader().filter(leader -> !leader.equals(self));
     }
 
-    /** Reports sessions with heartbeats to another member that leads; returns false if nothing was sent. */
-    public boolean sendActivity(Collection<SessionId> alive) {
-        Optional<MemberId> other = otherLeader();
-        return other.isPresent() && peers.sendActivity(other.get(), alive);
+    /** Passes a question to another member that leads. It may be lost. */
+    public void sendQuestion(ReadQuestion question) {
+        otherLeader().ifPresent(leader -> peers.sendQuestion(leader, question));
     }
 
-    /** The same with a request to confirm them. */
+    /** Reports sessions with heartbeats to another member that leads; returns false if nothing was sent. */
     public boolean sendReport(ActivityReport report) {
         Optional<MemberId> other = otherLeader();
         return other.isPresent() && peers.sendReport(other.get(), report);

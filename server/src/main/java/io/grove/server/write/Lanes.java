@@ -41,7 +41,7 @@ public final class Lanes {
     }
 
     /** Adds a listener for lost commands. Must be called before anything is sent. */
-    void onLoss(Runnable listener) {
+    public void onLoss(Runnable listener) {
         lossListeners.add(listener);
     }
 

@@ -20,7 +20,7 @@ public interface PeerInbox {
      */
     void commandsReceived(List<CommandEnvelope> commands, Runnable onLost);
 
-    /** Another member reports sessions with heartbeats to this one, as the leader. */
+    /** A member of an earlier version reports sessions with heartbeats to this one, as the leader. */
     void activityReceived(Collection<SessionId> alive);
 
     /**
@@ -32,6 +32,16 @@ public interface PeerInbox {
 
     /** Another member has answered a report of this one. */
     void reportAnswered(MemberId by, Confirmation answer);
+
+    /**
+     * Another member asks this one, as the leader, on behalf of its linearizable reads.
+     *
+     * @param answer called at most once, possibly immediately; must not block
+     */
+    void questionReceived(ReadQuestion question, Consumer<ReadAnswer> answer);
+
+    /** Another member has answered a question of this one. */
+    void questionAnswered(MemberId by, ReadAnswer answer);
 
     /** Another member passes a heartbeat to this one, as the leader, which has to check the secret. */
     default void unverifiedReceived(UnverifiedHeartbeat heartbeat) {}

@@ -3,8 +3,6 @@ package io.grove.server.write;
 import io.grove.command.CommandEnvelope;
 import io.grove.replication.MemberId;
 import io.grove.server.session.ActivityReport;
-import io.grove.tree.SessionId;
-import java.util.Collection;
 import java.util.List;
 
 /**
@@ -22,11 +20,12 @@ public interface PeerLink {
     boolean sendCommands(MemberId leader, List<CommandEnvelope> commands);
 
     /**
-     * Sends sessions with heartbeats, without a request to confirm them.
+     * Sends a question, ahead of all later commands; that of a later round may replace it. Its answer, if one comes,
+     * goes to {@link PeerInbox#questionAnswered} at this member.
      *
-     * @return false if they were not sent
+     * @return false if it was not sent
      */
-    boolean sendActivity(MemberId leader, Collection<SessionId> alive);
+    boolean sendQuestion(MemberId leader, ReadQuestion question);
 
     /**
      * Sends a report, ahead of all later commands. Its answer, if one comes, goes to {@link PeerInbox#reportAnswered}

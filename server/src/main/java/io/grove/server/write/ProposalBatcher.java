@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
  * collected for the next one, which is proposed when as many commands wait as are in flight. So entries grow with the
  * load, and all busy clients share the cost of an entry, which hardly depends on its size, while a client that is
  * alone does not wait. Tenants and sessions take turns ({@link ProposalQueue}), so that one with continuous writes does
- * not delay the others. These include the sessions of the members, which open and attach client sessions and propose
- * barriers for reads. While commands come in pairs, the first waits a moment for the second ({@link Pairing}).
+ * not delay the others. These include the sessions of the members, which open and attach client sessions.
+ * While commands come in pairs, the first waits a moment for the second ({@link Pairing}).
  *
  * <p>The order of the log is the order of the calls to {@link ReplicatedLog#propose}, so one thread at a time makes
  * them: the executor's, or for a small entry in an idle log the thread that has brought it ({@link FollowUp}). An entry

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Writes are pipelined: each is sent as soon as no earlier read waits for anything but writes, and stays here until
  * it is applied. A read after writes runs when the last of them is applied, on the root after that command, so that it
- * sees them but no later write of its session. A read with a condition of its own (a barrier, a zxid) delays the writes
+ * sees them but no later write of its session. A read with a condition of its own (a round, a zxid) delays the writes
  * after it.
  *
  * <p>Whether a write was applied is read from the session in the root, which has the last write number and the results

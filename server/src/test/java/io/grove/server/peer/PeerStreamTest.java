@@ -11,6 +11,7 @@ import io.grove.replication.Member;
 import io.grove.replication.MemberId;
 import io.grove.replication.PeerRoute;
 import io.grove.replication.PeerTls;
+import io.grove.replication.Witness;
 import io.grove.server.config.ConfigException;
 import io.grove.server.config.ConfigLoader;
 import io.grove.server.config.GroveConfig;
@@ -25,6 +26,8 @@ import io.grove.server.testing.TestEnsemble;
 import io.grove.server.time.SystemTicker;
 import io.grove.server.time.ThreadScheduler;
 import io.grove.server.write.PeerInbox;
+import io.grove.server.write.ReadAnswer;
+import io.grove.server.write.ReadQuestion;
 import io.grove.testing.FreePorts;
 import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
@@ -32,6 +35,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -85,12 +89,18 @@ class PeerStreamTest {
     }
 
     @Test
-    void signsOfLifeArrive() {
-        assertThat(forwarder.sendActivity(LEADER, List.of(new SessionId(3), new SessionId(5))))
-                .isTrue();
+    void questionsAreAnswered() {
+        Witness sender = new Witness(new MemberId("m1"), 9, 4);
+        ReadQuestion first = new ReadQuestion(1, Set.of(new SessionId(3), new SessionId(5)), sender);
+        ReadQuestion second = new ReadQuestion(2, Set.of(), null);
+        forwarder.sendQuestion(LEADER, first);
+        await().atMost(TestEnsemble.LONG).until(() -> senderInbox.points.size() == 1);
+        forwarder.sendQuestion(LEADER, second);
+        await().atMost(TestEnsemble.LONG).until(() -> senderInbox.points.size() == 2);
 
-        await().atMost(TestEnsemble.LONG).until(() -> leaderInbox.alive.size() == 2);
-        assertThat(leaderInbox.alive).containsExactlyInAnyOrder(new SessionId(3), new SessionId(5));
+        assertThat(leaderInbox.questions).containsExactly(first, second);
+        assertThat(senderInbox.points)
+                .containsExactly(new ReadAnswer(1, OptionalLong.of(0)), new ReadAnswer(2, OptionalLong.empty()));
     }
 
     @Test
@@ -214,7 +224,8 @@ class PeerStreamTest {
 
     static final class Inbox implements PeerInbox {
         final List<CommandEnvelope> commands = java.util.Collections.synchronizedList(new ArrayList<>());
-        private final List<SessionId> alive = new CopyOnWriteArrayList<>();
+        private final List<ReadQuestion> questions = new CopyOnWriteArrayList<>();
+        private final List<ReadAnswer> points = new CopyOnWriteArrayList<>();
         private final AtomicInteger losses = new AtomicInteger();
         final List<Confirmation> answers = new CopyOnWriteArrayList<>();
         private volatile boolean isRefusing;
@@ -229,8 +240,18 @@ class PeerStreamTest {
         }
 
         @Override
-        public void activityReceived(Collection<SessionId> sessions) {
-            alive.addAll(sessions);
+        public void activityReceived(Collection<SessionId> sessions) {}
+
+        @Override
+        public void questionReceived(ReadQuestion question, Consumer<ReadAnswer> answer) {
+            questions.add(question);
+            answer.accept(new ReadAnswer(
+                    question.round(), question.witness() == null ? OptionalLong.empty() : OptionalLong.of(0)));
+        }
+
+        @Override
+        public void questionAnswered(MemberId by, ReadAnswer answer) {
+            points.add(answer);
         }
 
         @Override

@@ -7,9 +7,10 @@ import io.grove.server.session.ActivityReport;
 import io.grove.server.session.Confirmation;
 import io.grove.server.write.PeerInbox;
 import io.grove.server.write.PeerLink;
+import io.grove.server.write.ReadAnswer;
+import io.grove.server.write.ReadQuestion;
 import io.grove.server.write.UnverifiedHeartbeat;
 import io.grove.tree.SessionId;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -66,7 +67,7 @@ final class SimPeers {
         return undialable;
     }
 
-    /** From now on leaders take reports without an answer, as those of earlier versions. */
+    /** From now on leaders take reports and questions without an answer, as those of earlier versions. */
     void leaveReportsUnanswered() {
         answersReports = false;
     }
@@ -146,10 +147,30 @@ final class SimPeers {
         }
 
         @Override
-        public boolean sendActivity(MemberId leader, Collection<SessionId> alive) {
+        public boolean sendQuestion(MemberId leader, ReadQuestion question) {
+            Life sender = processes.get(from);
+            Consumer<ReadAnswer> answered = answer ->
+                    sender.clock().execute(() -> sender.core().peerInbox().questionAnswered(leader, answer));
             return sendHeartbeats(leader, to -> {
-                alive.forEach(session -> lifeListener.accept(session, leader));
-                to.activityReceived(alive);
+                question.readers().forEach(session -> lifeListener.accept(session, leader));
+                if (!answersReports) {
+                    to.activityReceived(question.readers());
+                    return;
+                }
+                to.questionReceived(question, answer -> {
+                    sendBack(leader, () -> answered.accept(answer));
+                    if (isLost()) {
+                        time.schedule(() -> answered.accept(answer), random.nextInt(LATE_MS));
+                    }
+                });
+            });
+        }
+
+        private void sendBack(MemberId leader, Runnable arrival) {
+            back.send(() -> {
+                if (!deaf.contains(from) && !log.isCut(from) && !log.isCut(leader)) {
+                    arrival.run();
+                }
             });
         }
 
@@ -167,13 +188,7 @@ final class SimPeers {
                     to.activityReceived(report.alive());
                     return;
                 }
-                to.reportReceived(
-                        report,
-                        answer -> back.send(() -> {
-                            if (!deaf.contains(from) && !log.isCut(from) && !log.isCut(leader)) {
-                                answered.accept(answer);
-                            }
-                        }));
+                to.reportReceived(report, answer -> sendBack(leader, () -> answered.accept(answer)));
             });
         }
 

@@ -13,6 +13,7 @@ import io.grove.replication.MemberId;
 import io.grove.replication.ProposalException;
 import io.grove.replication.ReplicatedLog;
 import io.grove.replication.ReplicationStatus;
+import io.grove.replication.Witness;
 import io.grove.server.testing.FalseState;
 import io.grove.snapshot.SnapshotReader;
 import io.grove.snapshot.SnapshotWriter;
@@ -29,6 +30,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +45,7 @@ import org.jspecify.annotations.Nullable;
 public final class SimulatedLog {
     private static final int BATCH_BYTES_MAX = 64 * 1024;
     private static final long CONTACT_PERIOD_MS = 50;
+    private static final long ROUND_MS = 5;
     /** A replica takes a snapshot after about this number of entries. */
     private static final int SNAPSHOT_ENTRIES = 100;
 
@@ -459,6 +462,31 @@ public final class SimulatedLog {
                         }
                     },
                     1 + random.nextInt((int) spacingMs));
+        }
+
+        /** A deposed leader knows only what it has applied; the others may have applied more than the leader. */
+        @Override
+        public void findReadPoint(long askedTerm, @Nullable Witness witness, LongConsumer found) {
+            int index = leader == this ? committed.size() : appliedIndex;
+            Runnable confirmed = () -> whenApplied(index, found);
+            if (witness != null && witness.term() == term && askedTerm == term && leader == this) {
+                confirmed.run();
+            } else {
+                confirmLeadership(askedTerm, ROUND_MS, confirmed);
+            }
+        }
+
+        private void whenApplied(int index, LongConsumer found) {
+            if (appliedIndex >= index) {
+                found.accept(state.zxid());
+            } else if (!absences.contains(Absence.DOWN)) {
+                time.schedule(() -> whenApplied(index, found), isAbsent() ? CONTACT_PERIOD_MS : 1);
+            }
+        }
+
+        @Override
+        public Witness witness() {
+            return new Witness(id, 0, known.term());
         }
 
         @Override

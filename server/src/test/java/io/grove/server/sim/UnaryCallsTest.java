@@ -17,9 +17,7 @@ import io.grove.tree.Caller;
 import io.grove.tree.CreateMode;
 import io.grove.tree.SessionId;
 import io.grove.tree.ZnodePath;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -40,21 +38,6 @@ class UnaryCallsTest {
             assertThat(answer.reply()).isInstanceOf(Reply.Written.class);
             assertThat(answer.zxid()).isEqualTo(answer.writeZxid());
         }
-    }
-
-    @Test
-    void eachFurtherBarrierServesAsManyReadsAsAreInFlight() {
-        long before = ensemble.oracle.zxid();
-
-        List<CompletableFuture<Answer>> reads = Stream.generate(() -> submit(0, exists(Consistency.LINEARIZABLE, 0)))
-                .limit(8)
-                .toList();
-
-        assertThat(reads.stream().map(read -> done(read).isRefused())).containsOnly(false);
-        assertThat(ensemble.oracle.zxid() - before)
-                .as("barriers, for 1, 1, 2 and 4 reads")
-                .isEqualTo(4);
-        assertThat(done(submit(0, exists(Consistency.LINEARIZABLE, 0))).zxid()).isEqualTo(before + 5);
     }
 
     @Test

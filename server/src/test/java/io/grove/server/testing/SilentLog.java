@@ -4,8 +4,11 @@ import io.grove.command.Batch;
 import io.grove.replication.Leadership;
 import io.grove.replication.ReplicatedLog;
 import io.grove.replication.ReplicationStatus;
+import io.grove.replication.Witness;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** A log that reports nothing but the leader. */
 public record SilentLog(Supplier<Leadership> present) implements ReplicatedLog {
@@ -25,6 +28,9 @@ public record SilentLog(Supplier<Leadership> present) implements ReplicatedLog {
 
     @Override
     public void confirmLeadership(long term, long spacingMs, Runnable confirmed) {}
+
+    @Override
+    public void findReadPoint(long term, @Nullable Witness witness, LongConsumer found) {}
 
     @Override
     public ReplicationStatus status() {

@@ -10,6 +10,7 @@ import io.grove.replication.Leadership;
 import io.grove.replication.ProposalException;
 import io.grove.replication.ReplicatedLog;
 import io.grove.replication.ReplicationStatus;
+import io.grove.replication.Witness;
 import io.grove.server.sim.SimTime;
 import io.grove.server.time.FollowUp;
 import io.grove.server.time.LogClock;
@@ -19,7 +20,9 @@ import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class ProposalBatcherTest {
@@ -375,6 +378,9 @@ class ProposalBatcherTest {
 
         @Override
         public void confirmLeadership(long term, long spacingMs, Runnable confirmed) {}
+
+        @Override
+        public void findReadPoint(long term, @Nullable Witness witness, LongConsumer found) {}
 
         @Override
         public ReplicationStatus status() {

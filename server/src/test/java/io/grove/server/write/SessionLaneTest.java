@@ -13,7 +13,6 @@ import io.grove.server.time.LogClock;
 import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -92,7 +91,7 @@ class SessionLaneTest {
             }
 
             @Override
-            public boolean sendActivity(MemberId leader, Collection<SessionId> alive) {
+            public boolean sendQuestion(MemberId leader, ReadQuestion question) {
                 return true;
             }
         };

@@ -8,6 +8,8 @@ import io.grove.server.endpoint.StreamTimes;
 import io.grove.server.endpoint.grpc.mapping.ErrorMapping;
 import io.grove.server.endpoint.grpc.mapping.RefusedException;
 import io.grove.server.metrics.ServerMeters;
+import io.grove.server.pipeline.RequestPipeline;
+import io.grove.server.request.Answer;
 import io.grove.server.request.Consistency;
 import io.grove.server.request.Operation;
 import io.grove.server.request.Overload;
@@ -86,12 +88,8 @@ final class LongCalls {
         Call<T> call = new Call<>(operation, (ServerCallStreamObserver<T>) observer);
         Caller caller = Callers.current();
         services.core().grantReports().checkDuty(services.core().state(), caller, SessionId.NONE, duty, operation);
-        Request.Read check = new Request.Read(
-                new Query.CheckDuty(duty, null),
-                new ReadOptions(isStale ? Consistency.STALE : Consistency.LINEARIZABLE, 0));
-        long timeoutMs = services.config().get(Settings.REQUEST_TIMEOUT);
         UnaryAnswers.whenAnswered(
-                services.core().pipeline().submitUnary(check, caller, timeoutMs), executor, answer -> {
+                check(duty, caller, isStale), executor, answer -> {
                     if (answer.reply() instanceof Refusal refusal) {
                         call.refuse(refusal);
                     } else if (answer.reply() instanceof Reply.Decided decided
@@ -109,6 +107,22 @@ final class LongCalls {
                         call.refuse(Refusal.overloaded(Overload.BACKUPS, busy, RETRY_AFTER_MS));
                     }
                 });
+    }
+
+    /**
+     * A backup, or a copy of the history, speaks only for the time up to its last command. So a barrier follows the
+     * check. If that fails, the copy still has all acknowledged writes, and only ends earlier.
+     */
+    private CompletableFuture<Answer> check(Duty duty, Caller caller, boolean isStale) {
+        RequestPipeline pipeline = services.core().pipeline();
+        long timeoutMs = services.config().get(Settings.REQUEST_TIMEOUT);
+        Request.Read check = new Request.Read(
+                new Query.CheckDuty(duty, null),
+                new ReadOptions(isStale ? Consistency.STALE : Consistency.LINEARIZABLE, 0));
+        return pipeline.submitUnary(check, caller, timeoutMs)
+                .thenCompose(checked -> isStale || checked.isRefused()
+                        ? CompletableFuture.completedFuture(checked)
+                        : pipeline.markTime(timeoutMs).thenApply(marked -> checked));
     }
 
     private final class Call<T> {

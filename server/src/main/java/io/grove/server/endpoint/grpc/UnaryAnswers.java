@@ -12,6 +12,7 @@ import io.grove.server.request.RefusalReason;
 import io.grove.server.request.Reply.Refusal;
 import io.grove.server.request.Request;
 import io.grove.server.request.RequestWeight;
+import io.grove.server.time.FollowUp;
 import io.grove.server.time.Ticker;
 import io.grove.tree.Caller;
 import io.grpc.Context;
@@ -83,11 +84,14 @@ final class UnaryAnswers {
         // With a handler set, gRPC drops an answer to a disconnected client instead of throwing an exception.
         ((ServerCallStreamObserver<T>) observer).setOnCancelHandler(() -> {});
         CompletableFuture<Answer> future;
+        FollowUp.expect();
         try {
             future = submission.submit(timeoutMs());
         } catch (RefusedException e) {
             refuse(operation, observer, e.refusal(), start);
             return;
+        } finally {
+            FollowUp.run();
         }
         if (future.isDone()) {
             answer(operation, observer, future.join(), translation, start);

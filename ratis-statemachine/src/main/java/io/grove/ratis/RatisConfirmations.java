@@ -1,0 +1,40 @@
+package io.grove.ratis;
+
+import io.grove.ratis.folder.RaftPeers;
+import io.grove.ratis.transport.Majority;
+import io.grove.replication.Witness;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+import org.apache.ratis.server.RaftServer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The proofs that this member leads, for sessions and for linearizable reads, in place of Ratis's ReadIndex.
+ * Thread-safe.
+ *
+ * @param admission this member's number according to its data folder; negative while it has none
+ */
+record RatisConfirmations(RaftServer.Division division, Majority majority, IndexWaits applied, LongSupplier admission) {
+    void confirmLeadership(long term, long spacingMs, Runnable confirmed) {
+        majority.confirm(division, term, spacingMs, confirmed);
+    }
+
+    /**
+     * A leader knows what is committed only once it has committed an entry of its own term. What it has applied does
+     * not suffice: a follower may have applied more, and answered its clients.
+     */
+    void findReadPoint(long term, @Nullable Witness witness, LongConsumer found) {
+        if (division.getInfo().isLeaderReady()) {
+            long committed = division.getRaftLog().getLastCommittedIndex();
+            majority.rounds().confirm(division, term, witness, () -> applied.await(committed, found));
+        }
+    }
+
+    @Nullable Witness witness() {
+        long own = admission.getAsLong();
+        return own < 0
+                ? null
+                : new Witness(
+                        RaftPeers.id(division.getId()), own, division.getInfo().getCurrentTerm());
+    }
+}

@@ -1,0 +1,143 @@
+package io.grove.ratis.transport;
+
+import io.grove.replication.Witness;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.Timestamp;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The confirmations by a {@link Majority} for which reads wait. The thread that begins a round sends its heartbeats,
+ * and only to as many voters as it needs: those that have answered last. {@link RoundBeats} brings in the others when
+ * these are silent. A member that asks for a round is a {@link Witness} in it, so that in an ensemble of three voters
+ * the question of a follower needs no heartbeat at all.
+ *
+ * <p>Thread-safe; its lock is a leaf.
+ */
+public final class Rounds {
+    /** Each member has one, and repeats it several times a second; further ones are not answered. */
+    private static final int ROUNDS_MAX = 10_000;
+
+    private final Majority majority;
+    private final Map<RaftPeerId, RoundBeats> followers = new ConcurrentHashMap<>();
+    private final List<Round> waiting = new ArrayList<>();
+    private volatile boolean isWaiting;
+
+    private record Round(long term, long begunNanos, @Nullable Witness witness, Runnable confirmed) {}
+
+    /** A voter, and the age of its last answer when a round began. */
+    private record Voter(RoundBeats beats, long silentNanos) {}
+
+    Rounds(Majority majority) {
+        this.majority = majority;
+    }
+
+    /**
+     * Runs a task when a majority has confirmed this member as the leader of a term, after this call or as the witness;
+     * never if it has lost that leadership.
+     *
+     * @param confirmed must be short, and must not block
+     */
+    public void confirm(RaftServer.Division division, long term, @Nullable Witness witness, Runnable confirmed) {
+        if (!leads(division, term)) {
+            return;
+        }
+        if (isConfirmed(division, new Round(term, Timestamp.currentTimeNanos(), witness, confirmed))) {
+            confirmed.run();
+            return;
+        }
+        List<RoundBeats> called;
+        synchronized (this) {
+            if (waiting.size() >= ROUNDS_MAX) {
+                return;
+            }
+            // Before the clock is read, so that every answer that counts finds the round.
+            isWaiting = true;
+            Round round = new Round(term, Timestamp.currentTimeNanos(), witness, confirmed);
+            waiting.add(round);
+            called = ask(division, round);
+        }
+        called.forEach(RoundBeats::call);
+    }
+
+    /** Returns the followers that have to be called, the chosen ones first. During a change these are all voters. */
+    private List<RoundBeats> ask(RaftServer.Division division, Round round) {
+        RaftConfiguration members = division.getRaftConf();
+        Collection<RaftPeer> current = members.getCurrentPeers();
+        Collection<RaftPeer> previous = members.getPreviousPeers();
+        int needed = previous.isEmpty() ? current.size() / 2 : Integer.MAX_VALUE;
+        List<Voter> voters = new ArrayList<>();
+        for (Collection<RaftPeer> half : List.of(current, previous)) {
+            for (RaftPeer peer : half) {
+                RoundBeats beats = followers.get(peer.getId());
+                if (Majority.isWitness(peer, round.witness(), round.term())) {
+                    needed--;
+                } else if (beats != null) {
+                    voters.add(new Voter(beats, beats.silentNanos(round.begunNanos())));
+                }
+            }
+        }
+        voters.sort(Comparator.comparingLong(Voter::silentNanos));
+        List<RoundBeats> called = new ArrayList<>();
+        for (int i = 0; i < voters.size(); i++) {
+            RoundBeats beats = voters.get(i).beats();
+            if (beats.ask(round.begunNanos(), i < needed)) {
+                called.add(beats);
+            }
+        }
+        return called;
+    }
+
+    /** A follower has answered. */
+    void check(RaftServer.Division division) {
+        if (!isWaiting) {
+            return;
+        }
+        List<Runnable> confirmed = new ArrayList<>();
+        synchronized (this) {
+            for (Iterator<Round> rounds = waiting.iterator(); rounds.hasNext(); ) {
+                Round round = rounds.next();
+                if (!leads(division, round.term())) {
+                    rounds.remove();
+                } else if (isConfirmed(division, round)) {
+                    rounds.remove();
+                    confirmed.add(round.confirmed());
+                }
+            }
+            isWaiting = !waiting.isEmpty();
+        }
+        confirmed.forEach(Runnable::run);
+    }
+
+    /** This member's own vote counts only if it is still in the term after the round has begun. */
+    private static boolean leads(RaftServer.Division division, long term) {
+        DivisionInfo info = division.getInfo();
+        return info.getCurrentTerm() == term && info.isLeader();
+    }
+
+    private boolean isConfirmed(RaftServer.Division division, Round round) {
+        return majority.hasAnswered(division, round.term(), round.begunNanos(), round.witness());
+    }
+
+    boolean isWaiting() {
+        return isWaiting;
+    }
+
+    void add(RaftPeerId follower, RoundBeats beats) {
+        followers.put(follower, beats);
+    }
+
+    void remove(RaftPeerId follower, RoundBeats beats) {
+        followers.remove(follower, beats);
+    }
+}

@@ -1,0 +1,248 @@
+package io.grove.server.read;
+
+import io.grove.replication.MemberId;
+import io.grove.server.state.LocalState;
+import io.grove.server.time.Defects;
+import io.grove.server.time.FollowUp;
+import io.grove.server.time.Scheduler;
+import io.grove.server.write.BarrierGate;
+import io.grove.server.write.Forwarder;
+import io.grove.server.write.ReadAnswer;
+import io.grove.server.write.ReadQuestion;
+import io.grove.server.write.WritePath;
+import io.grove.tree.SessionId;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes reads linearizable without a write. In a round this member asks the leader ({@link ReadPoints}) for a zxid that
+ * includes all committed writes, and the leader answers when a majority has confirmed it. One round is under way at a
+ * time, for the reads that arrived before it began; later reads gather for the next.
+ *
+ * <p>A round ends only with an answer. Its question is repeated after a loss, for a new leader, and at each tick while
+ * it is overdue. Leaders of earlier versions ignore the question. So a round also sends a barrier while its leader has
+ * never answered, and each new leader gets a question at once.
+ *
+ * <p>Guarded by the state lock, except {@link #answered}. Questions are sent without that lock.
+ */
+public final class ReadRounds {
+    /** The thread that brings the answer also carries heartbeats, so it serves no more reads than these itself. */
+    private static final int READS_AT_ONCE_MAX = 256;
+
+    /** The question that finds out whether a leader answers. */
+    private static final ReadQuestion PROBE = new ReadQuestion(0, Set.of(), null);
+
+    private final LocalState state;
+    private final Forwarder forwarder;
+    private final BarrierGate barriers;
+    private final ReadPoints points;
+    private final Scheduler scheduler;
+
+    private Set<Waiter> gathering = new LinkedHashSet<>();
+    private long lastNumber;
+    private boolean isBeginDue;
+    private volatile @Nullable Round underWay;
+
+    /** The member that has answered last since the last change of the leader. */
+    private volatile @Nullable MemberId answering;
+
+    /** A waiting read. */
+    static final class Waiter {
+        private final SessionId reader;
+        private final LongConsumer then;
+        private final Set<Waiter> home;
+
+        private Waiter(SessionId reader, LongConsumer then, Set<Waiter> home) {
+            this.reader = reader;
+            this.then = then;
+            this.home = home;
+        }
+    }
+
+    /** The reads that share a question. */
+    private static final class Round {
+        final long number;
+        final Set<Waiter> waiters;
+        final int reads;
+        final Set<SessionId> readers = new HashSet<>();
+        boolean isOverdue;
+        boolean hasBarrier;
+        volatile boolean isBeingAsked;
+
+        Round(long number, Set<Waiter> waiters) {
+            this.number = number;
+            this.waiters = waiters;
+            this.reads = waiters.size();
+            waiters.forEach(waiter -> readers.add(waiter.reader));
+            readers.remove(SessionId.NONE);
+        }
+    }
+
+    public ReadRounds(LocalState state, WritePath writes, ReadPoints points, Scheduler scheduler) {
+        this.state = state;
+        this.forwarder = writes.forwarder();
+        this.barriers = writes.barriers();
+        this.points = points;
+        this.scheduler = scheduler;
+        writes.lanes().onLoss(this::askAgain);
+    }
+
+    public ReadPoints points() {
+        return points;
+    }
+
+    /**
+     * Continues, never within this call, with a zxid that includes everything that is committed now.
+     *
+     * @param reader the session of the read, or {@link SessionId#NONE}
+     */
+    Waiter await(SessionId reader, LongConsumer then) {
+        Waiter waiter = new Waiter(reader, then, gathering);
+        gathering.add(waiter);
+        // The reads of one message share a round, because the thread begins it when it has submitted them all.
+        if (underWay == null && !isBeginDue) {
+            isBeginDue = true;
+            if (!FollowUp.offer(this::begin)) {
+                scheduler.schedule(this::begin, 0);
+            }
+        }
+        return waiter;
+    }
+
+    /** Removes a read that no longer waits. Harmless when its wait is over. */
+    void giveUp(Waiter waiter) {
+        waiter.home.remove(waiter);
+    }
+
+    private void begin() {
+        Round round = state.computeLocked(this::takeGathered);
+        if (round != null) {
+            ask(round);
+        }
+    }
+
+    private @Nullable Round takeGathered() {
+        isBeginDue = false;
+        if (underWay != null || gathering.isEmpty()) {
+            return null;
+        }
+        Round round = new Round(++lastNumber, gathering);
+        gathering = new LinkedHashSet<>();
+        underWay = round;
+        return round;
+    }
+
+    private void ask(Round round) {
+        round.isBeingAsked = true;
+        if (forwarder.leadership().isReadyHere()) {
+            points.received(new ReadQuestion(round.number, round.readers, null), this::take);
+        } else {
+            forwarder.otherLeader().ifPresent(leader -> {
+                forwarder.sendQuestion(new ReadQuestion(round.number, round.readers, points.witness()));
+                if (!leader.equals(answering)) {
+                    sendBarrier(round);
+                }
+            });
+        }
+        round.isBeingAsked = false;
+    }
+
+    /** The barrier is a write, so it is sent until it is applied: a round needs only one. */
+    private void sendBarrier(Round round) {
+        scheduler.schedule(
+                () -> state.locked(() -> {
+                    if (round == underWay && !round.hasBarrier) {
+                        round.hasBarrier = true;
+                        barriers.await(root -> askLater(end(round, root.zxid())));
+                    }
+                }),
+                0);
+    }
+
+    /** Another member has answered a question. Thread-safe; never waits for the state lock. */
+    public void answered(MemberId by, ReadAnswer answer) {
+        answering = by;
+        take(answer);
+    }
+
+    private void take(ReadAnswer answer) {
+        Round round = underWay;
+        if (round == null || round.number != answer.round()) {
+            return;
+        }
+        if (answer.zxid().isEmpty()) {
+            sendBarrier(round);
+            return;
+        }
+        long zxid = answer.zxid().getAsLong();
+        if (round.reads > READS_AT_ONCE_MAX || !hasEndedAtOnce(round, zxid)) {
+            scheduler.schedule(() -> askNext(round, state.computeLocked(() -> end(round, zxid))), 0);
+        }
+    }
+
+    private boolean hasEndedAtOnce(Round round, long zxid) {
+        Round[] next = new Round[1];
+        try {
+            if (!state.tryLocked(() -> next[0] = end(round, zxid))) {
+                return false;
+            }
+            askNext(round, next[0]);
+        } catch (RuntimeException | Error defect) {
+            // The thread belongs to the log or to a connection, which would continue without these reads.
+            Defects.report(defect);
+        }
+        return true;
+    }
+
+    /** Lets the reads of a round continue, unless it has ended before; returns the next round, if one begins. */
+    private @Nullable Round end(Round round, long zxid) {
+        if (round != underWay) {
+            return null;
+        }
+        List<Waiter> waiters = List.copyOf(round.waiters);
+        round.waiters.clear();
+        waiters.forEach(waiter -> waiter.then.accept(zxid));
+        underWay = null;
+        return takeGathered();
+    }
+
+    /** A member that is alone answers within the question, and must not keep the asking thread for further rounds. */
+    private void askNext(Round ended, @Nullable Round next) {
+        if (ended.isBeingAsked) {
+            askLater(next);
+        } else if (next != null) {
+            ask(next);
+        }
+    }
+
+    private void askLater(@Nullable Round round) {
+        if (round != null) {
+            scheduler.schedule(() -> ask(round), 0);
+        }
+    }
+
+    private void askAgain() {
+        askLater(underWay);
+    }
+
+    /** There is another leader, or none. The lanes report that as a loss, too. */
+    public void leaderChanged() {
+        answering = null;
+        forwarder.sendQuestion(PROBE);
+    }
+
+    /** Repeats a question that has waited for a whole tick: the last resort, if no loss was reported. */
+    public void tick() {
+        Round round = underWay;
+        if (round != null) {
+            if (round.isOverdue) {
+                askLater(round);
+            }
+            round.isOverdue = true;
+        }
+    }
+}
