@@ -158,7 +158,7 @@ const (
 	// Never older than what this session has already seen, nor than `min_zxid`. The member answers alone.
 	Consistency_CONSISTENCY_SESSION Consistency = 1
 	// Reflects every write that was acknowledged to any client before the read began. Costs one round of the ensemble,
-	// shared with all concurrent writes and reads.
+	// shared with all concurrent reads.
 	Consistency_CONSISTENCY_LINEARIZABLE Consistency = 2
 	// The current state of the member, even without a leader. The header says how stale it may be.
 	Consistency_CONSISTENCY_STALE Consistency = 3

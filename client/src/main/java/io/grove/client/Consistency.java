@@ -6,7 +6,7 @@ public enum Consistency {
     SESSION,
     /**
      * Reflects every write that was acknowledged to any client before the read began. Costs one round of the ensemble,
-     * shared with all concurrent writes and reads.
+     * shared with all concurrent reads.
      */
     LINEARIZABLE,
     /** The current state of the member, even if it has no contact with the others. */

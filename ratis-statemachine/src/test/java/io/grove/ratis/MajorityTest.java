@@ -5,11 +5,15 @@ import static org.awaitility.Awaitility.await;
 
 import io.grove.ratis.folder.RatisSettings;
 import io.grove.ratis.folder.StartRefusedException;
+import io.grove.replication.MemberId;
 import io.grove.replication.Membership;
+import io.grove.replication.Witness;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +32,8 @@ class MajorityTest {
 
             assertThat(confirmation(leader, term - 1)).isNotDone();
             assertThat(confirmation(leader, term)).isDone();
+            assertThat(readPoint(leader, term - 1, null)).isNotDone();
+            assertThat(readPoint(leader, term, null)).succeedsWithin(TestGroup.LIMIT);
         }
     }
 
@@ -46,10 +52,66 @@ class MajorityTest {
                 for (int i = 0; i < 50; i++) {
                     confirmation(leader, term).get();
                 }
+                for (int i = 0; i < 50; i++) {
+                    readPoint(leader, term, null).get();
+                }
             });
 
             assertThat(leader.logEnd().index()).isEqualTo(last);
             assertThat(ofFollower).isNotDone();
+        }
+    }
+
+    @Test
+    void aReadPointIncludesWhatIsCommittedAndNotYetApplied() throws Exception {
+        try (TestGroup group = new TestGroup(folder, 1).start()) {
+            TestMember leader = group.awaitLeader();
+            CompletableFuture<Void> isApplying = new CompletableFuture<>();
+            CompletableFuture<Void> mayContinue = new CompletableFuture<>();
+            leader.witness = state -> {
+                isApplying.complete(null);
+                mayContinue.join();
+            };
+            CompletableFuture<Long> point;
+            try {
+                CompletableFuture<Void> unused = leader.create("/a");
+                assertThat(isApplying).succeedsWithin(TestGroup.LIMIT);
+                point = readPoint(leader.node, leader.node.leadership().term(), null);
+                assertThat(point).isNotDone();
+            } finally {
+                mayContinue.complete(null);
+            }
+
+            assertThat(point).succeedsWithin(TestGroup.LIMIT).isEqualTo(1L);
+        }
+    }
+
+    @Test
+    void onlyAVoterInTheLeadersTermIsAWitness() throws Exception {
+        try (TestGroup group = patient()) {
+            TestMember leader = group.awaitLeader();
+            long term = leader.node.leadership().term();
+            RatisNode follower = group.anyFollower().node;
+            await().atMost(TestGroup.LIMIT).until(() -> follower.witness() != null);
+            await().atMost(TestGroup.LIMIT).until(() -> follower.witness().term() == term);
+            Witness voter = follower.witness();
+            readPoint(leader.node, term, null).get(TestGroup.LIMIT.toSeconds(), TimeUnit.SECONDS);
+            group.ids().stream()
+                    .filter(id -> !id.equals(group.idOf(leader))
+                            && !id.equals(voter.member().value()))
+                    .forEach(group::kill);
+
+            // A follower that waits for its lock answers no heartbeat.
+            synchronized (group.member(voter.member().value()).division()) {
+                assertThat(readPoint(leader.node, term, voter)).isDone();
+                assertThat(Stream.of(
+                                null,
+                                leader.node.witness(),
+                                new Witness(voter.member(), voter.admission(), term + 1),
+                                new Witness(voter.member(), voter.admission() + 1, term),
+                                new Witness(new MemberId("stranger"), 0, term)))
+                        .noneMatch(other -> readPoint(leader.node, term, other).isDone());
+            }
         }
     }
 
@@ -67,10 +129,12 @@ class MajorityTest {
 
             group.ids().stream().filter(id -> !id.equals(group.idOf(leader))).forEach(group::kill);
             CompletableFuture<Void> late = confirmation(leader.node, term);
+            CompletableFuture<Long> lateRead = readPoint(leader.node, term, null);
 
             await().atMost(TestGroup.LIMIT).until(() -> !leader.leads());
             await().atMost(TestGroup.LIMIT).until(adding::isCompletedExceptionally);
             assertThat(late).isNotDone();
+            assertThat(lateRead).isNotDone();
             assertThat(leader.failures).isEmpty();
         }
     }
@@ -80,6 +144,12 @@ class MajorityTest {
         TestGroup group = new TestGroup(folder, 3);
         group.timing = new RatisSettings.Timing(2_000, 3_000, 3_000, 10_000, 0);
         return group.start();
+    }
+
+    private static CompletableFuture<Long> readPoint(RatisNode node, long term, @Nullable Witness witness) {
+        CompletableFuture<Long> found = new CompletableFuture<>();
+        node.findReadPoint(term, witness, found::complete);
+        return found;
     }
 
     private static CompletableFuture<Void> confirmation(RatisNode node, long term) {

@@ -33,7 +33,8 @@ public final class Rounds {
     private final List<Round> waiting = new ArrayList<>();
     private volatile boolean isWaiting;
 
-    private record Round(long term, long begunNanos, @Nullable Witness witness, Runnable confirmed) {}
+    private record Round(
+            long term, long begunNanos, @Nullable Witness witness, Runnable confirmed) {}
 
     /** A voter, and the age of its last answer when a round began. */
     private record Voter(RoundBeats beats, long silentNanos) {}

@@ -210,8 +210,7 @@ public final class RequestPipeline {
         StreamTenant tenant = new StreamTenant(state, tenants, connection, share);
         StreamWrites ownWrites =
                 new StreamWrites(state, writes, connection, share, watches, tenant, lastWriteNumber, end);
-        StreamOrder order =
-                new StreamOrder(state, reads.gate(), config, connection, share, ownWrites.lane());
+        StreamOrder order = new StreamOrder(state, reads.gate(), config, connection, share, ownWrites.lane());
         StreamReads ownReads = new StreamReads(state, reads, ports.scheduler(), connection, share, order, watches);
         StreamIdentity identity = new StreamIdentity(state, credentials, connection, ownWrites::endBehindWrites);
         return new StreamRequests(state, connection, order, ownWrites, ownReads, watches, identity, reports);

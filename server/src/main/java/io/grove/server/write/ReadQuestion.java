@@ -12,4 +12,5 @@ import org.jspecify.annotations.Nullable;
  * @param readers the sessions of these reads, which the leader renews first
  * @param witness the asking member in its term after the reads have arrived, unless it is the leader itself
  */
-public record ReadQuestion(long round, Set<SessionId> readers, @Nullable Witness witness) {}
+public record ReadQuestion(
+        long round, Set<SessionId> readers, @Nullable Witness witness) {}

@@ -67,6 +67,7 @@ class SabotageTest {
         ALL.put("answered twice", () -> frames(OutboundFrame.Answered.class, frame -> List.of(frame, frame)));
         ALL.put("everything is answered", SilentEnd::new);
         ALL.put("LINEARIZABLE_READ", StaleReads::new);
+        ALL.put("[LINEARIZABLE_READ", TrustedRole::new);
         ALL.put("SYNC", SkippedSync::new);
         ALL.put("MONOTONIC_READS", OldHandshakes::new);
         ALL.put("NO_MISSED_EVENT", () -> frames(OutboundFrame.Events.class, frame -> List.of()));
@@ -180,7 +181,7 @@ class SabotageTest {
         };
     }
 
-    /** Linearizable reads do not wait for a barrier. */
+    /** Linearizable reads do not wait for a round. */
     private static final class StaleReads extends Sabotage {
         @Override
         Request asked(Request request) {
@@ -190,6 +191,14 @@ class SabotageTest {
                             new ReadOptions(Consistency.SESSION, read.options().minZxid()),
                             read.watchId())
                     : request;
+        }
+    }
+
+    /** A deposed leader answers without its majority. */
+    private static final class TrustedRole extends Sabotage {
+        @Override
+        boolean trustsItsRole() {
+            return true;
         }
     }
 

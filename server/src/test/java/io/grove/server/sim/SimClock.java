@@ -85,7 +85,7 @@ public final class SimClock implements Ticker, Scheduler, Executor {
         }
         long stalledMs = timersStalledUntilMs - time.nowMs();
         if (stalledMs > 0) {
-            schedule(() -> repeatStep(task, periodMs, isCancelled), stalledMs);
+            schedule(() -> repeatStep(task, periodMs, isCancelled), Math.min(stalledMs, periodMs));
             return;
         }
         task.run();
@@ -106,6 +106,10 @@ public final class SimClock implements Ticker, Scheduler, Executor {
     /** Periodic timers do not come for a while; everything else continues. */
     void stallTimers(long ms) {
         timersStalledUntilMs = Math.max(timersStalledUntilMs, time.nowMs() + ms);
+    }
+
+    void endStall() {
+        timersStalledUntilMs = 0;
     }
 
     /** Nothing runs from now on. */

@@ -199,6 +199,7 @@ public final class SimEnsemble {
         for (SimNode node : nodes) {
             node.restart();
             node.goOn();
+            node.clock().endStall();
             log.heal(node.id());
             aheadMs = Math.max(aheadMs, node.clock().wallOffsetMs());
         }

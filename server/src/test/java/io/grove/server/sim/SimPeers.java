@@ -72,6 +72,10 @@ final class SimPeers {
         answersReports = false;
     }
 
+    void answerAgain() {
+        answersReports = true;
+    }
+
     void heal() {
         List.of(mute, deaf, undialable).forEach(Set::clear);
     }

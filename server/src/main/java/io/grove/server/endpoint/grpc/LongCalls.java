@@ -88,25 +88,24 @@ final class LongCalls {
         Call<T> call = new Call<>(operation, (ServerCallStreamObserver<T>) observer);
         Caller caller = Callers.current();
         services.core().grantReports().checkDuty(services.core().state(), caller, SessionId.NONE, duty, operation);
-        UnaryAnswers.whenAnswered(
-                check(duty, caller, isStale), executor, answer -> {
-                    if (answer.reply() instanceof Refusal refusal) {
-                        call.refuse(refusal);
-                    } else if (answer.reply() instanceof Reply.Decided decided
-                            && !decided.decision().isAllowed()) {
-                        otherwise
-                                .begin(caller, call.answer)
-                                .ifPresentOrElse(
-                                        call::endWith,
-                                        () -> call.refuse(Refusal.of(
-                                                RefusalReason.NO_AUTH,
-                                                decided.decision().reason())));
-                    } else if (places.tryAcquire()) {
-                        threads.execute(() -> call.run(caller, work));
-                    } else {
-                        call.refuse(Refusal.overloaded(Overload.BACKUPS, busy, RETRY_AFTER_MS));
-                    }
-                });
+        UnaryAnswers.whenAnswered(check(duty, caller, isStale), executor, answer -> {
+            if (answer.reply() instanceof Refusal refusal) {
+                call.refuse(refusal);
+            } else if (answer.reply() instanceof Reply.Decided decided
+                    && !decided.decision().isAllowed()) {
+                otherwise
+                        .begin(caller, call.answer)
+                        .ifPresentOrElse(
+                                call::endWith,
+                                () -> call.refuse(Refusal.of(
+                                        RefusalReason.NO_AUTH,
+                                        decided.decision().reason())));
+            } else if (places.tryAcquire()) {
+                threads.execute(() -> call.run(caller, work));
+            } else {
+                call.refuse(Refusal.overloaded(Overload.BACKUPS, busy, RETRY_AFTER_MS));
+            }
+        });
     }
 
     /**

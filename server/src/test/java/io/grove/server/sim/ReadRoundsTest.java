@@ -1,0 +1,220 @@
+package io.grove.server.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grove.command.Command;
+import io.grove.server.pipeline.SessionStream;
+import io.grove.server.request.Answer;
+import io.grove.server.request.OpenSessionParams;
+import io.grove.server.request.Request;
+import io.grove.server.session.AnswerEncoder;
+import io.grove.server.session.OutboundFrame;
+import io.grove.server.write.ReadAnswer;
+import io.grove.tree.Caller;
+import io.grove.tree.CreateMode;
+import io.grove.tree.SessionId;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Linearizable reads wait for a round that began after them, and write a barrier only where they have to. */
+class ReadRoundsTest {
+    /** Enough for a write or a few rounds, and less than a tick. */
+    private static final long SOON_MS = 100;
+
+    private static final long TICK_MS = 250;
+    private static final long PATIENCE_MS = 60_000;
+
+    private final SimEnsemble ensemble = SimEnsemble.withDefaultTiming(1);
+
+    @BeforeEach
+    void settle() {
+        ensemble.time.advance(2_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void readsWriteNothingAndShareTheirRounds(boolean atLeader) {
+        long zxid = ensemble.oracle.zxid();
+        SimNode node = node(atLeader);
+
+        List<CompletableFuture<Answer>> reads =
+                Stream.generate(() -> sync(node)).limit(80).toList();
+        ensemble.time.advance(SOON_MS);
+
+        reads.forEach(read -> assertThat(zxidOf(read)).isEqualTo(zxid));
+        assertThat(ensemble.oracle.zxid()).isEqualTo(zxid);
+    }
+
+    @Test
+    void aDeposedLeaderAnswersOnlyWhenItHasCaughtUp() {
+        SimNode old = node(true);
+        long written = deposeAndWrite(old);
+
+        CompletableFuture<Answer> read = sync(old);
+        ensemble.time.advance(10 * TICK_MS);
+        assertThat(read).isNotDone();
+
+        ensemble.heal();
+        ensemble.time.advance(TICK_MS);
+        assertThat(zxidOf(read)).isGreaterThanOrEqualTo(written);
+    }
+
+    @Test
+    void aDeposedLeaderThatTrustsItsRoleWouldAnswerWithOldData() {
+        SimNode old = node(true);
+        long written = deposeAndWrite(old);
+        ensemble.letLeadersTrustTheirRole();
+
+        CompletableFuture<Answer> read = sync(old);
+        ensemble.time.advance(SOON_MS);
+
+        assertThat(zxidOf(read)).isLessThan(written);
+    }
+
+    @Test
+    void aLateAnswerServesOnlyTheReadsBeforeItsQuestion() {
+        SimNode follower = node(false);
+        long before = ensemble.oracle.zxid();
+        ensemble.peers.deaf().add(follower.id());
+        CompletableFuture<Answer> early = sync(follower);
+        ensemble.time.advance(SOON_MS);
+        CompletableFuture<Answer> late = sync(follower);
+
+        for (int i = 0; i < 2; i++) {
+            follower.core().peerInbox().questionAnswered(node(true).id(), new ReadAnswer(1, OptionalLong.of(before)));
+            ensemble.time.advance(SOON_MS);
+        }
+
+        assertThat(zxidOf(early)).isEqualTo(before);
+        assertThat(late).isNotDone();
+    }
+
+    @Test
+    void aFollowerWaitsUntilItHasAppliedWhatTheLeaderNames() {
+        SimNode follower = node(false);
+        ensemble.log.stall(follower.id());
+        long written = write();
+
+        CompletableFuture<Answer> read = sync(follower);
+        ensemble.time.advance(SOON_MS);
+        assertThat(read).isNotDone();
+
+        ensemble.heal();
+        ensemble.time.advance(SOON_MS);
+        assertThat(zxidOf(read)).isGreaterThanOrEqualTo(written);
+    }
+
+    @Test
+    void aQuestionIsRepeatedWhenItsAnswerIsLostUnnoticed() {
+        SimNode follower = node(false);
+        long zxid = ensemble.oracle.zxid();
+        ensemble.peers.deaf().add(follower.id());
+        CompletableFuture<Answer> read = sync(follower);
+        ensemble.time.advance(SOON_MS);
+
+        ensemble.peers.heal();
+        ensemble.time.advance(2 * TICK_MS);
+
+        assertThat(zxidOf(read)).isEqualTo(zxid);
+    }
+
+    @Test
+    void readsThatWaitWithoutALeaderAreServedByTheNextOneAtOnce() {
+        ensemble.log.dropLeader();
+        ensemble.time.advance(SOON_MS);
+        List<CompletableFuture<Answer>> reads =
+                ensemble.nodes().stream().map(ReadRoundsTest::sync).toList();
+        ensemble.time.advance(4 * TICK_MS - ensemble.time.nowMs() % TICK_MS + 1);
+        assertThat(reads).noneMatch(CompletableFuture::isDone);
+
+        ensemble.log.elect();
+        ensemble.time.advance(SOON_MS);
+
+        reads.forEach(read -> assertThat(zxidOf(read)).isPositive());
+    }
+
+    @Test
+    void aLeaderOfAnEarlierVersionGetsBarriersWithoutADelayAndItsSuccessorNone() {
+        ensemble.leaveReportsUnanswered();
+        changeLeader();
+        long written = write();
+        CompletableFuture<Answer> read = sync(node(false));
+        ensemble.time.advance(SOON_MS);
+        assertThat(ensemble.oracle.at(zxidOf(read)).envelope().command()).isInstanceOf(Command.Barrier.class);
+        assertThat(zxidOf(read)).isGreaterThan(written);
+
+        ensemble.peers.answerAgain();
+        changeLeader();
+        long zxid = ensemble.oracle.zxid();
+        read = sync(node(false));
+        ensemble.time.advance(SOON_MS);
+        assertThat(zxidOf(read)).isEqualTo(zxid);
+        assertThat(ensemble.oracle.zxid()).isEqualTo(zxid);
+    }
+
+    /** Clients of earlier versions take any answer for a renewal of their session. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aSessionWhoseExpiryIsProposedGetsNoAnswer(boolean atLeader) {
+        SessionStream stream =
+                node(atLeader).core().pipeline().connect(Caller.ANONYMOUS, ensemble.time, () -> {}, AnswerEncoder.NONE);
+        stream.open(new OpenSessionParams(1_000, "test"));
+        ensemble.time.advance(SOON_MS);
+        SessionId session = ((OutboundFrame.Opened) stream.outbox().poll()).sessionId();
+        ensemble.log.commitDelayMs(TICK_MS);
+        for (int ms = 0; ms < 2_000 && node(true).core().counts().batchesInFlight() == 0; ms++) {
+            ensemble.time.advance(1);
+        }
+        assertThat(ensemble.oracle.state().sessions().find(session)).isNotNull();
+
+        stream.submit(1, 0, new Request.Sync());
+        ensemble.time.advance(2_000);
+
+        assertThat(ensemble.oracle.closeReason(session)).isEqualTo(Command.CloseReason.EXPIRED);
+        assertThat(ConfirmationsTest.frames(stream))
+                .noneMatch(frame -> frame instanceof OutboundFrame.Answered answered
+                        && !answered.answer().isRefused());
+    }
+
+    private long deposeAndWrite(SimNode leader) {
+        ensemble.log.cut(leader.id());
+        changeLeader();
+        return write();
+    }
+
+    private void changeLeader() {
+        ensemble.log.dropLeader();
+        ensemble.log.elect();
+        ensemble.time.advance(SOON_MS);
+    }
+
+    private long write() {
+        Request create = new Request.Write(new Command.Create("/a", null, CreateMode.PERSISTENT, SessionId.NONE), null);
+        CompletableFuture<Answer> written =
+                node(true).core().pipeline().submitUnary(create, Caller.ANONYMOUS, PATIENCE_MS);
+        ensemble.time.advance(SOON_MS);
+        return zxidOf(written);
+    }
+
+    private static CompletableFuture<Answer> sync(SimNode node) {
+        return node.core().pipeline().submitUnary(new Request.Sync(), Caller.ANONYMOUS, PATIENCE_MS);
+    }
+
+    private static long zxidOf(CompletableFuture<Answer> call) {
+        assertThat(call).isCompletedWithValueMatching(answer -> !answer.isRefused());
+        return call.join().zxid();
+    }
+
+    private SimNode node(boolean leads) {
+        return ensemble.nodes().stream()
+                .filter(node -> ensemble.leads(node) == leads)
+                .findFirst()
+                .orElseThrow();
+    }
+}
