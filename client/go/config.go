@@ -59,6 +59,9 @@ type Config struct {
 	// Trace returns the headers traceparent and tracestate of W3C Trace Context for the context of a call, so that the
 	// spans of the members join the caller's trace. Empty values, and those that are not valid, mean none.
 	Trace func(context.Context) (traceparent, tracestate string)
+	// Zone lets the client prefer the members whose setting zone has this value. It uses others while none of these is
+	// ready, and returns by itself, which [Client.States] shows as a short suspension. Empty means no preference.
+	Zone string
 }
 
 // TLSFiles returns a function for [Config] that reads files in PEM format: the certificates of the authorities that
@@ -99,8 +102,8 @@ func (c *Config) complete() ([]string, error) {
 	if c.Name == "" {
 		c.Name = "go"
 	}
-	if !utf8.ValidString(c.Name) {
-		return nil, failure(ErrBadArguments, "the name %q is not UTF-8", c.Name)
+	if !utf8.ValidString(c.Name) || !utf8.ValidString(c.Zone) {
+		return nil, failure(ErrBadArguments, "the name %q or the zone %q is not UTF-8", c.Name, c.Zone)
 	}
 	if c.Logger == nil {
 		c.Logger = slog.New(slog.DiscardHandler)
@@ -135,7 +138,7 @@ func (c *Config) complete() ([]string, error) {
 }
 
 func (c *Config) open() *grovev1.Open {
-	return &grovev1.Open{ClientName: c.Name, Timeout: durationpb.New(c.SessionTimeout)}
+	return &grovev1.Open{ClientName: c.Name, Timeout: durationpb.New(c.SessionTimeout), Zone: c.Zone}
 }
 
 // connection prepares a socket for one stream. gRPC gets no second one, because the session decides where to connect.

@@ -35,6 +35,7 @@ type fakeMember struct {
 	onClose        func()
 	requests       chan *grovev1.Request // If there is one, it receives each request.
 
+	advice     atomic.Pointer[grovev1.ZoneAdvice] // For clients of the zone east.
 	address    string
 	isSilent   atomic.Bool // It answers no heartbeats.
 	isDeleted  atomic.Bool // No znode exists.
@@ -83,12 +84,18 @@ func (f *fakeMember) Connect(stream grovev1.SessionService_ConnectServer) error 
 	if f.refusal != "" {
 		return refused(f.refusal)
 	}
-	for {
+	for zone := ""; ; {
 		frame, err := stream.Recv()
 		if err != nil {
 			return err
 		}
+		zone += frame.GetOpen().GetZone() + frame.GetAttach().GetZone()
 		for _, answer := range f.answers(frame) {
+			if opened := answer.GetOpened(); opened != nil && zone == "east" {
+				opened.ZoneAdvice = f.advice.Load()
+			} else if ack := answer.GetHeartbeatAck(); ack != nil && zone == "east" {
+				ack.ZoneAdvice = f.advice.Load()
+			}
 			if err := stream.Send(answer); err != nil {
 				return err
 			}

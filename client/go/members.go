@@ -4,6 +4,8 @@ import (
 	"math/rand/v2"
 	"slices"
 	"time"
+
+	"grove/client/go/grovev1"
 )
 
 const (
@@ -33,6 +35,14 @@ func (r *ring) next() *address {
 	return r.addresses[r.place]
 }
 
+// advance gives this address its turn now, if the ring has it.
+func (r *ring) advance(a *address) {
+	if i := slices.Index(r.addresses, a); i >= 0 {
+		r.next()
+		r.addresses[i], r.addresses[r.place] = r.addresses[r.place], a
+	}
+}
+
 func (r *ring) hosts() (sum int) {
 	for _, a := range r.addresses {
 		sum += a.hosts
@@ -41,13 +51,16 @@ func (r *ring) hosts() (sum int) {
 }
 
 // members decides which address to try next, and for how long. Learned addresses may be out of the client's reach, so
-// they alternate with the configured ones.
+// they alternate with the configured ones. After a member that has named some of the client's zone, one of these has
+// the first turn.
 type members struct {
 	configured, learned ring
 	isLearning          bool
 	current             *address
 	isCurrentLocal      bool // The present connection leads to a loopback address.
 	isServing           bool
+	near                []*address
+	zone                zoneReturn
 	failures            int // Failed attempts since the last stream.
 }
 
@@ -78,6 +91,15 @@ func (m *members) learn(names []string) {
 	m.learned = newRing(names, true)
 }
 
+// advise takes what the present member says about the client's zone, after its member list, and returns whether the
+// client is to leave that member now.
+func (m *members) advise(advice *grovev1.ZoneAdvice, timeout time.Duration, now time.Time) bool {
+	m.near = slices.DeleteFunc(slices.Concat(m.configured.addresses, m.learned.addresses), func(a *address) bool {
+		return !slices.Contains(advice.GetMembers(), a.name)
+	})
+	return m.zone.isDue(advice.GetInside(), len(m.near) > 0, timeout, now)
+}
+
 // limits returns the times to connect, and then to open or attach the session. They shrink with the lease, because a
 // balancer may lead to a silent member repeatedly, and grow with each round only after it. Opening may always take long,
 // because nothing can expire yet.
@@ -102,9 +124,14 @@ func (m *members) failed(timeout, lease time.Duration) time.Duration {
 	if lease > 0 {
 		most = min(most, timeout/24)
 	}
-	if m.current.isLearned || len(m.learned.addresses) == 0 {
+	switch {
+	case len(m.near) > 0:
+		m.current, m.near = m.near[rand.N(len(m.near))], nil
+		m.configured.advance(m.current)
+		m.learned.advance(m.current)
+	case m.current.isLearned || len(m.learned.addresses) == 0:
 		m.current = m.configured.next()
-	} else {
+	default:
 		m.current = m.learned.next()
 	}
 	if !m.isServing {

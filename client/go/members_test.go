@@ -122,3 +122,27 @@ func TestAMemberIsSilentWhenNothingArrivesWhileAHeartbeatWaits(t *testing.T) {
 	_, counts = p.answered()
 	same(t, []any{counts, deadline()}, "[false 6.5s]")
 }
+
+func TestTheZoneHasOneTurnFirst(t *testing.T) {
+	m := newMembers([]string{"balancer:1"}, true)
+	m.learn([]string{"a:1", "b:1"})
+	advice := &grovev1.ZoneAdvice{Inside: true, Members: []string{"b:1", "unknown:1"}}
+	same(t, m.advise(advice, time.Second, time.Now()), "false")
+	same(t, attempts(&m, 3), "[b:1 balancer:1 a:1]")
+}
+
+func TestMovesThatDoNotLastBecomeRare(t *testing.T) {
+	var z zoneReturn
+	start, moves := time.Now(), 0
+	isDue := func(isInside bool, second int) bool {
+		return z.isDue(isInside, true, 10*time.Second, start.Add(time.Duration(second)*time.Second))
+	}
+	for second := range 1000 {
+		if isDue(false, second) {
+			moves++
+		}
+	}
+	same(t, moves == 6 || moves == 7, "true")
+	later := []bool{isDue(true, 1100), isDue(false, 1101), isDue(false, 1105), isDue(false, 1111)}
+	same(t, later, "[false false false true]")
+}

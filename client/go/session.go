@@ -273,6 +273,7 @@ func (s *session) take(frame *grovev1.ConnectResponse) *Error {
 			s.lease().extend(sent, s.pulse.timeout)
 		}
 		s.members.learn(content.HeartbeatAck.Members)
+		return s.advised(content.HeartbeatAck.ZoneAdvice)
 	case *grovev1.ConnectResponse_ContactChanged:
 		s.pulse.isOutOfContact = !content.ContactChanged.InContact && !s.pulse.isConfirming()
 	}
@@ -321,8 +322,16 @@ func (s *session) saw(zxid int64) {
 	s.lastZxid = max(s.lastZxid, zxid)
 }
 
-// attached notes that a member serves the session from now on.
-func (s *session) attached(answer *grovev1.Opened, asked time.Time, isLocal bool) {
+// advised returns an error if the client is to leave its member for one of its zone.
+func (s *session) advised(advice *grovev1.ZoneAdvice) *Error {
+	if s.members.advise(advice, s.pulse.timeout, time.Now()) && !s.isClosing {
+		return failure(ErrTimeout, "member %s is outside of the client's zone", s.members.current.name)
+	}
+	return nil
+}
+
+// attached notes that a member serves the session from now on. An error ends the stream.
+func (s *session) attached(answer *grovev1.Opened, asked time.Time, isLocal bool) *Error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.credential == nil {
@@ -335,12 +344,16 @@ func (s *session) attached(answer *grovev1.Opened, asked time.Time, isLocal bool
 	s.members.attached(isLocal)
 	s.members.learn(answer.Members)
 	s.saw(answer.Header.GetZxid())
+	if problem := s.advised(answer.ZoneAdvice); problem != nil {
+		return problem
+	}
 	if s.config.Token == nil {
 		s.ready()
 	} else {
 		s.tokens.restart()
 		s.problem = failure(ErrTimeout, "the member has not answered the token yet")
 	}
+	return nil
 }
 
 // ready notes that the stream has proven the client's identity, and takes requests.

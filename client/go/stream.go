@@ -63,7 +63,9 @@ func (s *session) serve(ctx context.Context, member *address) *Error {
 	if member.isLearned && s.credential == nil && s.isOtherHistory(opened.Header) { // Only this goroutine changes them.
 		return failure(ErrTimeout, "member %s is behind the client, and may belong to another ensemble", member.name)
 	}
-	s.attached(opened, asked, isLocal(socket.RemoteAddr().String()))
+	if problem := s.attached(opened, asked, isLocal(socket.RemoteAddr().String())); problem != nil {
+		return problem
+	}
 
 	var running tasks
 	running.Go(func() { s.write(ctx, stream) })
@@ -88,7 +90,7 @@ func (s *session) firstFrame() *grovev1.ConnectRequest {
 	if s.credential == nil {
 		return &grovev1.ConnectRequest{Frame: &grovev1.ConnectRequest_Open{Open: s.config.open()}}
 	}
-	attach := &grovev1.Attach{Session: s.credential, LastZxidSeen: s.lastZxid}
+	attach := &grovev1.Attach{Session: s.credential, LastZxidSeen: s.lastZxid, Zone: s.config.Zone}
 	return &grovev1.ConnectRequest{Frame: &grovev1.ConnectRequest_Attach{Attach: attach}}
 }
 

@@ -90,7 +90,9 @@ func (Role) EnumDescriptor() ([]byte, []int) {
 
 // Requests the state of a member.
 type GetStatusRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The zone of the caller, as in `Attach`, if it wants `zone_advice`.
+	Zone          string `protobuf:"bytes,1,opt,name=zone,proto3" json:"zone,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -125,6 +127,13 @@ func (*GetStatusRequest) Descriptor() ([]byte, []int) {
 	return file_grove_v1_cluster_proto_rawDescGZIP(), []int{0}
 }
 
+func (x *GetStatusRequest) GetZone() string {
+	if x != nil {
+		return x.Zone
+	}
+	return ""
+}
+
 // A member and its addresses, which are `host:port`.
 type Member struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -138,7 +147,9 @@ type Member struct {
 	// Host and port of Raft.
 	RaftAddress string `protobuf:"bytes,4,opt,name=raft_address,json=raftAddress,proto3" json:"raft_address,omitempty"`
 	// Whether it has a vote. Set in responses only.
-	Voter         bool `protobuf:"varint,5,opt,name=voter,proto3" json:"voter,omitempty"`
+	Voter bool `protobuf:"varint,5,opt,name=voter,proto3" json:"voter,omitempty"`
+	// Its setting `zone`, as the responding member has last heard it; empty for none. Set in responses only.
+	Zone          string `protobuf:"bytes,6,opt,name=zone,proto3" json:"zone,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -206,6 +217,13 @@ func (x *Member) GetVoter() bool {
 		return x.Voter
 	}
 	return false
+}
+
+func (x *Member) GetZone() string {
+	if x != nil {
+		return x.Zone
+	}
+	return ""
 }
 
 // A member and how far it has followed the leader.
@@ -1027,7 +1045,9 @@ type GetStatusResponse struct {
 	// Whether a move from ZooKeeper has begun and not finished, so that the ensemble serves no client.
 	Moving bool `protobuf:"varint,25,opt,name=moving,proto3" json:"moving,omitempty"`
 	// How far back the past reaches that this member keeps. Not set before the first write, and by earlier versions.
-	History       *HistoryReach `protobuf:"bytes,26,opt,name=history,proto3" json:"history,omitempty"`
+	History *HistoryReach `protobuf:"bytes,26,opt,name=history,proto3" json:"history,omitempty"`
+	// Set if the request names a zone. Not set by members of earlier versions.
+	ZoneAdvice    *ZoneAdvice `protobuf:"bytes,27,opt,name=zone_advice,json=zoneAdvice,proto3" json:"zone_advice,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1240,6 +1260,13 @@ func (x *GetStatusResponse) GetMoving() bool {
 func (x *GetStatusResponse) GetHistory() *HistoryReach {
 	if x != nil {
 		return x.History
+	}
+	return nil
+}
+
+func (x *GetStatusResponse) GetZoneAdvice() *ZoneAdvice {
+	if x != nil {
+		return x.ZoneAdvice
 	}
 	return nil
 }
@@ -2565,14 +2592,16 @@ var File_grove_v1_cluster_proto protoreflect.FileDescriptor
 
 const file_grove_v1_cluster_proto_rawDesc = "" +
 	"\n" +
-	"\x16grove/v1/cluster.proto\x12\bgrove.v1\x1a\x1egoogle/protobuf/duration.proto\x1a\x15grove/v1/common.proto\"\x12\n" +
-	"\x10GetStatusRequest\"\x9b\x01\n" +
+	"\x16grove/v1/cluster.proto\x12\bgrove.v1\x1a\x1egoogle/protobuf/duration.proto\x1a\x15grove/v1/common.proto\"&\n" +
+	"\x10GetStatusRequest\x12\x12\n" +
+	"\x04zone\x18\x01 \x01(\tR\x04zone\"\xaf\x01\n" +
 	"\x06Member\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12%\n" +
 	"\x0eclient_address\x18\x02 \x01(\tR\rclientAddress\x12!\n" +
 	"\fpeer_address\x18\x03 \x01(\tR\vpeerAddress\x12!\n" +
 	"\fraft_address\x18\x04 \x01(\tR\vraftAddress\x12\x14\n" +
-	"\x05voter\x18\x05 \x01(\bR\x05voter\"\xd7\x01\n" +
+	"\x05voter\x18\x05 \x01(\bR\x05voter\x12\x12\n" +
+	"\x04zone\x18\x06 \x01(\tR\x04zone\"\xd7\x01\n" +
 	"\x0eMemberProgress\x12(\n" +
 	"\x06member\x18\x01 \x01(\v2\x10.grove.v1.MemberR\x06member\x12\x16\n" +
 	"\x06leader\x18\x02 \x01(\bR\x06leader\x12\x15\n" +
@@ -2619,7 +2648,7 @@ const file_grove_v1_cluster_proto_rawDesc = "" +
 	"\x02id\x18\x01 \x01(\tR\x02id\"f\n" +
 	"\x1aTransferLeadershipResponse\x120\n" +
 	"\x06header\x18\x01 \x01(\v2\x18.grove.v1.ResponseHeaderR\x06header\x12\x16\n" +
-	"\x06leader\x18\x02 \x01(\tR\x06leader\"\xc1\a\n" +
+	"\x06leader\x18\x02 \x01(\tR\x06leader\"\xf8\a\n" +
 	"\x11GetStatusResponse\x120\n" +
 	"\x06header\x18\x01 \x01(\v2\x18.grove.v1.ResponseHeaderR\x06header\x12*\n" +
 	"\amembers\x18\x02 \x03(\v2\x10.grove.v1.MemberR\amembers\x12\"\n" +
@@ -2649,7 +2678,9 @@ const file_grove_v1_cluster_proto_rawDesc = "" +
 	"\x0fstate_bytes_max\x18\x17 \x01(\x03R\rstateBytesMax\x12\x16\n" +
 	"\x06commit\x18\x18 \x01(\tR\x06commit\x12\x16\n" +
 	"\x06moving\x18\x19 \x01(\bR\x06moving\x120\n" +
-	"\ahistory\x18\x1a \x01(\v2\x16.grove.v1.HistoryReachR\ahistory\"Q\n" +
+	"\ahistory\x18\x1a \x01(\v2\x16.grove.v1.HistoryReachR\ahistory\x125\n" +
+	"\vzone_advice\x18\x1b \x01(\v2\x14.grove.v1.ZoneAdviceR\n" +
+	"zoneAdvice\"Q\n" +
 	"\fHistoryReach\x12\x12\n" +
 	"\x04zxid\x18\x01 \x01(\x03R\x04zxid\x12\x17\n" +
 	"\atime_ms\x18\x02 \x01(\x03R\x06timeMs\x12\x14\n" +
@@ -2833,7 +2864,8 @@ var file_grove_v1_cluster_proto_goTypes = []any{
 	(*KnownLevel)(nil),                 // 32: grove.v1.KnownLevel
 	(*durationpb.Duration)(nil),        // 33: google.protobuf.Duration
 	(*ResponseHeader)(nil),             // 34: grove.v1.ResponseHeader
-	(*Identity)(nil),                   // 35: grove.v1.Identity
+	(*ZoneAdvice)(nil),                 // 35: grove.v1.ZoneAdvice
+	(*Identity)(nil),                   // 36: grove.v1.Identity
 }
 var file_grove_v1_cluster_proto_depIdxs = []int32{
 	2,  // 0: grove.v1.MemberProgress.member:type_name -> grove.v1.Member
@@ -2862,52 +2894,53 @@ var file_grove_v1_cluster_proto_depIdxs = []int32{
 	26, // 23: grove.v1.GetStatusResponse.open_ports:type_name -> grove.v1.OpenPort
 	18, // 24: grove.v1.GetStatusResponse.health:type_name -> grove.v1.Health
 	17, // 25: grove.v1.GetStatusResponse.history:type_name -> grove.v1.HistoryReach
-	33, // 26: grove.v1.Health.period:type_name -> google.protobuf.Duration
-	25, // 27: grove.v1.Health.limits:type_name -> grove.v1.LimitReached
-	33, // 28: grove.v1.Health.disk_stalled:type_name -> google.protobuf.Duration
-	33, // 29: grove.v1.Health.certificate_remaining:type_name -> google.protobuf.Duration
-	33, // 30: grove.v1.Health.backup_age:type_name -> google.protobuf.Duration
-	33, // 31: grove.v1.Health.backup_interval:type_name -> google.protobuf.Duration
-	34, // 32: grove.v1.GetLoadResponse.header:type_name -> grove.v1.ResponseHeader
-	33, // 33: grove.v1.GetLoadResponse.period:type_name -> google.protobuf.Duration
-	21, // 34: grove.v1.GetLoadResponse.all:type_name -> grove.v1.LoadShare
-	21, // 35: grove.v1.GetLoadResponse.clients:type_name -> grove.v1.LoadShare
-	21, // 36: grove.v1.GetLoadResponse.paths:type_name -> grove.v1.LoadShare
-	21, // 37: grove.v1.GetLoadResponse.operations:type_name -> grove.v1.LoadShare
-	34, // 38: grove.v1.ListAuditRecordsResponse.header:type_name -> grove.v1.ResponseHeader
-	24, // 39: grove.v1.ListAuditRecordsResponse.records:type_name -> grove.v1.AuditRecord
-	35, // 40: grove.v1.AuditRecord.identities:type_name -> grove.v1.Identity
-	34, // 41: grove.v1.BackupResponse.header:type_name -> grove.v1.ResponseHeader
-	29, // 42: grove.v1.BackupResponse.summary:type_name -> grove.v1.BackupSummary
-	34, // 43: grove.v1.FinishUpgradeResponse.header:type_name -> grove.v1.ResponseHeader
-	32, // 44: grove.v1.FinishUpgradeResponse.members:type_name -> grove.v1.KnownLevel
-	1,  // 45: grove.v1.ClusterService.GetStatus:input_type -> grove.v1.GetStatusRequest
-	27, // 46: grove.v1.ClusterService.Backup:input_type -> grove.v1.BackupRequest
-	30, // 47: grove.v1.ClusterService.FinishUpgrade:input_type -> grove.v1.FinishUpgradeRequest
-	19, // 48: grove.v1.ClusterService.GetLoad:input_type -> grove.v1.GetLoadRequest
-	22, // 49: grove.v1.ClusterService.ListAuditRecords:input_type -> grove.v1.ListAuditRecordsRequest
-	4,  // 50: grove.v1.ClusterService.ListMembers:input_type -> grove.v1.ListMembersRequest
-	6,  // 51: grove.v1.ClusterService.AddMember:input_type -> grove.v1.AddMemberRequest
-	8,  // 52: grove.v1.ClusterService.PromoteMember:input_type -> grove.v1.PromoteMemberRequest
-	10, // 53: grove.v1.ClusterService.RemoveMember:input_type -> grove.v1.RemoveMemberRequest
-	12, // 54: grove.v1.ClusterService.ReplaceMember:input_type -> grove.v1.ReplaceMemberRequest
-	14, // 55: grove.v1.ClusterService.TransferLeadership:input_type -> grove.v1.TransferLeadershipRequest
-	16, // 56: grove.v1.ClusterService.GetStatus:output_type -> grove.v1.GetStatusResponse
-	28, // 57: grove.v1.ClusterService.Backup:output_type -> grove.v1.BackupResponse
-	31, // 58: grove.v1.ClusterService.FinishUpgrade:output_type -> grove.v1.FinishUpgradeResponse
-	20, // 59: grove.v1.ClusterService.GetLoad:output_type -> grove.v1.GetLoadResponse
-	23, // 60: grove.v1.ClusterService.ListAuditRecords:output_type -> grove.v1.ListAuditRecordsResponse
-	5,  // 61: grove.v1.ClusterService.ListMembers:output_type -> grove.v1.ListMembersResponse
-	7,  // 62: grove.v1.ClusterService.AddMember:output_type -> grove.v1.AddMemberResponse
-	9,  // 63: grove.v1.ClusterService.PromoteMember:output_type -> grove.v1.PromoteMemberResponse
-	11, // 64: grove.v1.ClusterService.RemoveMember:output_type -> grove.v1.RemoveMemberResponse
-	13, // 65: grove.v1.ClusterService.ReplaceMember:output_type -> grove.v1.ReplaceMemberResponse
-	15, // 66: grove.v1.ClusterService.TransferLeadership:output_type -> grove.v1.TransferLeadershipResponse
-	56, // [56:67] is the sub-list for method output_type
-	45, // [45:56] is the sub-list for method input_type
-	45, // [45:45] is the sub-list for extension type_name
-	45, // [45:45] is the sub-list for extension extendee
-	0,  // [0:45] is the sub-list for field type_name
+	35, // 26: grove.v1.GetStatusResponse.zone_advice:type_name -> grove.v1.ZoneAdvice
+	33, // 27: grove.v1.Health.period:type_name -> google.protobuf.Duration
+	25, // 28: grove.v1.Health.limits:type_name -> grove.v1.LimitReached
+	33, // 29: grove.v1.Health.disk_stalled:type_name -> google.protobuf.Duration
+	33, // 30: grove.v1.Health.certificate_remaining:type_name -> google.protobuf.Duration
+	33, // 31: grove.v1.Health.backup_age:type_name -> google.protobuf.Duration
+	33, // 32: grove.v1.Health.backup_interval:type_name -> google.protobuf.Duration
+	34, // 33: grove.v1.GetLoadResponse.header:type_name -> grove.v1.ResponseHeader
+	33, // 34: grove.v1.GetLoadResponse.period:type_name -> google.protobuf.Duration
+	21, // 35: grove.v1.GetLoadResponse.all:type_name -> grove.v1.LoadShare
+	21, // 36: grove.v1.GetLoadResponse.clients:type_name -> grove.v1.LoadShare
+	21, // 37: grove.v1.GetLoadResponse.paths:type_name -> grove.v1.LoadShare
+	21, // 38: grove.v1.GetLoadResponse.operations:type_name -> grove.v1.LoadShare
+	34, // 39: grove.v1.ListAuditRecordsResponse.header:type_name -> grove.v1.ResponseHeader
+	24, // 40: grove.v1.ListAuditRecordsResponse.records:type_name -> grove.v1.AuditRecord
+	36, // 41: grove.v1.AuditRecord.identities:type_name -> grove.v1.Identity
+	34, // 42: grove.v1.BackupResponse.header:type_name -> grove.v1.ResponseHeader
+	29, // 43: grove.v1.BackupResponse.summary:type_name -> grove.v1.BackupSummary
+	34, // 44: grove.v1.FinishUpgradeResponse.header:type_name -> grove.v1.ResponseHeader
+	32, // 45: grove.v1.FinishUpgradeResponse.members:type_name -> grove.v1.KnownLevel
+	1,  // 46: grove.v1.ClusterService.GetStatus:input_type -> grove.v1.GetStatusRequest
+	27, // 47: grove.v1.ClusterService.Backup:input_type -> grove.v1.BackupRequest
+	30, // 48: grove.v1.ClusterService.FinishUpgrade:input_type -> grove.v1.FinishUpgradeRequest
+	19, // 49: grove.v1.ClusterService.GetLoad:input_type -> grove.v1.GetLoadRequest
+	22, // 50: grove.v1.ClusterService.ListAuditRecords:input_type -> grove.v1.ListAuditRecordsRequest
+	4,  // 51: grove.v1.ClusterService.ListMembers:input_type -> grove.v1.ListMembersRequest
+	6,  // 52: grove.v1.ClusterService.AddMember:input_type -> grove.v1.AddMemberRequest
+	8,  // 53: grove.v1.ClusterService.PromoteMember:input_type -> grove.v1.PromoteMemberRequest
+	10, // 54: grove.v1.ClusterService.RemoveMember:input_type -> grove.v1.RemoveMemberRequest
+	12, // 55: grove.v1.ClusterService.ReplaceMember:input_type -> grove.v1.ReplaceMemberRequest
+	14, // 56: grove.v1.ClusterService.TransferLeadership:input_type -> grove.v1.TransferLeadershipRequest
+	16, // 57: grove.v1.ClusterService.GetStatus:output_type -> grove.v1.GetStatusResponse
+	28, // 58: grove.v1.ClusterService.Backup:output_type -> grove.v1.BackupResponse
+	31, // 59: grove.v1.ClusterService.FinishUpgrade:output_type -> grove.v1.FinishUpgradeResponse
+	20, // 60: grove.v1.ClusterService.GetLoad:output_type -> grove.v1.GetLoadResponse
+	23, // 61: grove.v1.ClusterService.ListAuditRecords:output_type -> grove.v1.ListAuditRecordsResponse
+	5,  // 62: grove.v1.ClusterService.ListMembers:output_type -> grove.v1.ListMembersResponse
+	7,  // 63: grove.v1.ClusterService.AddMember:output_type -> grove.v1.AddMemberResponse
+	9,  // 64: grove.v1.ClusterService.PromoteMember:output_type -> grove.v1.PromoteMemberResponse
+	11, // 65: grove.v1.ClusterService.RemoveMember:output_type -> grove.v1.RemoveMemberResponse
+	13, // 66: grove.v1.ClusterService.ReplaceMember:output_type -> grove.v1.ReplaceMemberResponse
+	15, // 67: grove.v1.ClusterService.TransferLeadership:output_type -> grove.v1.TransferLeadershipResponse
+	57, // [57:68] is the sub-list for method output_type
+	46, // [46:57] is the sub-list for method input_type
+	46, // [46:46] is the sub-list for extension type_name
+	46, // [46:46] is the sub-list for extension extendee
+	0,  // [0:46] is the sub-list for field type_name
 }
 
 func init() { file_grove_v1_cluster_proto_init() }

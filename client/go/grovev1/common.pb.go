@@ -1021,6 +1021,61 @@ func (x *Error) GetOperationReasons() []ErrorReason {
 	return nil
 }
 
+// Where a client finds the members of its zone.
+type ZoneAdvice struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The addresses for clients of the zone's members that are ready, without the responding member.
+	Members []string `protobuf:"bytes,1,rep,name=members,proto3" json:"members,omitempty"`
+	// Whether the responding member is in the zone.
+	Inside        bool `protobuf:"varint,2,opt,name=inside,proto3" json:"inside,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ZoneAdvice) Reset() {
+	*x = ZoneAdvice{}
+	mi := &file_grove_v1_common_proto_msgTypes[8]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ZoneAdvice) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ZoneAdvice) ProtoMessage() {}
+
+func (x *ZoneAdvice) ProtoReflect() protoreflect.Message {
+	mi := &file_grove_v1_common_proto_msgTypes[8]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ZoneAdvice.ProtoReflect.Descriptor instead.
+func (*ZoneAdvice) Descriptor() ([]byte, []int) {
+	return file_grove_v1_common_proto_rawDescGZIP(), []int{8}
+}
+
+func (x *ZoneAdvice) GetMembers() []string {
+	if x != nil {
+		return x.Members
+	}
+	return nil
+}
+
+func (x *ZoneAdvice) GetInside() bool {
+	if x != nil {
+		return x.Inside
+	}
+	return false
+}
+
 var File_grove_v1_common_proto protoreflect.FileDescriptor
 
 const file_grove_v1_common_proto_rawDesc = "" +
@@ -1078,7 +1133,11 @@ const file_grove_v1_common_proto_rawDesc = "" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\x13\n" +
-	"\x11_failed_operation*\x84\x01\n" +
+	"\x11_failed_operation\">\n" +
+	"\n" +
+	"ZoneAdvice\x12\x18\n" +
+	"\amembers\x18\x01 \x03(\tR\amembers\x12\x16\n" +
+	"\x06inside\x18\x02 \x01(\bR\x06inside*\x84\x01\n" +
 	"\bNodeKind\x12\x19\n" +
 	"\x15NODE_KIND_UNSPECIFIED\x10\x00\x12\x18\n" +
 	"\x14NODE_KIND_PERSISTENT\x10\x01\x12\x17\n" +
@@ -1149,7 +1208,7 @@ func file_grove_v1_common_proto_rawDescGZIP() []byte {
 }
 
 var file_grove_v1_common_proto_enumTypes = make([]protoimpl.EnumInfo, 4)
-var file_grove_v1_common_proto_msgTypes = make([]protoimpl.MessageInfo, 9)
+var file_grove_v1_common_proto_msgTypes = make([]protoimpl.MessageInfo, 10)
 var file_grove_v1_common_proto_goTypes = []any{
 	(NodeKind)(0),               // 0: grove.v1.NodeKind
 	(Permission)(0),             // 1: grove.v1.Permission
@@ -1163,18 +1222,19 @@ var file_grove_v1_common_proto_goTypes = []any{
 	(*Stat)(nil),                // 9: grove.v1.Stat
 	(*ReadOptions)(nil),         // 10: grove.v1.ReadOptions
 	(*Error)(nil),               // 11: grove.v1.Error
-	nil,                         // 12: grove.v1.Error.MetadataEntry
-	(*durationpb.Duration)(nil), // 13: google.protobuf.Duration
+	(*ZoneAdvice)(nil),          // 12: grove.v1.ZoneAdvice
+	nil,                         // 13: grove.v1.Error.MetadataEntry
+	(*durationpb.Duration)(nil), // 14: google.protobuf.Duration
 }
 var file_grove_v1_common_proto_depIdxs = []int32{
-	13, // 0: grove.v1.ResponseHeader.staleness:type_name -> google.protobuf.Duration
+	14, // 0: grove.v1.ResponseHeader.staleness:type_name -> google.protobuf.Duration
 	6,  // 1: grove.v1.AclEntry.identity:type_name -> grove.v1.Identity
 	1,  // 2: grove.v1.AclEntry.permissions:type_name -> grove.v1.Permission
 	7,  // 3: grove.v1.Acl.entries:type_name -> grove.v1.AclEntry
 	0,  // 4: grove.v1.Stat.kind:type_name -> grove.v1.NodeKind
 	2,  // 5: grove.v1.ReadOptions.consistency:type_name -> grove.v1.Consistency
 	3,  // 6: grove.v1.Error.reason:type_name -> grove.v1.ErrorReason
-	12, // 7: grove.v1.Error.metadata:type_name -> grove.v1.Error.MetadataEntry
+	13, // 7: grove.v1.Error.metadata:type_name -> grove.v1.Error.MetadataEntry
 	3,  // 8: grove.v1.Error.operation_reasons:type_name -> grove.v1.ErrorReason
 	9,  // [9:9] is the sub-list for method output_type
 	9,  // [9:9] is the sub-list for method input_type
@@ -1197,7 +1257,7 @@ func file_grove_v1_common_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_grove_v1_common_proto_rawDesc), len(file_grove_v1_common_proto_rawDesc)),
 			NumEnums:      4,
-			NumMessages:   9,
+			NumMessages:   10,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

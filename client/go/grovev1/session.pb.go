@@ -169,7 +169,10 @@ type Open struct {
 	// A human-readable name of the client, at most 200 characters, without control characters.
 	ClientName string `protobuf:"bytes,2,opt,name=client_name,json=clientName,proto3" json:"client_name,omitempty"`
 	// Human-readable facts about the client, at most 16; the limits of `client_name` apply to their names and values.
-	Labels        map[string]string `protobuf:"bytes,3,rep,name=labels,proto3" json:"labels,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	Labels map[string]string `protobuf:"bytes,3,rep,name=labels,proto3" json:"labels,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	// The zone of the client, for which it receives `ZoneAdvice`; empty for none. At most 63 letters, digits, '.', '-'
+	// and '_', in any case.
+	Zone          string `protobuf:"bytes,4,opt,name=zone,proto3" json:"zone,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -225,6 +228,13 @@ func (x *Open) GetLabels() map[string]string {
 	return nil
 }
 
+func (x *Open) GetZone() string {
+	if x != nil {
+		return x.Zone
+	}
+	return ""
+}
+
 // Attaches to a session; from then on its older streams are refused. A member that cannot do this yet answers NO_LEADER
 // immediately: try the next one. With the right secret, even such an attempt counts as a heartbeat, if the member can
 // reach the leader.
@@ -233,7 +243,9 @@ type Attach struct {
 	// The session.
 	Session *SessionCredential `protobuf:"bytes,1,opt,name=session,proto3" json:"session,omitempty"`
 	// Highest zxid that the client has seen. The member answers only after it has applied this zxid.
-	LastZxidSeen  int64 `protobuf:"varint,2,opt,name=last_zxid_seen,json=lastZxidSeen,proto3" json:"last_zxid_seen,omitempty"`
+	LastZxidSeen int64 `protobuf:"varint,2,opt,name=last_zxid_seen,json=lastZxidSeen,proto3" json:"last_zxid_seen,omitempty"`
+	// As in `Open`, but a zone that is not valid counts as none, so that the session continues.
+	Zone          string `protobuf:"bytes,3,opt,name=zone,proto3" json:"zone,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -280,6 +292,13 @@ func (x *Attach) GetLastZxidSeen() int64 {
 		return x.LastZxidSeen
 	}
 	return 0
+}
+
+func (x *Attach) GetZone() string {
+	if x != nil {
+		return x.Zone
+	}
+	return ""
 }
 
 // Requests, in the order in which they take effect.
@@ -1282,7 +1301,9 @@ type Opened struct {
 	// versions, which answer heartbeats without a confirmation.
 	ConfirmationLimit *durationpb.Duration `protobuf:"bytes,10,opt,name=confirmation_limit,json=confirmationLimit,proto3" json:"confirmation_limit,omitempty"`
 	// The addresses for clients of all members, as `host:port`. Empty if the caller may not read `/zookeeper/config`.
-	Members       []string `protobuf:"bytes,11,rep,name=members,proto3" json:"members,omitempty"`
+	Members []string `protobuf:"bytes,11,rep,name=members,proto3" json:"members,omitempty"`
+	// Set if the client has named a zone and may read `/zookeeper/config`. Not set by members of earlier versions.
+	ZoneAdvice    *ZoneAdvice `protobuf:"bytes,12,opt,name=zone_advice,json=zoneAdvice,proto3" json:"zone_advice,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1390,6 +1411,13 @@ func (x *Opened) GetConfirmationLimit() *durationpb.Duration {
 func (x *Opened) GetMembers() []string {
 	if x != nil {
 		return x.Members
+	}
+	return nil
+}
+
+func (x *Opened) GetZoneAdvice() *ZoneAdvice {
+	if x != nil {
+		return x.ZoneAdvice
 	}
 	return nil
 }
@@ -2025,7 +2053,9 @@ type HeartbeatAck struct {
 	// The member has applied everything up to this zxid, and has sent all earlier events of this stream.
 	Zxid int64 `protobuf:"varint,1,opt,name=zxid,proto3" json:"zxid,omitempty"`
 	// As in `Opened`, if the list differs from the last one on this stream; otherwise empty.
-	Members       []string `protobuf:"bytes,2,rep,name=members,proto3" json:"members,omitempty"`
+	Members []string `protobuf:"bytes,2,rep,name=members,proto3" json:"members,omitempty"`
+	// As in `Opened`.
+	ZoneAdvice    *ZoneAdvice `protobuf:"bytes,3,opt,name=zone_advice,json=zoneAdvice,proto3" json:"zone_advice,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2070,6 +2100,13 @@ func (x *HeartbeatAck) GetZxid() int64 {
 func (x *HeartbeatAck) GetMembers() []string {
 	if x != nil {
 		return x.Members
+	}
+	return nil
+}
+
+func (x *HeartbeatAck) GetZoneAdvice() *ZoneAdvice {
+	if x != nil {
+		return x.ZoneAdvice
 	}
 	return nil
 }
@@ -2837,18 +2874,20 @@ const file_grove_v1_session_proto_rawDesc = "" +
 	"\brequests\x18\x03 \x01(\v2\x12.grove.v1.RequestsH\x00R\brequests\x123\n" +
 	"\theartbeat\x18\x04 \x01(\v2\x13.grove.v1.HeartbeatH\x00R\theartbeat\x12'\n" +
 	"\x05close\x18\x05 \x01(\v2\x0f.grove.v1.CloseH\x00R\x05closeB\a\n" +
-	"\x05frame\"\xcb\x01\n" +
+	"\x05frame\"\xdf\x01\n" +
 	"\x04Open\x123\n" +
 	"\atimeout\x18\x01 \x01(\v2\x19.google.protobuf.DurationR\atimeout\x12\x1f\n" +
 	"\vclient_name\x18\x02 \x01(\tR\n" +
 	"clientName\x122\n" +
-	"\x06labels\x18\x03 \x03(\v2\x1a.grove.v1.Open.LabelsEntryR\x06labels\x1a9\n" +
+	"\x06labels\x18\x03 \x03(\v2\x1a.grove.v1.Open.LabelsEntryR\x06labels\x12\x12\n" +
+	"\x04zone\x18\x04 \x01(\tR\x04zone\x1a9\n" +
 	"\vLabelsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"e\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"y\n" +
 	"\x06Attach\x125\n" +
 	"\asession\x18\x01 \x01(\v2\x1b.grove.v1.SessionCredentialR\asession\x12$\n" +
-	"\x0elast_zxid_seen\x18\x02 \x01(\x03R\flastZxidSeen\"u\n" +
+	"\x0elast_zxid_seen\x18\x02 \x01(\x03R\flastZxidSeen\x12\x12\n" +
+	"\x04zone\x18\x03 \x01(\tR\x04zone\"u\n" +
 	"\bRequests\x12-\n" +
 	"\brequests\x18\x01 \x03(\v2\x11.grove.v1.RequestR\brequests\x12:\n" +
 	"\x19acknowledged_write_number\x18\x02 \x01(\x03R\x17acknowledgedWriteNumber\"\xa5\v\n" +
@@ -2912,7 +2951,7 @@ const file_grove_v1_session_proto_rawDesc = "" +
 	"\rheartbeat_ack\x18\x03 \x01(\v2\x16.grove.v1.HeartbeatAckH\x00R\fheartbeatAck\x12C\n" +
 	"\x0fcontact_changed\x18\x04 \x01(\v2\x18.grove.v1.ContactChangedH\x00R\x0econtactChanged\x12*\n" +
 	"\x06closed\x18\x05 \x01(\v2\x10.grove.v1.ClosedH\x00R\x06closedB\a\n" +
-	"\x05frame\"\x89\x04\n" +
+	"\x05frame\"\xc0\x04\n" +
 	"\x06Opened\x125\n" +
 	"\asession\x18\x01 \x01(\v2\x1b.grove.v1.SessionCredentialR\asession\x123\n" +
 	"\atimeout\x18\x02 \x01(\v2\x19.google.protobuf.DurationR\atimeout\x120\n" +
@@ -2926,7 +2965,9 @@ const file_grove_v1_session_proto_rawDesc = "" +
 	"\x0eephemerals_max\x18\t \x01(\x03R\rephemeralsMax\x12H\n" +
 	"\x12confirmation_limit\x18\n" +
 	" \x01(\v2\x19.google.protobuf.DurationR\x11confirmationLimit\x12\x18\n" +
-	"\amembers\x18\v \x03(\tR\amembers\"-\n" +
+	"\amembers\x18\v \x03(\tR\amembers\x125\n" +
+	"\vzone_advice\x18\f \x01(\v2\x14.grove.v1.ZoneAdviceR\n" +
+	"zoneAdvice\"-\n" +
 	"\x05Items\x12$\n" +
 	"\x05items\x18\x01 \x03(\v2\x0e.grove.v1.ItemR\x05items\"n\n" +
 	"\x04Item\x120\n" +
@@ -2966,10 +3007,12 @@ const file_grove_v1_session_proto_rawDesc = "" +
 	"\bwho_am_i\x18\x19 \x01(\v2\x18.grove.v1.WhoAmIResponseH\x00R\x06whoAmI\x12D\n" +
 	"\fauthenticate\x18\x1a \x01(\v2\x1e.grove.v1.AuthenticateResponseH\x00R\fauthenticate\x12)\n" +
 	"\x03add\x18\x1b \x01(\v2\x15.grove.v1.AddResponseH\x00R\x03addB\b\n" +
-	"\x06result\"<\n" +
+	"\x06result\"s\n" +
 	"\fHeartbeatAck\x12\x12\n" +
 	"\x04zxid\x18\x01 \x01(\x03R\x04zxid\x12\x18\n" +
-	"\amembers\x18\x02 \x03(\tR\amembers\"/\n" +
+	"\amembers\x18\x02 \x03(\tR\amembers\x125\n" +
+	"\vzone_advice\x18\x03 \x01(\v2\x14.grove.v1.ZoneAdviceR\n" +
+	"zoneAdvice\"/\n" +
 	"\x0eContactChanged\x12\x1d\n" +
 	"\n" +
 	"in_contact\x18\x01 \x01(\bR\tinContact\"\x1c\n" +
@@ -3110,30 +3153,31 @@ var file_grove_v1_session_proto_goTypes = []any{
 	(*AddRequest)(nil),               // 55: grove.v1.AddRequest
 	(*Identity)(nil),                 // 56: grove.v1.Identity
 	(*ResponseHeader)(nil),           // 57: grove.v1.ResponseHeader
-	(*WatchEvent)(nil),               // 58: grove.v1.WatchEvent
-	(*Error)(nil),                    // 59: grove.v1.Error
-	(*CreateResponse)(nil),           // 60: grove.v1.CreateResponse
-	(*DeleteResponse)(nil),           // 61: grove.v1.DeleteResponse
-	(*SetResponse)(nil),              // 62: grove.v1.SetResponse
-	(*CommitResponse)(nil),           // 63: grove.v1.CommitResponse
-	(*ExistsResponse)(nil),           // 64: grove.v1.ExistsResponse
-	(*GetResponse)(nil),              // 65: grove.v1.GetResponse
-	(*ListChildrenResponse)(nil),     // 66: grove.v1.ListChildrenResponse
-	(*SyncResponse)(nil),             // 67: grove.v1.SyncResponse
-	(*AddWatchResponse)(nil),         // 68: grove.v1.AddWatchResponse
-	(*RemoveWatchResponse)(nil),      // 69: grove.v1.RemoveWatchResponse
-	(*DeleteTreeResponse)(nil),       // 70: grove.v1.DeleteTreeResponse
-	(*SetAclResponse)(nil),           // 71: grove.v1.SetAclResponse
-	(*SetQuotaResponse)(nil),         // 72: grove.v1.SetQuotaResponse
-	(*GetAclResponse)(nil),           // 73: grove.v1.GetAclResponse
-	(*ScanResponse)(nil),             // 74: grove.v1.ScanResponse
-	(*CountDescendantsResponse)(nil), // 75: grove.v1.CountDescendantsResponse
-	(*ListEphemeralsResponse)(nil),   // 76: grove.v1.ListEphemeralsResponse
-	(*BatchReadResponse)(nil),        // 77: grove.v1.BatchReadResponse
-	(*GetQuotaResponse)(nil),         // 78: grove.v1.GetQuotaResponse
-	(*ListQuotasResponse)(nil),       // 79: grove.v1.ListQuotasResponse
-	(*AddResponse)(nil),              // 80: grove.v1.AddResponse
-	(*ReadOptions)(nil),              // 81: grove.v1.ReadOptions
+	(*ZoneAdvice)(nil),               // 58: grove.v1.ZoneAdvice
+	(*WatchEvent)(nil),               // 59: grove.v1.WatchEvent
+	(*Error)(nil),                    // 60: grove.v1.Error
+	(*CreateResponse)(nil),           // 61: grove.v1.CreateResponse
+	(*DeleteResponse)(nil),           // 62: grove.v1.DeleteResponse
+	(*SetResponse)(nil),              // 63: grove.v1.SetResponse
+	(*CommitResponse)(nil),           // 64: grove.v1.CommitResponse
+	(*ExistsResponse)(nil),           // 65: grove.v1.ExistsResponse
+	(*GetResponse)(nil),              // 66: grove.v1.GetResponse
+	(*ListChildrenResponse)(nil),     // 67: grove.v1.ListChildrenResponse
+	(*SyncResponse)(nil),             // 68: grove.v1.SyncResponse
+	(*AddWatchResponse)(nil),         // 69: grove.v1.AddWatchResponse
+	(*RemoveWatchResponse)(nil),      // 70: grove.v1.RemoveWatchResponse
+	(*DeleteTreeResponse)(nil),       // 71: grove.v1.DeleteTreeResponse
+	(*SetAclResponse)(nil),           // 72: grove.v1.SetAclResponse
+	(*SetQuotaResponse)(nil),         // 73: grove.v1.SetQuotaResponse
+	(*GetAclResponse)(nil),           // 74: grove.v1.GetAclResponse
+	(*ScanResponse)(nil),             // 75: grove.v1.ScanResponse
+	(*CountDescendantsResponse)(nil), // 76: grove.v1.CountDescendantsResponse
+	(*ListEphemeralsResponse)(nil),   // 77: grove.v1.ListEphemeralsResponse
+	(*BatchReadResponse)(nil),        // 78: grove.v1.BatchReadResponse
+	(*GetQuotaResponse)(nil),         // 79: grove.v1.GetQuotaResponse
+	(*ListQuotasResponse)(nil),       // 80: grove.v1.ListQuotasResponse
+	(*AddResponse)(nil),              // 81: grove.v1.AddResponse
+	(*ReadOptions)(nil),              // 82: grove.v1.ReadOptions
 }
 var file_grove_v1_session_proto_depIdxs = []int32{
 	1,  // 0: grove.v1.ConnectRequest.open:type_name -> grove.v1.Open
@@ -3181,67 +3225,69 @@ var file_grove_v1_session_proto_depIdxs = []int32{
 	33, // 42: grove.v1.Opened.timeout:type_name -> google.protobuf.Duration
 	57, // 43: grove.v1.Opened.header:type_name -> grove.v1.ResponseHeader
 	33, // 44: grove.v1.Opened.confirmation_limit:type_name -> google.protobuf.Duration
-	14, // 45: grove.v1.Items.items:type_name -> grove.v1.Item
-	15, // 46: grove.v1.Item.response:type_name -> grove.v1.Response
-	58, // 47: grove.v1.Item.event:type_name -> grove.v1.WatchEvent
-	59, // 48: grove.v1.Response.error:type_name -> grove.v1.Error
-	60, // 49: grove.v1.Response.create:type_name -> grove.v1.CreateResponse
-	61, // 50: grove.v1.Response.delete:type_name -> grove.v1.DeleteResponse
-	62, // 51: grove.v1.Response.set:type_name -> grove.v1.SetResponse
-	63, // 52: grove.v1.Response.commit:type_name -> grove.v1.CommitResponse
-	64, // 53: grove.v1.Response.exists:type_name -> grove.v1.ExistsResponse
-	65, // 54: grove.v1.Response.get:type_name -> grove.v1.GetResponse
-	66, // 55: grove.v1.Response.list_children:type_name -> grove.v1.ListChildrenResponse
-	67, // 56: grove.v1.Response.sync:type_name -> grove.v1.SyncResponse
-	68, // 57: grove.v1.Response.add_watch:type_name -> grove.v1.AddWatchResponse
-	69, // 58: grove.v1.Response.remove_watch:type_name -> grove.v1.RemoveWatchResponse
-	70, // 59: grove.v1.Response.delete_tree:type_name -> grove.v1.DeleteTreeResponse
-	71, // 60: grove.v1.Response.set_acl:type_name -> grove.v1.SetAclResponse
-	72, // 61: grove.v1.Response.set_quota:type_name -> grove.v1.SetQuotaResponse
-	73, // 62: grove.v1.Response.get_acl:type_name -> grove.v1.GetAclResponse
-	74, // 63: grove.v1.Response.scan:type_name -> grove.v1.ScanResponse
-	75, // 64: grove.v1.Response.count_descendants:type_name -> grove.v1.CountDescendantsResponse
-	76, // 65: grove.v1.Response.list_ephemerals:type_name -> grove.v1.ListEphemeralsResponse
-	77, // 66: grove.v1.Response.batch_read:type_name -> grove.v1.BatchReadResponse
-	78, // 67: grove.v1.Response.get_quota:type_name -> grove.v1.GetQuotaResponse
-	79, // 68: grove.v1.Response.list_quotas:type_name -> grove.v1.ListQuotasResponse
-	8,  // 69: grove.v1.Response.who_am_i:type_name -> grove.v1.WhoAmIResponse
-	6,  // 70: grove.v1.Response.authenticate:type_name -> grove.v1.AuthenticateResponse
-	80, // 71: grove.v1.Response.add:type_name -> grove.v1.AddResponse
-	33, // 72: grove.v1.OpenSessionRequest.timeout:type_name -> google.protobuf.Duration
-	31, // 73: grove.v1.OpenSessionRequest.labels:type_name -> grove.v1.OpenSessionRequest.LabelsEntry
-	57, // 74: grove.v1.OpenSessionResponse.header:type_name -> grove.v1.ResponseHeader
-	34, // 75: grove.v1.OpenSessionResponse.session:type_name -> grove.v1.SessionCredential
-	33, // 76: grove.v1.OpenSessionResponse.timeout:type_name -> google.protobuf.Duration
-	34, // 77: grove.v1.KeepAliveRequest.session:type_name -> grove.v1.SessionCredential
-	57, // 78: grove.v1.KeepAliveResponse.header:type_name -> grove.v1.ResponseHeader
-	34, // 79: grove.v1.CloseSessionRequest.session:type_name -> grove.v1.SessionCredential
-	57, // 80: grove.v1.CloseSessionResponse.header:type_name -> grove.v1.ResponseHeader
-	81, // 81: grove.v1.ListSessionsRequest.read:type_name -> grove.v1.ReadOptions
-	32, // 82: grove.v1.SessionDescription.labels:type_name -> grove.v1.SessionDescription.LabelsEntry
-	33, // 83: grove.v1.SessionDescription.timeout:type_name -> google.protobuf.Duration
-	57, // 84: grove.v1.ListSessionsResponse.header:type_name -> grove.v1.ResponseHeader
-	26, // 85: grove.v1.ListSessionsResponse.sessions:type_name -> grove.v1.SessionDescription
-	57, // 86: grove.v1.KillSessionResponse.header:type_name -> grove.v1.ResponseHeader
-	0,  // 87: grove.v1.SessionService.Connect:input_type -> grove.v1.ConnectRequest
-	19, // 88: grove.v1.SessionService.OpenSession:input_type -> grove.v1.OpenSessionRequest
-	21, // 89: grove.v1.SessionService.KeepAlive:input_type -> grove.v1.KeepAliveRequest
-	23, // 90: grove.v1.SessionService.CloseSession:input_type -> grove.v1.CloseSessionRequest
-	7,  // 91: grove.v1.SessionService.WhoAmI:input_type -> grove.v1.WhoAmIRequest
-	25, // 92: grove.v1.SessionService.ListSessions:input_type -> grove.v1.ListSessionsRequest
-	28, // 93: grove.v1.SessionService.KillSession:input_type -> grove.v1.KillSessionRequest
-	11, // 94: grove.v1.SessionService.Connect:output_type -> grove.v1.ConnectResponse
-	20, // 95: grove.v1.SessionService.OpenSession:output_type -> grove.v1.OpenSessionResponse
-	22, // 96: grove.v1.SessionService.KeepAlive:output_type -> grove.v1.KeepAliveResponse
-	24, // 97: grove.v1.SessionService.CloseSession:output_type -> grove.v1.CloseSessionResponse
-	8,  // 98: grove.v1.SessionService.WhoAmI:output_type -> grove.v1.WhoAmIResponse
-	27, // 99: grove.v1.SessionService.ListSessions:output_type -> grove.v1.ListSessionsResponse
-	29, // 100: grove.v1.SessionService.KillSession:output_type -> grove.v1.KillSessionResponse
-	94, // [94:101] is the sub-list for method output_type
-	87, // [87:94] is the sub-list for method input_type
-	87, // [87:87] is the sub-list for extension type_name
-	87, // [87:87] is the sub-list for extension extendee
-	0,  // [0:87] is the sub-list for field type_name
+	58, // 45: grove.v1.Opened.zone_advice:type_name -> grove.v1.ZoneAdvice
+	14, // 46: grove.v1.Items.items:type_name -> grove.v1.Item
+	15, // 47: grove.v1.Item.response:type_name -> grove.v1.Response
+	59, // 48: grove.v1.Item.event:type_name -> grove.v1.WatchEvent
+	60, // 49: grove.v1.Response.error:type_name -> grove.v1.Error
+	61, // 50: grove.v1.Response.create:type_name -> grove.v1.CreateResponse
+	62, // 51: grove.v1.Response.delete:type_name -> grove.v1.DeleteResponse
+	63, // 52: grove.v1.Response.set:type_name -> grove.v1.SetResponse
+	64, // 53: grove.v1.Response.commit:type_name -> grove.v1.CommitResponse
+	65, // 54: grove.v1.Response.exists:type_name -> grove.v1.ExistsResponse
+	66, // 55: grove.v1.Response.get:type_name -> grove.v1.GetResponse
+	67, // 56: grove.v1.Response.list_children:type_name -> grove.v1.ListChildrenResponse
+	68, // 57: grove.v1.Response.sync:type_name -> grove.v1.SyncResponse
+	69, // 58: grove.v1.Response.add_watch:type_name -> grove.v1.AddWatchResponse
+	70, // 59: grove.v1.Response.remove_watch:type_name -> grove.v1.RemoveWatchResponse
+	71, // 60: grove.v1.Response.delete_tree:type_name -> grove.v1.DeleteTreeResponse
+	72, // 61: grove.v1.Response.set_acl:type_name -> grove.v1.SetAclResponse
+	73, // 62: grove.v1.Response.set_quota:type_name -> grove.v1.SetQuotaResponse
+	74, // 63: grove.v1.Response.get_acl:type_name -> grove.v1.GetAclResponse
+	75, // 64: grove.v1.Response.scan:type_name -> grove.v1.ScanResponse
+	76, // 65: grove.v1.Response.count_descendants:type_name -> grove.v1.CountDescendantsResponse
+	77, // 66: grove.v1.Response.list_ephemerals:type_name -> grove.v1.ListEphemeralsResponse
+	78, // 67: grove.v1.Response.batch_read:type_name -> grove.v1.BatchReadResponse
+	79, // 68: grove.v1.Response.get_quota:type_name -> grove.v1.GetQuotaResponse
+	80, // 69: grove.v1.Response.list_quotas:type_name -> grove.v1.ListQuotasResponse
+	8,  // 70: grove.v1.Response.who_am_i:type_name -> grove.v1.WhoAmIResponse
+	6,  // 71: grove.v1.Response.authenticate:type_name -> grove.v1.AuthenticateResponse
+	81, // 72: grove.v1.Response.add:type_name -> grove.v1.AddResponse
+	58, // 73: grove.v1.HeartbeatAck.zone_advice:type_name -> grove.v1.ZoneAdvice
+	33, // 74: grove.v1.OpenSessionRequest.timeout:type_name -> google.protobuf.Duration
+	31, // 75: grove.v1.OpenSessionRequest.labels:type_name -> grove.v1.OpenSessionRequest.LabelsEntry
+	57, // 76: grove.v1.OpenSessionResponse.header:type_name -> grove.v1.ResponseHeader
+	34, // 77: grove.v1.OpenSessionResponse.session:type_name -> grove.v1.SessionCredential
+	33, // 78: grove.v1.OpenSessionResponse.timeout:type_name -> google.protobuf.Duration
+	34, // 79: grove.v1.KeepAliveRequest.session:type_name -> grove.v1.SessionCredential
+	57, // 80: grove.v1.KeepAliveResponse.header:type_name -> grove.v1.ResponseHeader
+	34, // 81: grove.v1.CloseSessionRequest.session:type_name -> grove.v1.SessionCredential
+	57, // 82: grove.v1.CloseSessionResponse.header:type_name -> grove.v1.ResponseHeader
+	82, // 83: grove.v1.ListSessionsRequest.read:type_name -> grove.v1.ReadOptions
+	32, // 84: grove.v1.SessionDescription.labels:type_name -> grove.v1.SessionDescription.LabelsEntry
+	33, // 85: grove.v1.SessionDescription.timeout:type_name -> google.protobuf.Duration
+	57, // 86: grove.v1.ListSessionsResponse.header:type_name -> grove.v1.ResponseHeader
+	26, // 87: grove.v1.ListSessionsResponse.sessions:type_name -> grove.v1.SessionDescription
+	57, // 88: grove.v1.KillSessionResponse.header:type_name -> grove.v1.ResponseHeader
+	0,  // 89: grove.v1.SessionService.Connect:input_type -> grove.v1.ConnectRequest
+	19, // 90: grove.v1.SessionService.OpenSession:input_type -> grove.v1.OpenSessionRequest
+	21, // 91: grove.v1.SessionService.KeepAlive:input_type -> grove.v1.KeepAliveRequest
+	23, // 92: grove.v1.SessionService.CloseSession:input_type -> grove.v1.CloseSessionRequest
+	7,  // 93: grove.v1.SessionService.WhoAmI:input_type -> grove.v1.WhoAmIRequest
+	25, // 94: grove.v1.SessionService.ListSessions:input_type -> grove.v1.ListSessionsRequest
+	28, // 95: grove.v1.SessionService.KillSession:input_type -> grove.v1.KillSessionRequest
+	11, // 96: grove.v1.SessionService.Connect:output_type -> grove.v1.ConnectResponse
+	20, // 97: grove.v1.SessionService.OpenSession:output_type -> grove.v1.OpenSessionResponse
+	22, // 98: grove.v1.SessionService.KeepAlive:output_type -> grove.v1.KeepAliveResponse
+	24, // 99: grove.v1.SessionService.CloseSession:output_type -> grove.v1.CloseSessionResponse
+	8,  // 100: grove.v1.SessionService.WhoAmI:output_type -> grove.v1.WhoAmIResponse
+	27, // 101: grove.v1.SessionService.ListSessions:output_type -> grove.v1.ListSessionsResponse
+	29, // 102: grove.v1.SessionService.KillSession:output_type -> grove.v1.KillSessionResponse
+	96, // [96:103] is the sub-list for method output_type
+	89, // [89:96] is the sub-list for method input_type
+	89, // [89:89] is the sub-list for extension type_name
+	89, // [89:89] is the sub-list for extension extendee
+	0,  // [0:89] is the sub-list for field type_name
 }
 
 func init() { file_grove_v1_session_proto_init() }

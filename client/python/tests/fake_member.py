@@ -24,6 +24,9 @@ class FakeMember:
         self.address = ""
         self.cluster = "grove"
         self.members: list[str] = []
+        self.advice: common_pb2.ZoneAdvice | None = None
+        """For clients of the zone east."""
+        self._zone = ""
         self.confirmation_limit: float | None = 60
         self.answers_heartbeats = True
         self.answers_requests = True
@@ -61,6 +64,7 @@ class FakeMember:
         self.peers.put_nowait(context.peer())
         self._frames = asyncio.Queue()
         outgoing = self._frames
+        self._zone = first.open.zone or first.attach.zone
         if first.HasField("open"):
             self._timeout = first.open.timeout
         if self.refusal:
@@ -85,7 +89,11 @@ class FakeMember:
             writes_in_flight_max=10,
             confirmation_limit=duration(self.confirmation_limit) if self.confirmation_limit else None,
             members=self.members,
+            zone_advice=self._advice(),
         )
+
+    def _advice(self) -> common_pb2.ZoneAdvice | None:
+        return self.advice if self._zone == "east" else None
 
     async def _read(self, frames: AsyncIterator[ConnectRequest]) -> None:
         async for frame in frames:
@@ -96,7 +104,7 @@ class FakeMember:
             if frame.HasField("heartbeat"):
                 self.heartbeats.put_nowait(None)
                 if self.answers_heartbeats:
-                    self.send(heartbeat_ack={})
+                    self.send(heartbeat_ack=session_pb2.HeartbeatAck(zone_advice=self._advice()))
             for request in frame.requests.requests:
                 self.requests.put_nowait(request)
                 if self.answers_requests:

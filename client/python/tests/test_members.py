@@ -7,6 +7,9 @@ import pytest
 import grove
 from fake_member import fake_member
 from grove._members import Members
+from grove._session import duration
+from grove._zone import ZoneReturn
+from grove.v1.common_pb2 import ZoneAdvice
 
 
 def attempts(members: Members, count: int) -> list[str]:
@@ -87,3 +90,31 @@ async def test_a_learned_address_is_believed_when_nothing_else_is_left() -> None
             await second.peers.get()
             with pytest.raises(grove.SessionExpiredError):
                 await client.sync()
+
+
+def test_the_zone_has_one_turn_first() -> None:
+    members = Members(["balancer:1"])
+    members.learn(["a:1", "b:1"])
+    assert not members.advise(["b:1", "unknown:1"], is_inside=True, timeout=6)
+    assert attempts(members, 3) == ["b:1", "balancer:1", "a:1"]
+
+
+def test_moves_that_do_not_last_become_rare() -> None:
+    zone = ZoneReturn()
+    assert sum(zone.is_due(False, True, 10, second) for second in range(1000)) in (6, 7)
+    later = [zone.is_due(second == 1100, True, 10, second) for second in (1100, 1101, 1105, 1111)]
+    assert later == [False, False, False, True]
+
+
+async def test_moves_to_its_zone_at_once_and_returns_later() -> None:
+    async with fake_member() as far, fake_member() as near, fake_member() as beside:
+        far.members = near.members = [near.address, beside.address]
+        far.advice, near.advice = ZoneAdvice(members=[near.address]), ZoneAdvice(inside=True)
+        near._timeout = duration(0.3)
+        async with grove.Client(far.address, session_timeout=60, zone="east") as client:
+            assert near.peers.qsize() == 1
+            near.advice = ZoneAdvice(members=[beside.address])
+            await beside.peers.get()
+            await client.set("/x", b"")
+            assert (await beside.request("set")).write_number == 1
+            assert far.peers.qsize() == 1

@@ -1,5 +1,6 @@
 import type { Address } from "./address.js";
 import { ClosedError, GroveError, refusalOf, RequestTimeoutError, SessionExpiredError } from "./errors.js";
+import type { ZoneAdvice } from "./generated/grove/v1/common.js";
 import type { ConnectResponse, Item, Opened, Response } from "./generated/grove/v1/session.js";
 import { Heartbeats } from "./heartbeats.js";
 import { now, type Moment } from "./lease.js";
@@ -264,10 +265,10 @@ export class Connection {
 
   #firstFrame(): Parameters<Stream["write"]>[0] {
     const { credential } = this.session;
-    const { sessionTimeoutMs, name } = this.settings;
+    const { sessionTimeoutMs, name, zone } = this.settings;
     return credential
-      ? { $case: "attach", value: { session: credential, lastZxidSeen: this.#lastZxid } }
-      : { $case: "open", value: { timeout: durationOf(sessionTimeoutMs), clientName: name, labels: {} } };
+      ? { $case: "attach", value: { session: credential, lastZxidSeen: this.#lastZxid, zone } }
+      : { $case: "open", value: { timeout: durationOf(sessionTimeoutMs), clientName: name, labels: {}, zone } };
   }
 
   #attached(answer: Opened, stream: Stream, asked: Moment): void {
@@ -295,6 +296,7 @@ export class Connection {
     const limitMs = millisecondsOf(answer.confirmationLimit);
     this.knowsAllContenders = limitMs > 0;
     this.#heartbeats = new Heartbeats(stream, session.lease, asked, limitMs, () => session.window.acknowledged);
+    this.#followZone(answer.zoneAdvice);
     if (this.#tokens) {
       this.#tokens.restart();
       this.#problem = new RequestTimeoutError("the member has not answered the token yet", "REQUEST_TIMEOUT");
@@ -302,6 +304,14 @@ export class Connection {
       this.#ready();
     }
     this.#wake();
+  }
+
+  #followZone(advice: ZoneAdvice | undefined): void {
+    const { members = [], inside = false } = advice ?? {};
+    if (this.#members.advise(members, inside, this.session.lease.timeoutMs) && !this.#closing) {
+      const text = `member ${this.#members.current.text} is outside of the client's zone`;
+      throw new RequestTimeoutError(text, "REQUEST_TIMEOUT");
+    }
   }
 
   #ready(): void {
@@ -342,6 +352,7 @@ export class Connection {
         }
         this.#members.learn(frame.value.members);
         heartbeats.answered();
+        this.#followZone(frame.value.zoneAdvice);
         break;
       case "contactChanged":
         heartbeats.contactChanged(frame.value.inContact);

@@ -1,4 +1,5 @@
 import { Address, isAddress } from "./address.js";
+import { ZoneReturn } from "./zone.js";
 
 const FIRST_DELAY_MS = 50;
 const DELAY_MS_MAX = 1_000;
@@ -8,7 +9,8 @@ const LIMIT_MS_MIN = 200;
  * Which address to try next, and how long.
  *
  * The program's addresses always stay. Those that only members have named may be unreachable from here, or lead to
- * another ensemble, so the two kinds alternate.
+ * another ensemble, so the two kinds alternate. After a member that has named some of the client's zone, one of these
+ * has the first turn.
  */
 export class Members {
   /** Each list has the address that has waited longest at its front. */
@@ -20,6 +22,8 @@ export class Members {
   /** Learned addresses that do not know the session. */
   readonly #deniers = new Set<Address>();
   readonly #untrusted = new Set<Address>();
+  #near: Address[] = [];
+  readonly #zone = new ZoneReturn();
   #isServing = false;
   #failures = 0;
 
@@ -63,6 +67,12 @@ export class Members {
     this.#named = named.length;
   }
 
+  /** Takes what the current member says about the client's zone, after its list. Returns whether to leave it now. */
+  advise(near: readonly string[], isInside: boolean, timeoutMs: number): boolean {
+    this.#near = [...this.#configured, ...this.#learned].filter(({ text }) => near.includes(text));
+    return this.#zone.isDue(isInside, this.#near.length > 0, timeoutMs, performance.now());
+  }
+
   /**
    * The current address, a learned one, does not know the session. Returns whether that can be believed: a majority of
    * the named members say so, and no configured address has served the session in a whole round.
@@ -99,7 +109,9 @@ export class Members {
     const most = Math.min(DELAY_MS_MAX, leaseMs > 0 ? timeoutMs / 24 : Infinity, FIRST_DELAY_MS * this.#backoff());
     this.#failures += this.#isServing ? 0 : 1;
     this.#isServing = false;
-    this.#current = rotate(this.#current.isConfigured && this.#learned.length > 0 ? this.#learned : this.#configured);
+    const [near] = shuffled(this.#near.splice(0));
+    const isLearned = near ? !near.isConfigured : this.#current.isConfigured && this.#learned.length > 0;
+    this.#current = rotate(isLearned ? this.#learned : this.#configured, near);
     return Math.random() * most;
   }
 
@@ -116,9 +128,9 @@ function shuffled(addresses: readonly Address[]): Address[] {
     .map(({ address }) => address);
 }
 
-/** Moves the first address to the end, and returns it. */
-function rotate(addresses: Address[]): Address {
-  const first = addresses.shift();
+/** Moves an address, by default the first, to the end, and returns it. */
+function rotate(addresses: Address[], chosen?: Address): Address {
+  const [first] = addresses.splice(chosen ? addresses.indexOf(chosen) : 0, 1);
   if (!first) {
     throw new Error("there is no address");
   }

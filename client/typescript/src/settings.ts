@@ -32,6 +32,11 @@ export interface ClientOptions extends CallOptions {
    * given ones, such as a proxy.
    */
   readonly learnMembers?: boolean | undefined;
+  /**
+   * The client prefers the members whose setting `zone` has this value. It uses others while none of these is ready,
+   * and returns by itself, which its state shows as a short suspension.
+   */
+  readonly zone?: string | undefined;
   /** The znode to which all paths are relative. It may also end the list of servers: `a:4101,b:4101/billing`. */
   readonly root?: string | undefined;
   /** Secures the connections. */
@@ -60,6 +65,7 @@ export interface Settings {
   readonly headers: Readonly<Record<string, string>>;
   readonly token: TokenSupplier | undefined;
   readonly name: string;
+  readonly zone: string;
   readonly root: string;
   readonly sessionTimeoutMs: number;
   readonly requestTimeoutMs: number;
@@ -94,6 +100,7 @@ export function settingsOf(servers: string | readonly string[], options: ClientO
     headers: user === undefined ? {} : { authorization: `Basic ${proof}` },
     token: tokenFile === undefined ? token : tokenOfFile(tokenFile),
     name: text(name),
+    zone: text(options.zone ?? ""),
     root,
     sessionTimeoutMs,
     requestTimeoutMs,

@@ -7,6 +7,7 @@ import { test } from "node:test";
 import { Address } from "../src/address.js";
 import { Client, type ClosedError, RequestTimeoutError, SessionExpiredError } from "../src/index.js";
 import { Members } from "../src/members.js";
+import { ZoneReturn } from "../src/zone.js";
 import { deadHost, PlayedMember } from "./played.js";
 
 const LIMIT = { timeout: 60_000 };
@@ -124,4 +125,33 @@ void test("a majority of learned members ends the session when no configured one
   await using client = await Client.connect(member.address);
   await member[Symbol.asyncDispose]();
   await assert.rejects(client.sync(), SessionExpiredError);
+});
+
+void test("the zone has one turn first", () => {
+  const members = new Members(["balancer:1"], true);
+  members.learn(["a:1", "b:1"]);
+  assert.equal(members.advise(["b:1", "unknown:1"], true, 6_000), false);
+  assert.deepEqual(attempts(members, 3), ["b:1", "balancer:1", "a:1"]);
+});
+
+void test("moves that do not last become rare", () => {
+  const zone = new ZoneReturn();
+  const isDue = (second: number) => zone.isDue(second === 1_100, true, 10_000, second * 1_000);
+  assert.ok([6, 7].includes(Array.from({ length: 1_000 }, (_, second) => second).filter(isDue).length));
+  assert.deepEqual([1_100, 1_101, 1_105, 1_111].map(isDue), [false, false, false, true]);
+});
+
+void test("a client moves to its zone at once, and returns later", LIMIT, async () => {
+  await using beside = await PlayedMember.start();
+  await using near = await PlayedMember.start({ timeoutMs: 300, advice: { inside: true, members: [] } });
+  await using far = await PlayedMember.start({
+    members: [near.address, beside.address],
+    advice: { inside: false, members: [near.address] },
+  });
+  await using client = await Client.connect(far.address, { zone: "east" });
+  assert.equal(near.connections, 1);
+  near.advice = { inside: false, members: [beside.address] };
+  await once(beside, "attach");
+  await client.set("/a", "");
+  assert.deepEqual([beside.requests.map(({ writeNumber }) => writeNumber), far.connections], [[1n], 1]);
 });

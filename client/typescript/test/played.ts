@@ -4,7 +4,7 @@ import { createServer, type ServerHttp2Stream } from "node:http2";
 import { connect, type AddressInfo, type Socket } from "node:net";
 import { Worker } from "node:worker_threads";
 
-import { Stat } from "../src/generated/grove/v1/common.js";
+import { Stat, type ZoneAdvice } from "../src/generated/grove/v1/common.js";
 import { ConnectRequest, ConnectResponse, type Opened, Response } from "../src/generated/grove/v1/session.js";
 import type { Request } from "../src/generated/grove/v1/session.js";
 import { ErrorInfo, Status } from "../src/generated/status.js";
@@ -23,6 +23,8 @@ export class PlayedMember extends EventEmitter implements AsyncDisposable {
   confirmationLimitMs = 30_000;
   cluster = "own";
   members: string[] = [];
+  /** For clients of the zone east. */
+  advice: ZoneAdvice | undefined;
   /** The reason with which it refuses an attach. */
   refusal: string | undefined;
   answersHeartbeats = true;
@@ -40,6 +42,7 @@ export class PlayedMember extends EventEmitter implements AsyncDisposable {
   readonly #sockets = new Set<Socket>();
   readonly #server = createServer();
   #stream: ServerHttp2Stream | undefined;
+  #zone = "";
 
   static async start(settings: Partial<PlayedMember> = {}): Promise<PlayedMember> {
     const member = Object.assign(new PlayedMember(), settings);
@@ -98,12 +101,13 @@ export class PlayedMember extends EventEmitter implements AsyncDisposable {
       stream.respond({ "grpc-status": "9", "grpc-status-details-bin": status }, { endStream: true });
     } else if (frame?.$case === "open" || frame?.$case === "attach") {
       stream.respond();
+      this.#zone = frame.value.zone;
       const [timeout, confirmationLimit] = [this.timeoutMs, this.confirmationLimitMs].map(durationOf);
       const { cluster, members, zxid } = this;
       const value = { session: { sessionId: 1n }, header: { cluster, zxid }, timeout, confirmationLimit, members };
-      this.send({ $case: "opened", value: { ...value, writesInFlightMax: 100 } });
+      this.send({ $case: "opened", value: { ...value, writesInFlightMax: 100, zoneAdvice: this.#advice() } });
     } else if (frame?.$case === "heartbeat" && this.answersHeartbeats) {
-      this.send({ $case: "heartbeatAck", value: { members: this.members } });
+      this.send({ $case: "heartbeatAck", value: { members: this.members, zoneAdvice: this.#advice() } });
     } else if (frame?.$case === "requests") {
       this.requests.push(...frame.value.requests);
       frame.value.requests.forEach((request) => this.#answer(request));
@@ -112,6 +116,10 @@ export class PlayedMember extends EventEmitter implements AsyncDisposable {
     if (frame?.$case === "close") {
       this.send({ $case: "closed", value: {} });
     }
+  }
+
+  #advice(): ZoneAdvice | undefined {
+    return this.#zone === "east" ? this.advice : undefined;
   }
 
   #answer({ xid, writeNumber, operation }: Request): void {

@@ -5,8 +5,11 @@ from __future__ import annotations
 import ipaddress
 import random
 import re
+import time
 from collections import deque
 from collections.abc import Iterable, Sequence
+
+from grove._zone import ZoneReturn
 
 _ADDRESS = re.compile(r"(\[[0-9a-fA-F:.]+\]|[^\s:/,]+):([0-9]{1,5})")
 _FIRST_DELAY = 0.05
@@ -41,7 +44,8 @@ def _shuffled(addresses: Iterable[str]) -> deque[str]:
 class Members:
     """The configured addresses, and those that members have named.
 
-    A learned address may be unreachable from here, or lead to another ensemble. So the two kinds alternate.
+    A learned address may be unreachable from here, or lead to another ensemble. So the two kinds alternate. After a
+    member that has named some of the client's zone, one of these has the first turn.
     """
 
     def __init__(self, addresses: Sequence[str], learns: bool = True) -> None:
@@ -50,6 +54,8 @@ class Members:
         self._learns = learns
         # The configured addresses that have not failed since a learned one first denied the session.
         self._to_ask: set[str] | None = None
+        self._near: list[str] = []
+        self._zone = ZoneReturn()
         self.current = self._configured[-1]
         self.failures = 0
 
@@ -67,6 +73,11 @@ class Members:
             if self.current in self._learned:
                 self._learned.remove(self.current)
                 self._learned.append(self.current)
+
+    def advise(self, near: Iterable[str], is_inside: bool, timeout: float) -> bool:
+        """Take what the current member says about the client's zone, after its list; returns whether to leave now."""
+        self._near = [address for address in near if address in self._configured or address in self._learned]
+        return self._zone.is_due(is_inside, bool(self._near), timeout, time.monotonic())
 
     def limits(self, timeout: float, has_session: bool, lease: float) -> tuple[float, float]:
         """Seconds to connect, and then to open or attach the session.
@@ -106,9 +117,14 @@ class Members:
         """Move to the next address; returns the seconds to wait before, which are few while a lease remains."""
         if self._to_ask:
             self._to_ask.discard(self.current)
-        kind = self._learned if self._learned and self.current in self._configured else self._configured
-        self.current = kind[0]
-        kind.rotate(-1)
+        if self._near:
+            self.current, self._near = random.choice(self._near), []
+            kind = self._configured if self.current in self._configured else self._learned
+        else:
+            kind = self._learned if self._learned and self.current in self._configured else self._configured
+            self.current = kind[0]
+        kind.remove(self.current)
+        kind.append(self.current)
         most = min(_DELAY_MAX, timeout / (24 if lease else 12), _FIRST_DELAY * self._growth)
         self.failures += 1
         return random.uniform(0, most)

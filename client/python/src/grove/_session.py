@@ -41,6 +41,7 @@ class Settings:
     timeout: float
     token: Supplier | None
     root: str
+    zone: str
 
 
 class Session:
@@ -58,7 +59,7 @@ class Session:
         self._dial = settings.dial
         self._changed = changed
         self._is_first = former is None
-        self._open = session_pb2.Open(client_name=settings.name, timeout=duration(settings.timeout))
+        self._open = session_pb2.Open(client_name=settings.name, timeout=duration(settings.timeout), zone=settings.zone)
         self._credential: common_pb2.SessionCredential | None = None
         self._cluster: str = former._cluster if former else ""
         self.lease = Lease(settings.timeout)
@@ -231,6 +232,7 @@ class Session:
         first = session_pb2.ConnectRequest(open=self._open)
         if self._credential:
             first.attach.CopyFrom(session_pb2.Attach(session=self._credential, last_zxid_seen=self.last_zxid))
+            first.attach.zone = self._open.zone
         limits = self._members.limits(self.lease.timeout, bool(self._credential), self.lease.remaining())
         try:
             opened, sent = await stream.open(first, *limits)
@@ -242,6 +244,12 @@ class Session:
             raise stream.failure(f"belongs to the ensemble {opened.header.cluster}, not to {self._cluster}")
         self._opened(opened)
         self.lease.confirmed(sent)
+        self._follow_zone(stream, opened.zone_advice)
+        if self._tokens:
+            self._tokens.restart()
+            self.problem = _waiting("the member has not answered the token yet")
+        else:
+            self._ready()
         interval, limit = self.lease.timeout / 3, _seconds(opened.confirmation_limit)
         return Heartbeats(sent, interval, limit or interval), limit > 0
 
@@ -261,11 +269,10 @@ class Session:
         if self._closing_since is not None:
             self._closing_since = 0
         self._saw(answer.header.zxid)
-        if self._tokens:
-            self._tokens.restart()
-            self.problem = _waiting("the member has not answered the token yet")
-        else:
-            self._ready()
+
+    def _follow_zone(self, stream: Stream, advice: common_pb2.ZoneAdvice) -> None:
+        if self._members.advise(advice.members, advice.inside, self.lease.timeout) and self._closing_since is None:
+            raise stream.failure("is outside of the client's zone")
 
     def _ready(self) -> None:
         """The stream has proven the client's identity, and takes requests."""
@@ -307,6 +314,7 @@ class Session:
                         self._acknowledged(frame.heartbeat_ack)
                         if (sent := heartbeats.answered()) and without_contact.when() is None:
                             self.lease.confirmed(sent)
+                        self._follow_zone(stream, frame.heartbeat_ack.zone_advice)
                     elif kind == "contact_changed" and not is_confirming:
                         end = asyncio.get_running_loop().time() + min(_CONTACT_GRACE, self.lease.timeout / 3)
                         without_contact.reschedule(None if frame.contact_changed.in_contact else end)

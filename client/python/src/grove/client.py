@@ -54,12 +54,16 @@ class Client(Calls):
         root: str | None = None,
         lasting: bool = False,
         trace: Callable[[dict[str, str]], object] | None = None,
+        zone: str | None = None,
     ) -> None:
         """Prepare a client; `async with` or `open` connects it.
 
         `servers` are the members, `host:port`, as a list or separated by commas. The session ends `session_timeout`
         seconds after the client has disappeared. `user` and `password` prove an identity of scheme `digest`. With
         `learn_members`, the client also tries the addresses that the ensemble names for its members.
+
+        With a `zone`, the client prefers the members whose setting `zone` has this value. It uses others while none of
+        these is ready, and returns by itself, which its state shows as a short suspension.
 
         A `lasting` client opens a new session when its session has expired. Its watches and caches continue, and its
         group members and kept ephemerals return. Its locks are lost, and the writes without an answer fail.
@@ -88,6 +92,8 @@ class Client(Calls):
             raise TypeError("token is a function that returns the token")
         if trace is not None and not callable(trace):
             raise TypeError("trace is a function that fills a dictionary")
+        if zone is not None and not isinstance(zone, str):
+            raise TypeError("zone is a text")
         super().__init__(request_timeout, trace)
         self._is_lasting = lasting
         self._token = token if token_file is None else _tokens.of_file(token_file)
@@ -95,6 +101,7 @@ class Client(Calls):
         self._learn_members = learn_members
         self._session_timeout = session_timeout
         self._name = name
+        self._zone = zone or ""
         self._tls = tls
         self._tls_context: ssl.SSLContext | None = None
         self._metadata: tuple[tuple[str, str], ...] = ()
@@ -121,7 +128,7 @@ class Client(Calls):
         if self._link:
             raise RuntimeError("a client is opened once")
         members = Members(self._addresses, self._learn_members)
-        settings = Settings(members, self._dial, self._name, self._session_timeout, self._token, self._root)
+        settings = Settings(members, self._dial, self._name, self._session_timeout, self._token, self._root, self._zone)
         self._link = Link(settings, self._is_lasting)
         return self._link
 

@@ -36,6 +36,7 @@ class _Options(TypedDict, total=False):
     root: str | None
     lasting: bool
     trace: Callable[[dict[str, str]], object] | None
+    zone: str | None
 
 
 class _CreateOptions(TypedDict, total=False):

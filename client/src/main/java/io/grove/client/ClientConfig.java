@@ -1,5 +1,6 @@
 package io.grove.client;
 
+import io.grove.api.internal.text.ZoneName;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param tracing makes calls parts of the program's traces; null for none
  * @param learnMembers whether the client also connects to the members that the ensemble names
  * @param root the znode that clients and readers see as {@code /}; {@link GroveAdmin} uses whole paths
+ * @param zone the zone whose members the client prefers, in lower case; empty for none
  */
 public record ClientConfig(
         List<MemberAddress> members,
@@ -33,13 +35,15 @@ public record ClientConfig(
         ClientIdentity identity,
         @Nullable Tracing tracing,
         boolean learnMembers,
-        Root root) {
+        Root root,
+        String zone) {
 
     private static final int CLIENT_NAME_MAX = 200;
 
     /** Throws {@link IllegalArgumentException} for values out of range. */
     public ClientConfig {
         members = List.copyOf(members);
+        zone = ZoneName.of(zone);
         if (members.isEmpty()) {
             throw new IllegalArgumentException("no member is named");
         }
@@ -53,6 +57,32 @@ public record ClientConfig(
         if (requestTimeout.toMillis() < 1) {
             throw new IllegalArgumentException("requestTimeout " + requestTimeout + " is below 1 ms");
         }
+    }
+
+    /** A configuration without a zone. */
+    public ClientConfig(
+            List<MemberAddress> members,
+            Duration sessionTimeout,
+            String clientName,
+            Duration requestTimeout,
+            ClientLimits limits,
+            @Nullable ClientTls tls,
+            ClientIdentity identity,
+            @Nullable Tracing tracing,
+            boolean learnMembers,
+            Root root) {
+        this(
+                members,
+                sessionTimeout,
+                clientName,
+                requestTimeout,
+                limits,
+                tls,
+                identity,
+                tracing,
+                learnMembers,
+                root,
+                "");
     }
 
     /** A configuration without a root. */
@@ -143,13 +173,24 @@ public record ClientConfig(
                 identity,
                 tracing,
                 learnMembers,
-                new Root(path));
+                new Root(path),
+                zone);
     }
 
     /** The same with other members to begin with. */
     public ClientConfig withMembers(List<MemberAddress> others) {
         return new ClientConfig(
-                others, sessionTimeout, clientName, requestTimeout, limits, tls, identity, tracing, learnMembers, root);
+                others,
+                sessionTimeout,
+                clientName,
+                requestTimeout,
+                limits,
+                tls,
+                identity,
+                tracing,
+                learnMembers,
+                root,
+                zone);
     }
 
     /**
@@ -158,31 +199,72 @@ public record ClientConfig(
      */
     public ClientConfig withLearnMembers(boolean learn) {
         return new ClientConfig(
-                members, sessionTimeout, clientName, requestTimeout, limits, tls, identity, tracing, learn, root);
+                members, sessionTimeout, clientName, requestTimeout, limits, tls, identity, tracing, learn, root, zone);
+    }
+
+    /**
+     * The same with a preference for the members whose setting {@code zone} has this value; empty for none. The client
+     * uses other members while none of these is ready, and returns by itself, which a session reports as SUSPENDED and
+     * RECONNECTED. Throws {@link IllegalArgumentException} unless the name has at most 63 letters, digits, '.', '-' and
+     * '_'. Case does not matter.
+     */
+    public ClientConfig withZone(String name) {
+        return new ClientConfig(
+                members,
+                sessionTimeout,
+                clientName,
+                requestTimeout,
+                limits,
+                tls,
+                identity,
+                tracing,
+                learnMembers,
+                root,
+                name);
     }
 
     /** The same with another requested session timeout. */
     public ClientConfig withSessionTimeout(Duration timeout) {
         return new ClientConfig(
-                members, timeout, clientName, requestTimeout, limits, tls, identity, tracing, learnMembers, root);
+                members, timeout, clientName, requestTimeout, limits, tls, identity, tracing, learnMembers, root, zone);
     }
 
     /** The same with another name. */
     public ClientConfig withClientName(String name) {
         return new ClientConfig(
-                members, sessionTimeout, name, requestTimeout, limits, tls, identity, tracing, learnMembers, root);
+                members,
+                sessionTimeout,
+                name,
+                requestTimeout,
+                limits,
+                tls,
+                identity,
+                tracing,
+                learnMembers,
+                root,
+                zone);
     }
 
     /** The same with another request timeout. */
     public ClientConfig withRequestTimeout(Duration timeout) {
         return new ClientConfig(
-                members, sessionTimeout, clientName, timeout, limits, tls, identity, tracing, learnMembers, root);
+                members, sessionTimeout, clientName, timeout, limits, tls, identity, tracing, learnMembers, root, zone);
     }
 
     /** The same with other limits. */
     public ClientConfig withLimits(ClientLimits other) {
         return new ClientConfig(
-                members, sessionTimeout, clientName, requestTimeout, other, tls, identity, tracing, learnMembers, root);
+                members,
+                sessionTimeout,
+                clientName,
+                requestTimeout,
+                other,
+                tls,
+                identity,
+                tracing,
+                learnMembers,
+                root,
+                zone);
     }
 
     /** The same with TLS connections. */
@@ -197,13 +279,24 @@ public record ClientConfig(
                 identity,
                 tracing,
                 learnMembers,
-                root);
+                root,
+                zone);
     }
 
     /** The same with calls that are parts of the program's traces, in the client and in the members. */
     public ClientConfig withTracing(Tracing how) {
         return new ClientConfig(
-                members, sessionTimeout, clientName, requestTimeout, limits, tls, identity, how, learnMembers, root);
+                members,
+                sessionTimeout,
+                clientName,
+                requestTimeout,
+                limits,
+                tls,
+                identity,
+                how,
+                learnMembers,
+                root,
+                zone);
     }
 
     /** The same with these human-readable facts, which the ensemble shows. */
@@ -242,6 +335,16 @@ public record ClientConfig(
 
     private ClientConfig with(ClientIdentity other) {
         return new ClientConfig(
-                members, sessionTimeout, clientName, requestTimeout, limits, tls, other, tracing, learnMembers, root);
+                members,
+                sessionTimeout,
+                clientName,
+                requestTimeout,
+                limits,
+                tls,
+                other,
+                tracing,
+                learnMembers,
+                root,
+                zone);
     }
 }

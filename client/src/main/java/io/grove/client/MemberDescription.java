@@ -14,6 +14,7 @@ import java.util.OptionalLong;
  * @param isLeader whether it leads
  * @param lag number of committed log entries that it does not yet know as committed; empty if no leader reports it
  * @param isReachable whether it has answered the leader recently; empty if no leader reports it
+ * @param zone its zone; empty if it has none, or if the responding member has not heard it yet
  */
 public record MemberDescription(
         String id,
@@ -23,4 +24,18 @@ public record MemberDescription(
         boolean isVoter,
         boolean isLeader,
         OptionalLong lag,
-        Optional<Boolean> isReachable) {}
+        Optional<Boolean> isReachable,
+        String zone) {
+    /** A member without a zone. */
+    public MemberDescription(
+            String id,
+            String clientAddress,
+            String peerAddress,
+            String raftAddress,
+            boolean isVoter,
+            boolean isLeader,
+            OptionalLong lag,
+            Optional<Boolean> isReachable) {
+        this(id, clientAddress, peerAddress, raftAddress, isVoter, isLeader, lag, isReachable, "");
+    }
+}

@@ -21,6 +21,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The parts by which a member enters its ensemble, changes it, and notices that it no longer belongs to it. */
 final class MembershipParts implements AutoCloseable {
@@ -39,7 +41,10 @@ final class MembershipParts implements AutoCloseable {
     private final Remembrance remembrance;
     private final RemovalWatch removal;
     private final BelongingWatch belonging;
-    private final Optional<ReplicasWatch> replicas;
+    /** Empty in the pod of a listener, which has no part in the changes of voters. */
+    private final Optional<ReplicasWatch> voters;
+    /** Voters follow the listeners, too: after the last pod has gone, no listener could remove it. */
+    private final Optional<ReplicasWatch> listeners;
 
     /**
      * Creates them; nothing runs yet.
@@ -68,11 +73,21 @@ final class MembershipParts implements AutoCloseable {
                 self, log, log, calls, ticker, silenceMsMax, () -> administration.afterChange(removed));
         belonging = new BelongingWatch(rules, administration::describe, log.folder(), log.recognition(), calls, failed);
         Path account = config.get(Settings.KUBERNETES_ACCOUNT).orElse(KubernetesApi.POD_ACCOUNT);
-        replicas = Optional.of(config.get(Settings.KUBERNETES_API))
+        Function<String, Optional<ReplicasWatch>> watchOf = set -> Optional.of(config.get(Settings.KUBERNETES_API))
                 .filter(address -> !address.isEmpty())
                 .map(address -> new KubernetesApi(address, account, KUBERNETES_TIMEOUT))
                 .map(api -> new ReplicasWatch(
-                        self, rules.named(), administration::describe, calls, api::replicas, ticker, silenceMsMax));
+                        self,
+                        set,
+                        rules.named(),
+                        administration::describe,
+                        calls,
+                        api::replicas,
+                        ticker,
+                        silenceMsMax));
+        String listenerSet = config.get(Settings.KUBERNETES_LISTENERS);
+        voters = ReplicasWatch.isPodOf(self, listenerSet) ? Optional.empty() : watchOf.apply("");
+        listeners = listenerSet.isEmpty() ? Optional.empty() : watchOf.apply(listenerSet);
     }
 
     MemberAdministration administration() {
@@ -99,18 +114,19 @@ final class MembershipParts implements AutoCloseable {
     void startWatches() {
         scheduler.repeat(removal::tick, tickMs);
         watching.repeat(belonging::tick, BelongingWatch.PERIOD_MS);
-        replicas.ifPresent(watch -> scaling.repeat(watch::tick, ReplicasWatch.PERIOD_MS));
+        Stream.concat(voters.stream(), listeners.stream())
+                .forEach(watch -> scaling.repeat(watch::tick, ReplicasWatch.PERIOD_MS));
     }
 
     /** See {@link ReplicasWatch#mismatches}. */
     double mismatches() {
-        return replicas.map(ReplicasWatch::mismatches).orElse(Double.NaN);
+        return voters.map(ReplicasWatch::mismatches).orElse(Double.NaN);
     }
 
     /** Returns when no change of the StatefulSet's replicas needs this member any longer. */
     void linger() {
         scaling.close();
-        if (replicas.isPresent() && replicas.get().linger()) {
+        if (voters.or(() -> listeners).map(ReplicasWatch::linger).orElse(false)) {
             // This marks the folder, so that the next pod with this number does not start on it.
             boolean unused = removal.isRemoved();
         }

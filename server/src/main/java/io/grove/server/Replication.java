@@ -11,6 +11,7 @@ import io.grove.server.config.Settings;
 import io.grove.server.digest.DigestExchange;
 import io.grove.server.digest.DigestMarks;
 import io.grove.server.digest.Divergence;
+import io.grove.server.digest.MemberFacts;
 import io.grove.server.members.ConfigText;
 import io.grove.server.peer.DigestGrpcService;
 import io.grove.server.peer.PeerDigests;
@@ -66,12 +67,8 @@ final class Replication implements AutoCloseable {
                 self, marks, peerDigests, () -> Divergence.ensemble(log, log), knownFeatureLevel, log::quarantine);
         core.stateLimit().follow(digests::smallestStateLimit);
         core.pipeline().followRequestLimit(digests::smallestRequestLimit);
-        digestService = new DigestGrpcService(
-                () -> log.groupId().toString(),
-                marks,
-                knownFeatureLevel,
-                config.get(Settings.STATE_BYTES_MAX),
-                CoreSettings.loggedRequestBytesMax(config));
+        digestService =
+                new DigestGrpcService(() -> log.groupId().toString(), marks, () -> facts(config), digests::listeners);
         membership = new MembershipParts(
                 config, log, peers.calls(), ticker, scheduler, failed, () -> failStop.accept(MemberEnd.removed(self)));
         core.beginAt(membership.newcomer()::foundersLevel);
@@ -82,6 +79,15 @@ final class Replication implements AutoCloseable {
                 new ScheduledBackups.Source(
                         core::state, this::ensemble, () -> readiness.check().isGood(), this::leadsOthers));
         backups.register(observation.meters());
+    }
+
+    private MemberFacts facts(GroveConfig config) {
+        return new MemberFacts(
+                digests.ownFeatureLevel(),
+                config.get(Settings.STATE_BYTES_MAX),
+                CoreSettings.loggedRequestBytesMax(config),
+                config.get(Settings.ZONE),
+                readiness.probe().isGood());
     }
 
     MemberCore core() {

@@ -1,5 +1,6 @@
 package io.grove.cli;
 
+import io.grove.api.internal.text.ZoneName;
 import io.grove.cli.context.Connection;
 import io.grove.cli.context.ContextException;
 import io.grove.cli.context.Contexts;
@@ -54,6 +55,12 @@ public final class ConnectionOptions {
             description = "A connection that 'grove context add' has saved; flags replace its values. Default:"
                     + " $GROVE_CONTEXT, or the one in use")
     private @Nullable String context;
+
+    @Option(
+            names = "--zone",
+            paramLabel = "NAME",
+            description = "Prefer the members of this zone. Default: $GROVE_ZONE")
+    private @Nullable String zone;
 
     @Option(
             names = "--timeout",
@@ -224,6 +231,7 @@ public final class ConnectionOptions {
         ConnectionOptions other = new ConnectionOptions(environment);
         other.command = command;
         other.context = name;
+        other.zone = zone;
         other.timeout = timeout;
         other.waiting = waiting;
         return other;
@@ -278,7 +286,8 @@ public final class ConnectionOptions {
      */
     public ClientConfig clientConfig() {
         refuseEmptyFileNames();
-        ClientConfig config = named().withRequestTimeout(timeout).withClientName("grove cli");
+        ClientConfig config =
+                named().withRequestTimeout(timeout).withClientName("grove cli").withZone(zone());
         Optional<TokenSource> token = token();
         config = token.map(config::withToken).orElse(config);
         List<Credential> identity = token.isPresent() ? null : identity();
@@ -287,6 +296,14 @@ public final class ConnectionOptions {
         }
         ClientTls tls = tls();
         return tls == null ? config : config.withTls(tls);
+    }
+
+    private String zone() {
+        try {
+            return ZoneName.of(zone == null ? environment.getOrDefault("GROVE_ZONE", "") : zone);
+        } catch (IllegalArgumentException e) {
+            throw wrongUsage((zone == null ? "$GROVE_ZONE: " : "--zone: ") + e.getMessage());
+        }
     }
 
     /** A variable of a script that is not set gives an empty name, which Java takes for the working folder. */

@@ -171,7 +171,8 @@ final class MembersCommand {
     }
 
     private static void print(ConnectedCommand command, List<MemberDescription> members) {
-        Listing listing = command.output().listing("MEMBER", "PART", "CLIENT", "PEER", "RAFT", "REACHABLE", "LAG");
+        Listing listing =
+                command.output().listing("MEMBER", "PART", "CLIENT", "PEER", "RAFT", "REACHABLE", "LAG", "ZONE");
         for (MemberDescription member : members) {
             listing.add(
                     fields(member),
@@ -182,7 +183,8 @@ final class MembersCommand {
                     member.peerAddress(),
                     member.raftAddress(),
                     member.isReachable().map(yes -> yes ? "yes" : "no").orElse("-"),
-                    member.lag().isPresent() ? member.lag().getAsLong() : "-");
+                    member.lag().isPresent() ? member.lag().getAsLong() : "-",
+                    member.zone().isEmpty() ? "-" : member.zone());
         }
         listing.end();
     }
@@ -204,6 +206,6 @@ final class MembersCommand {
                 .put("raft_address", member.raftAddress());
         member.isReachable().ifPresent(reachable -> line.put("reachable", reachable));
         member.lag().ifPresent(lag -> line.put("lag", lag));
-        return line;
+        return member.zone().isEmpty() ? line : line.put("zone", member.zone());
     }
 }

@@ -70,6 +70,9 @@ public final class Connections {
             MemberFollower.Source source = MemberFollower.asking(new UnaryReader(caller, null, Root.NONE), loop);
             new MemberFollower(loop, source, caller::membersLearned).start();
         }
+        if (!config.zone().isEmpty()) {
+            caller.followZone();
+        }
         return caller;
     }
 

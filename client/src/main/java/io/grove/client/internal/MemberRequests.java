@@ -80,6 +80,7 @@ final class MemberRequests {
                 member.getVoter(),
                 isLeader,
                 lag,
-                isReachable);
+                isReachable,
+                member.getZone());
     }
 }

@@ -1,6 +1,7 @@
 package io.grove.client.internal;
 
 import com.google.common.net.InetAddresses;
+import io.grove.api.v1.ZoneAdvice;
 import io.grove.client.MemberAddress;
 import java.net.InetAddress;
 import java.util.ArrayDeque;
@@ -17,7 +18,7 @@ import java.util.function.Predicate;
  * Decides which address to try next, and when. Configured addresses and those that were only learned from the ensemble
  * take turns, because either kind may be unreachable from here; each kind has a random but fixed order. The delay grows
  * with each round of failures and is random, so that the clients of a failed member do not all connect to the next one
- * at once.
+ * at once. After a member that has named some of the client's zone, one of these has the first turn.
  */
 final class MemberRotation {
     private static final long FIRST_DELAY_MS = 50;
@@ -30,12 +31,16 @@ final class MemberRotation {
     private final Deque<MemberAddress> configured;
     private Deque<MemberAddress> learned = new ArrayDeque<>();
 
+    private final ZoneReturn zoneReturn;
+    private List<MemberAddress> near = List.of();
+
     private MemberAddress current;
     private int failures;
     private int timeouts;
 
     MemberRotation(List<MemberAddress> members, Random random) {
         this.random = random;
+        this.zoneReturn = new ZoneReturn(random);
         this.configured = shuffled(new LinkedHashSet<>(members));
         this.current = takeTurn(configured);
     }
@@ -79,6 +84,17 @@ final class MemberRotation {
         }
     }
 
+    /**
+     * Takes what the current member says about the client's zone, after its member list. Returns whether the client is
+     * to leave that member now, by {@link #failed}.
+     */
+    boolean advised(ZoneAdvice advice, long timeoutNanos, long nowNanos) {
+        near = ResponseMapping.addresses(advice.getMembersList()).stream()
+                .filter(member -> isConfigured(member) || learned.contains(member))
+                .toList();
+        return zoneReturn.isDue(advice.getInside(), !near.isEmpty(), timeoutNanos, nowNanos);
+    }
+
     private static boolean isLocal(MemberAddress member, Predicate<InetAddress> kind) {
         String host = member.host();
         return InetAddresses.isInetAddress(host)
@@ -111,7 +127,16 @@ final class MemberRotation {
 
     /** The current address has failed: moves to the next one, and returns the delay before the next attempt. */
     long failed() {
-        current = takeTurn(isConfigured(current) && !learned.isEmpty() ? learned : configured);
+        if (near.isEmpty()) {
+            current = takeTurn(isConfigured(current) && !learned.isEmpty() ? learned : configured);
+        } else {
+            current = near.get(random.nextInt(near.size()));
+            near = List.of();
+            Deque<MemberAddress> kind = isConfigured(current) ? configured : learned;
+            if (kind.remove(current)) {
+                kind.add(current);
+            }
+        }
         long most = Math.min(DELAY_MAX_MS, FIRST_DELAY_MS << Math.min(failures / size(), DOUBLINGS_MAX));
         failures++;
         return random.nextInt((int) most + 1);

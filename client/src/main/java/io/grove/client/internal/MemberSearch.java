@@ -1,5 +1,6 @@
 package io.grove.client.internal;
 
+import io.grove.api.v1.ZoneAdvice;
 import io.grove.client.ClientConfig;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
@@ -54,6 +55,11 @@ final class MemberSearch {
         if (isLearning && !members.isEmpty()) {
             rotation.learned(members);
         }
+    }
+
+    /** See {@link MemberRotation#advised}. */
+    boolean advised(ZoneAdvice advice, Moment now) {
+        return rotation.advised(advice, lease.timeoutNanos(), now.nanos());
     }
 
     /**

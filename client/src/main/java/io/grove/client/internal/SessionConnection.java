@@ -243,7 +243,7 @@ final class SessionConnection implements StreamAttempt.Owner {
     /** Sends what waits, and after that the end of the session if it is due. */
     private void pump() {
         StreamAttempt present = streams.attempt();
-        if (present == null || !isServed() || closing.isSentOnStream()) {
+        if (present == null || streams.isLeaving() || !isServed() || closing.isSentOnStream()) {
             return;
         }
         GroveException refusal = traffic.refusal();
@@ -325,6 +325,7 @@ final class SessionConnection implements StreamAttempt.Owner {
                 handshake.opened(answer), timeout, streams.search().current()));
         step(Event.OPENED);
         continueClosing();
+        streams.leaveIfDue();
     }
 
     @Override
@@ -346,8 +347,9 @@ final class SessionConnection implements StreamAttempt.Owner {
     public void acknowledged(HeartbeatAck answer) {
         status.saw(answer.getZxid());
         traffic.completeUpTo(answer.getZxid());
-        streams.search().learned(ResponseMapping.addresses(answer.getMembersList()));
+        streams.learned(answer.getMembersList(), answer.getZoneAdvice());
         ticks.restLonger(calmNanos());
+        streams.leaveIfDue();
     }
 
     @Override

@@ -41,13 +41,17 @@ final class SessionHandshake {
     ConnectRequest first(long lastZxidSeen) {
         if (credential != null) {
             return ConnectRequest.newBuilder()
-                    .setAttach(Attach.newBuilder().setSession(credential).setLastZxidSeen(lastZxidSeen))
+                    .setAttach(Attach.newBuilder()
+                            .setSession(credential)
+                            .setLastZxidSeen(lastZxidSeen)
+                            .setZone(config.zone()))
                     .build();
         }
         return ConnectRequest.newBuilder()
                 .setOpen(Open.newBuilder()
                         .setTimeout(RequestMapping.duration(config.sessionTimeout()))
                         .setClientName(config.clientName())
+                        .setZone(config.zone())
                         .putAllLabels(config.identity().labels()))
                 .build();
     }

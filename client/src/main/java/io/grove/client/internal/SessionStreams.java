@@ -1,8 +1,10 @@
 package io.grove.client.internal;
 
 import io.grove.api.v1.Opened;
+import io.grove.api.v1.ZoneAdvice;
 import io.grove.client.ClientConfig;
 import io.grove.client.internal.SessionLife.Event;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The streams of one session, one at a time, and the search for a member that serves it. Used on the loop. */
@@ -14,10 +16,12 @@ final class SessionStreams {
     private final MemberSearch search;
     private final Refusals refusals;
     private final DeliveryWindow inDelivery;
+    private final Closing closing;
 
     private @Nullable StreamAttempt attempt;
     private Loop.Timer dialTimer = () -> {};
     private @Nullable MemberFollower follower;
+    private boolean isLeaving;
 
     SessionStreams(
             ClientConfig config,
@@ -30,6 +34,7 @@ final class SessionStreams {
         this.loop = runtime.loop();
         this.lease = lease;
         this.handshake = handshake;
+        this.closing = closing;
         this.search = new MemberSearch(config, runtime.random(), lease);
         this.refusals = new Refusals(search, handshake, closing);
         this.inDelivery = new DeliveryWindow(loop, callbackQueue, this::takeMore);
@@ -65,6 +70,7 @@ final class SessionStreams {
 
     void drop() {
         dialTimer.cancel();
+        isLeaving = false;
         if (attempt != null) {
             attempt.drop();
             attempt = null;
@@ -73,9 +79,26 @@ final class SessionStreams {
 
     void opened(Opened answer) {
         search.served(answer.getHeader().getCluster());
-        search.learned(ResponseMapping.addresses(answer.getMembersList()));
+        learned(answer.getMembersList(), answer.getZoneAdvice());
         if (follower != null && !answer.hasConfirmationLimit()) {
             follower.start();
+        }
+    }
+
+    /** The member has named the members, and those of the client's zone; {@link #leaveIfDue} follows. */
+    void learned(List<String> members, ZoneAdvice advice) {
+        search.learned(ResponseMapping.addresses(members));
+        isLeaving = search.advised(advice, loop.now()) && !closing.isAsked();
+    }
+
+    /** Whether the stream is about to be left for the client's zone, and so takes no requests. */
+    boolean isLeaving() {
+        return isLeaving;
+    }
+
+    void leaveIfDue() {
+        if (isLeaving && attempt != null) {
+            attempt.end("is outside of the client's zone");
         }
     }
 

@@ -263,7 +263,8 @@ final class StreamAttempt implements Dialer.Listener {
         });
     }
 
-    private void end(String what) {
+    /** Ends the stream, because of what the member is or does. */
+    void end(String what) {
         ended(StreamEnd.ofNetwork(what));
     }
 }

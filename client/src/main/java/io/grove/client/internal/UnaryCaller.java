@@ -83,6 +83,11 @@ final class UnaryCaller {
         return config.tracing();
     }
 
+    /** Begins to prefer the members of the client's zone. From any thread. */
+    void followZone() {
+        loop.execute(new ZoneFollower(config, this, rotation)::askLater);
+    }
+
     /** Replaces the member list. On the loop. */
     void membersLearned(List<MemberAddress> members) {
         channels.learned(members);

@@ -3,6 +3,7 @@ package io.grove.client.internal;
 import io.grove.api.v1.ConnectRequest;
 import io.grove.api.v1.ConnectResponse;
 import io.grove.api.v1.ErrorReason;
+import io.grove.api.v1.ZoneAdvice;
 import io.grove.client.GroveException;
 import io.grove.client.MemberAddress;
 import io.grove.client.fake.FakeEnsemble;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,6 +45,9 @@ final class FakeDialer implements Dialer {
 
     /** The addresses that members name, when a session is opened or attached. */
     List<String> named = List.of();
+
+    /** The members in the client's zone that are ready, of which each member tells it. */
+    final Set<MemberAddress> zone = new LinkedHashSet<>();
 
     /** Addresses that lead to another ensemble, with its name. */
     final Map<MemberAddress, String> foreign = new HashMap<>();
@@ -229,6 +234,13 @@ final class FakeDialer implements Dialer {
             }
             if (frame.hasOpened()) {
                 frame.getOpenedBuilder().addAllMembers(named);
+            }
+            ZoneAdvice.Builder advice = ZoneAdvice.newBuilder().setInside(zone.contains(member));
+            zone.stream().filter(other -> !other.equals(member)).forEach(other -> advice.addMembers(other.toString()));
+            if (frame.hasOpened() && !zone.isEmpty()) {
+                frame.getOpenedBuilder().setZoneAdvice(advice);
+            } else if (frame.hasHeartbeatAck() && !zone.isEmpty()) {
+                frame.getHeartbeatAckBuilder().setZoneAdvice(advice);
             }
             return frame.build();
         }

@@ -13,6 +13,7 @@ import static io.grove.server.config.ValueForms.optionalFolder;
 import static io.grove.server.config.ValueForms.optionalWords;
 import static io.grove.server.config.ValueForms.yesOrNo;
 
+import io.grove.api.internal.text.ZoneName;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,6 +44,13 @@ public final class Settings {
                     + " later: this member and some that are already in the ensemble. Afterwards the member list is in"
                     + " the log, and only this member's own ports are read from here. See"
                     + " [membership.md](../operate/membership.md)."));
+    public static final Setting<String> ZONE = ROWS.add(new Setting<>(
+            "zone",
+            "",
+            ZoneName.ALLOWED + ", or nothing",
+            ZoneName::of,
+            "Where this member runs. Clients with the same zone prefer it. See"
+                    + " [read-replicas.md](../operate/read-replicas.md#zones)."));
     public static final Setting<Path> DATA = ROWS.add(folder("data", "Folder for log and snapshots."));
     public static final Setting<Boolean> BOOTSTRAP = ROWS.add(yesOrNo(
             "bootstrap",
@@ -71,6 +79,13 @@ public final class Settings {
             "host:port, or nothing",
             "The API of Kubernetes. With it, members join and leave as the `replicas` of their StatefulSet change. See"
                     + " [membership.md](../operate/membership.md#kubernetes)."));
+    public static final Setting<String> KUBERNETES_LISTENERS = ROWS.add(matching(
+            "kubernetes.listeners",
+            "",
+            "[a-z0-9-]{0,63}",
+            "the name of a StatefulSet, or nothing",
+            "With `kubernetes.api`: a second StatefulSet behind the same headless service, whose pods join and leave as"
+                    + " [listeners](../operate/read-replicas.md#kubernetes)."));
     public static final Setting<Optional<Path>> KUBERNETES_ACCOUNT = ROWS.add(optionalFolder(
             "kubernetes.account.folder",
             "The folder with `token`, `ca.crt` and `namespace` for `kubernetes.api`. Nothing: the one in which"

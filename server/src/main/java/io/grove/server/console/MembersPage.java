@@ -159,6 +159,9 @@ final class MembersPage implements Page {
         json.addProperty("sessions", status.getSessions());
         json.addProperty("connections", status.getConnections());
         json.addProperty("watches", status.getWatches());
+        status.getMembersList().stream()
+                .filter(member -> member.getId().equals(status.getHeader().getMember()))
+                .forEach(self -> json.addProperty("zone", self.getZone()));
         json.addProperty("not_ready", status.getNotReady());
         json.addProperty("disk_free_bytes", status.getHealth().getDiskFreeBytes());
         json.addProperty("uptime_ms", status.getUptime().getSeconds() * 1_000);

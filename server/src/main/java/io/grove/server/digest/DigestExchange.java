@@ -6,6 +6,8 @@ import io.grove.server.digest.DigestVotes.Verdict;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,7 +23,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Compares this member's state with those of the others, in rounds while it runs (APPLY_IS_DETERMINISTIC): asks each
- * member for its digests at zxids that this member has passed, and stops this member when it is the one that differs.
+ * voter for its digests at zxids that this member has passed, and stops this member when it is the one that differs.
+ *
+ * <p>Only the leader asks the listeners, too, and passes on what they say of themselves. So the calls grow in
+ * proportion to the number of listeners. While no leader does that, each voter asks them.
  *
  * <p>A member judges only itself, and only by digests at equal zxids of the same log, so that a member that lags,
  * restarts or installs the leader's snapshot never counts as different. Members with another version of the digest
@@ -44,10 +49,9 @@ public final class DigestExchange {
     private final Supplier<Ensemble> ensemble;
     private final Consumer<String> whenWrong;
     private final int ownFeatureLevel;
+    private volatile Census census = Census.NONE;
     private Map<MemberId, Integer> knownLevels = Map.of();
-
-    private final SmallestLimit stateLimit = new SmallestLimit();
-    private final SmallestLimit requestLimit = new SmallestLimit();
+    private boolean doesLeaderReport;
 
     private Set<MemberId> differing = Set.of();
     private String doubt = "";
@@ -71,14 +75,13 @@ public final class DigestExchange {
      * The answer of a member.
      *
      * @param digests its digests by zxid, as far as it has them
-     * @param knownFeatureLevel the highest feature level that its program knows
-     * @param stateBytesMax its limit of the state, 0 if it reports none
-     * @param requestBytesMax the largest request for which its log has room, 0 if it reports none
+     * @param facts what it says of itself
+     * @param listeners what the listeners have told it; present only from a leader, and not from earlier versions
      */
-    public record Answer(Map<Long, Long> digests, int knownFeatureLevel, long stateBytesMax, int requestBytesMax) {
-        /** Without a limit. */
+    public record Answer(Map<Long, Long> digests, MemberFacts facts, Optional<Map<MemberId, MemberFacts>> listeners) {
+        /** Without limits, zone and listeners. */
         public Answer(Map<Long, Long> digests, int knownFeatureLevel) {
-            this(digests, knownFeatureLevel, 0, 0);
+            this(digests, new MemberFacts(knownFeatureLevel, 0, 0, "", false), Optional.empty());
         }
     }
 
@@ -121,20 +124,23 @@ public final class DigestExchange {
     public void tick() {
         Shown shown = marks.show();
         Ensemble now = ensemble.get();
+        boolean asksAll;
         synchronized (this) {
             if (isAsking || isWrong || isRestful(new Agreement(shown, now))) {
                 return;
             }
             isAsking = true;
+            asksAll = now.leader().equals(Optional.of(self)) || (now.voters().contains(self) && !doesLeaderReport);
         }
         List<Long> zxids = new ArrayList<>(shown.digests().keySet());
         Map<MemberId, CompletableFuture<Answer>> asked = new TreeMap<>(BY_ID);
-        now.members().stream()
-                .filter(member -> !member.equals(self))
-                .forEach(member -> asked.put(member, peers.ask(member, zxids)));
+        (asksAll ? now.members() : now.voters())
+                .stream()
+                        .filter(member -> !member.equals(self))
+                        .forEach(member -> asked.put(member, peers.ask(member, zxids)));
         CompletableFuture<Void> unused = CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new))
                 .handle((all, failure) -> {
-                    judge(shown, now, answers(asked));
+                    judge(shown, now, answers(asked), asked.keySet());
                     return null;
                 });
     }
@@ -154,13 +160,11 @@ public final class DigestExchange {
         return answers;
     }
 
-    private void judge(Shown shown, Ensemble now, Map<MemberId, Answer> answers) {
+    private void judge(Shown shown, Ensemble now, Map<MemberId, Answer> answers, Set<MemberId> asked) {
         String wrong;
         synchronized (this) {
             isAsking = false;
-            knownLevels = levels(now, answers);
-            stateLimit.note(now.members(), answers, Answer::stateBytesMax);
-            requestLimit.note(now.members(), answers, Answer::requestBytesMax);
+            note(now, answers, asked);
             if (isWrong || !marks.isOf(shown)) {
                 return;
             }
@@ -181,26 +185,52 @@ public final class DigestExchange {
         long newest = Collections.max(shown.digests().keySet());
         Map<MemberId, Long> digests = digestsAt(newest, answers);
         Long own = shown.digests().get(newest);
-        return now.members().stream()
-                .allMatch(member -> member.equals(self) || Objects.equals(digests.get(member), own));
+        return now.members().stream().allMatch(member -> member.equals(self) || isKnown(member, now))
+                && answers.keySet().stream().allMatch(member -> Objects.equals(digests.get(member), own));
     }
 
-    private Map<MemberId, Integer> levels(Ensemble now, Map<MemberId, Answer> answers) {
+    /** A listener hears nothing of the other listeners from a leader of an earlier version. */
+    private boolean isKnown(MemberId member, Ensemble now) {
+        boolean canHear =
+                doesLeaderReport || now.voters().contains(self) || now.voters().contains(member);
+        return census.isSettled(member) || !canHear;
+    }
+
+    private void note(Ensemble now, Map<MemberId, Answer> answers, Set<MemberId> asked) {
+        Optional<Map<MemberId, MemberFacts>> reported =
+                now.leader().map(answers::get).flatMap(Answer::listeners);
+        doesLeaderReport = reported.isPresent();
+        Map<MemberId, MemberFacts> heard = new HashMap<>(reported.orElse(Map.of()));
+        heard.keySet().removeIf(member -> member.equals(self) || asked.contains(member));
+        answers.forEach((member, answer) -> heard.put(member, answer.facts()));
+        census = census.with(now.members(), heard);
         Map<MemberId, Integer> levels = new TreeMap<>(BY_ID);
-        now.members().forEach(member -> levels.put(member, 0));
-        answers.forEach((member, answer) -> levels.put(member, answer.knownFeatureLevel()));
+        now.members().forEach(member -> levels.put(member, census.knownFeatureLevelOf(member)));
         levels.put(self, ownFeatureLevel);
-        return Collections.unmodifiableMap(levels);
+        knownLevels = Collections.unmodifiableMap(levels);
+    }
+
+    /** What the other members have said of themselves. Needs no lock. */
+    public Census census() {
+        return census;
+    }
+
+    /** What the listeners have said in the last round, if this member leads. */
+    public Optional<Map<MemberId, MemberFacts>> listeners() {
+        Ensemble now = ensemble.get();
+        Set<MemberId> listeners = new HashSet<>(now.members());
+        listeners.removeAll(now.voters());
+        return now.leader().filter(self::equals).map(leader -> census.presentOf(listeners));
     }
 
     /** The smallest limit of the state that another member has reported; {@link Long#MAX_VALUE} if none has. */
     public long smallestStateLimit() {
-        return stateLimit.get();
+        return census.stateLimit();
     }
 
     /** The same for the size of a request. */
     public long smallestRequestLimit() {
-        return requestLimit.get();
+        return census.requestLimit();
     }
 
     /** Why this member has to stop; empty when it need not. */

@@ -255,7 +255,7 @@ final class LeaderChanges {
 
     /**
      * Lets a member in again that has lost its data folder: it loses its vote, receives everything, and gets the vote
-     * back. Steps that an earlier leader has made are not repeated.
+     * back. A listener stays one. Steps that an earlier leader has made are not repeated.
      */
     private Membership readmit(MemberChange.Replace replace, Membership before, ChangeOrder order)
             throws ChangeRefusedException {
@@ -264,12 +264,16 @@ final class LeaderChanges {
         if (before.hasVoter(id) && !isEmpty) {
             throw new ChangeRefusedException(RefusalReason.MEMBER_EXISTS, "member " + id + " has its data, and a vote");
         }
+        boolean isListener = before.contains(id) && !before.hasVoter(id) && isEmpty;
         if (before.contains(id) && isEmpty) {
             Optional<Membership> unused = remove(id, order);
             LOG.info("event=lost_member_returns member={} step=vote_taken", id);
         }
         Member added = add(replace.applicant(), order);
         LOG.info("event=lost_member_returns member={} step=filled", id);
+        if (isListener) {
+            return members.membership();
+        }
         Membership after = promote(added.id(), order);
         LOG.info("event=lost_member_returns member={} step=vote_returned", id);
         return after;

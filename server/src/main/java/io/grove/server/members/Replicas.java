@@ -11,13 +11,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Decides which changes give a vote to exactly the pods that a StatefulSet is to have. Members with other names, or in
+ * Decides which changes make members of exactly the pods that a StatefulSet is to have. Members with other names, or in
  * other domains, are not its pods and stay as they are. Pure functions.
  *
- * @param self a member of the StatefulSet
- * @param count the number of pods that it is to have, at least 1
+ * @param self a member in the domain of the StatefulSet
+ * @param set the name of the StatefulSet
+ * @param hasVotes whether its pods are to vote; otherwise they are listeners
+ * @param count the number of pods that it is to have, at least 1 if they vote
  */
-record Replicas(Member self, int count) {
+record Replicas(Member self, String set, boolean hasVotes, int count) {
     private static final Pattern POD = Pattern.compile("(.+)-(0|[1-9]\\d{0,8})");
 
     /** The name of the StatefulSet of a member; empty if its id is not the name of such a pod. */
@@ -38,7 +40,7 @@ record Replicas(Member self, int count) {
     }
 
     private boolean isPod(Member member) {
-        return setOf(member).equals(setOf(self)) && domainOf(member).equals(domainOf(self));
+        return setOf(member).equals(Optional.of(set)) && domainOf(member).equals(domainOf(self));
     }
 
     boolean isWanted(Member member) {
@@ -53,9 +55,12 @@ record Replicas(Member self, int count) {
         return list.voters().stream().filter(this::isWanted).count();
     }
 
-    /** The number of members without a pod, and of pods without a vote. */
+    /** The number of members without a pod, and of pods that are no members or lack their vote. */
     long mismatches(Membership list) {
-        return surplus(list).count() + count - wantedVoters(list);
+        long placed = hasVotes
+                ? wantedVoters(list)
+                : list.all().filter(this::isWanted).count();
+        return surplus(list).count() + count - placed;
     }
 
     /**
@@ -73,7 +78,7 @@ record Replicas(Member self, int count) {
     private Optional<MemberChange> promotion(Description leader, long silenceMsMax) {
         Membership list = leader.membership();
         List<Member> ready = list.listeners().stream()
-                .filter(member -> isWanted(member) && runs(member, leader, silenceMsMax))
+                .filter(member -> hasVotes && isWanted(member) && runs(member, leader, silenceMsMax))
                 .toList();
         boolean isUseful = list.voters().size() % 2 == 0 || ready.size() > 1 || wantedVoters(list) + 1 == count;
         return ready.stream().filter(member -> isUseful).findFirst().map(found -> new MemberChange.Promote(found.id()));

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Applies the rules of {@link Replicas} while a member runs, and before it stops. Any member may request a change, so
  * that this also works with a leader of an earlier release; the leader makes it, with its usual refusals, and nothing
- * is forced. Without a number from Kubernetes, and with zero, nothing changes.
+ * is forced. Without a number from Kubernetes, and with zero voters, nothing changes.
  */
 public final class ReplicasWatch {
     /** Time between two calls of {@link #tick}. */
@@ -27,7 +27,7 @@ public final class ReplicasWatch {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicasWatch.class);
 
-    /** A voter that does not lead asks Kubernetes only at each of these ticks. */
+    /** A member that does not lead asks Kubernetes only at each of these ticks. */
     private static final int FOLLOWER_TICKS = 15;
 
     private static final long DESCRIBE_MS = 2_000;
@@ -39,6 +39,7 @@ public final class ReplicasWatch {
     private static final long LINGER_MS = 30_000;
 
     private final Member self;
+    private final String listeners;
     private final List<Member> named;
     private final Supplier<Description> own;
     private final MemberCalls calls;
@@ -60,12 +61,14 @@ public final class ReplicasWatch {
     /**
      * Creates it; nothing runs yet.
      *
+     * @param listeners the name of the StatefulSet of listeners to follow; empty for this member's own one, of voters
      * @param named the other members in the settings
      * @param own this member's description
      * @param silenceMsMax a member that has not answered for this time counts as not running, in milliseconds
      */
     public ReplicasWatch(
             Member self,
+            String listeners,
             List<Member> named,
             Supplier<Description> own,
             MemberCalls calls,
@@ -73,12 +76,18 @@ public final class ReplicasWatch {
             Ticker ticker,
             long silenceMsMax) {
         this.self = self;
+        this.listeners = listeners;
         this.named = List.copyOf(named);
         this.own = own;
         this.calls = calls;
         this.scale = scale;
         this.ticker = ticker;
         this.silenceMsMax = silenceMsMax;
+    }
+
+    /** Whether a member is a pod of the StatefulSet with this name. */
+    public static boolean isPodOf(Member member, String statefulSet) {
+        return Replicas.setOf(member).equals(Optional.of(statefulSet));
     }
 
     /** The number of members without a pod, and of pods without a vote; NaN while it is not known. */
@@ -92,7 +101,7 @@ public final class ReplicasWatch {
     /** Makes the changes that are due. Called periodically by one thread, which may wait for minutes. */
     public void tick() {
         Description now = own.get();
-        boolean follows = now.isAdmitted() && !now.leads() && now.membership().hasVoter(self.id());
+        boolean follows = now.isAdmitted() && !now.leads() && now.membership().contains(self.id());
         if (follows && mismatches() == 0 && ++idleTicks < FOLLOWER_TICKS) {
             return;
         }
@@ -178,13 +187,15 @@ public final class ReplicasWatch {
 
     private Optional<Replicas> read() {
         try {
-            String set = Replicas.setOf(self)
+            boolean hasVotes = listeners.isEmpty();
+            String set = (hasVotes ? Replicas.setOf(self) : Optional.of(listeners))
                     .orElseThrow(() -> new IOException(self.id() + " is not the name of a pod of a StatefulSet"));
             int count = scale.of(set);
             if (isNews(String.valueOf(count))) {
                 LOG.info("event=replicas_read statefulset={} replicas={}", set, count);
             }
-            return remember(count > 0 ? Optional.of(new Replicas(self, count)) : Optional.empty());
+            return remember(
+                    hasVotes && count == 0 ? Optional.empty() : Optional.of(new Replicas(self, set, hasVotes, count)));
         } catch (IOException e) {
             if (isNews(String.valueOf(e.getMessage()))) {
                 LOG.warn("event=replicas_unknown reason=\"{}\"", e.getMessage());

@@ -5,36 +5,56 @@ import io.grove.peer.v1.CompareDigestsRequest;
 import io.grove.peer.v1.CompareDigestsResponse;
 import io.grove.peer.v1.DigestMark;
 import io.grove.peer.v1.DigestServiceGrpc;
+import io.grove.peer.v1.ListenerReports;
+import io.grove.replication.MemberId;
 import io.grove.server.digest.DigestMarks;
+import io.grove.server.digest.MemberFacts;
 import io.grpc.stub.StreamObserver;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Returns the digests of this member to others. */
 public final class DigestGrpcService extends DigestServiceGrpc.DigestServiceImplBase {
     private final Supplier<String> group;
     private final DigestMarks marks;
-    private final int knownFeatureLevel;
-    private final long stateBytesMax;
-    private final int requestBytesMax;
+    private final Supplier<MemberFacts> own;
+    private final Supplier<Optional<Map<MemberId, MemberFacts>>> listeners;
 
-    /** Creates the service. Each call reads the group, because it is known only once the log runs. */
+    /**
+     * Creates the service. Each call reads the group, because it is known only once the log runs.
+     *
+     * @param listeners what the listeners have said of themselves, if this member leads
+     */
     public DigestGrpcService(
-            Supplier<String> group, DigestMarks marks, int knownFeatureLevel, long stateBytesMax, int requestBytesMax) {
-        this.requestBytesMax = requestBytesMax;
-        this.stateBytesMax = stateBytesMax;
-        this.knownFeatureLevel = knownFeatureLevel;
+            Supplier<String> group,
+            DigestMarks marks,
+            Supplier<MemberFacts> own,
+            Supplier<Optional<Map<MemberId, MemberFacts>>> listeners) {
         this.group = group;
         this.marks = marks;
+        this.own = own;
+        this.listeners = listeners;
+    }
+
+    private static CompareDigestsResponse.Builder message(MemberFacts facts) {
+        return CompareDigestsResponse.newBuilder()
+                .setKnownFeatureLevel(facts.knownFeatureLevel())
+                .setStateBytesMax(facts.stateBytesMax())
+                .setRequestBytesMax(facts.requestBytesMax())
+                .setZone(facts.zone())
+                .setReady(facts.isReady());
     }
 
     @Override
     public void compareDigests(CompareDigestsRequest request, StreamObserver<CompareDigestsResponse> observer) {
-        CompareDigestsResponse.Builder response = CompareDigestsResponse.newBuilder()
-                .setGroup(group.get())
-                .setDigestVersion(StateDigest.VERSION)
-                .setKnownFeatureLevel(knownFeatureLevel)
-                .setStateBytesMax(stateBytesMax)
-                .setRequestBytesMax(requestBytesMax);
+        CompareDigestsResponse.Builder response =
+                message(own.get()).setGroup(group.get()).setDigestVersion(StateDigest.VERSION);
+        listeners.get().ifPresent(all -> {
+            ListenerReports.Builder reports = response.getListenersBuilder();
+            all.forEach((member, facts) ->
+                    reports.putAnswers(member.value(), message(facts).build()));
+        });
         if (request.getGroup().equals(response.getGroup())
                 && request.getDigestVersion() == response.getDigestVersion()) {
             marks.at(request.getZxidsList())

@@ -8,12 +8,14 @@ import io.grove.replication.Member;
 import io.grove.replication.MemberId;
 import io.grove.replication.MembershipLog;
 import io.grove.server.digest.DigestExchange;
+import io.grove.server.digest.MemberFacts;
 import io.grove.server.time.Workers;
 import io.grpc.ManagedChannel;
 import io.grpc.stub.StreamObserver;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -95,8 +97,19 @@ public final class PeerDigests implements DigestExchange.Peers, AutoCloseable {
         if (response.getDigestVersion() == StateDigest.VERSION) {
             response.getMarksList().forEach(mark -> digests.put(mark.getZxid(), mark.getDigest()));
         }
+        Map<MemberId, MemberFacts> listeners = new HashMap<>();
+        response.getListeners().getAnswersMap().forEach((id, its) -> listeners.put(new MemberId(id), facts(its)));
         return new DigestExchange.Answer(
-                digests, response.getKnownFeatureLevel(), response.getStateBytesMax(), response.getRequestBytesMax());
+                digests, facts(response), response.hasListeners() ? Optional.of(listeners) : Optional.empty());
+    }
+
+    private static MemberFacts facts(CompareDigestsResponse response) {
+        return new MemberFacts(
+                response.getKnownFeatureLevel(),
+                response.getStateBytesMax(),
+                response.getRequestBytesMax(),
+                response.getZone(),
+                response.getReady());
     }
 
     private synchronized @Nullable ManagedChannel channelTo(MemberId member) {

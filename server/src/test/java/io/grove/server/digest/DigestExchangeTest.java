@@ -37,7 +37,9 @@ class DigestExchangeTest {
             new TreeMap<>((a, b) -> a.value().compareTo(b.value()));
     private final List<byte[]> log = new ArrayList<>();
     private final Set<MemberId> away = new HashSet<>();
+    private final Set<MemberId> listeners = new HashSet<>();
     private MemberId leader = M1;
+    private boolean isLeaderEarlier;
     private int asked;
 
     DigestExchangeTest() {
@@ -241,6 +243,74 @@ class DigestExchangeTest {
         assertThat(wrong()).containsExactly(victim);
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, 6, 2", "true, 6, 6"})
+    void listenersAskOnlyVotersAndOnlyTheLeaderAsksThem(boolean isEarlier, int byLeader, int byFollower) {
+        isLeaderEarlier = isEarlier;
+        MemberId listener = addListeners(4).get(0);
+        writeAndApply(1);
+        round();
+        writeAndApply(1);
+
+        assertThat(List.of(callsOf(M1), callsOf(M2), callsOf(listener))).containsExactly(byLeader, byFollower, 3);
+        assertThat(members.get(M2).exchange.knownFeatureLevels().values())
+                .hasSize(7)
+                .containsOnly(1);
+    }
+
+    @Test
+    void listenersThatDifferAreFoundAndOutvoteNoVoter() {
+        List<MemberId> added = addListeners(4);
+        writeAndApply(10);
+        round();
+        added.forEach(id -> members.get(id).corrupt());
+        writeAndApply(1);
+
+        round();
+
+        assertThat(wrong()).isEqualTo(added);
+        assertThat(members.get(M1).exchange.differingCount()).isEqualTo(4);
+        assertThat(members.get(M2).exchange.doubt()).isEmpty();
+    }
+
+    @Test
+    void zoneAndLimitOfAListenerReachAllAndStayWhileItIsDown() {
+        List<MemberId> added = addListeners(2);
+        MemberId far = added.get(1);
+        members.get(far).facts = new MemberFacts(1, 77, 0, "far", true);
+        writeAndApply(1);
+
+        for (boolean isUp : List.of(true, false)) {
+            round();
+            for (MemberId id : List.of(M1, M2, added.get(0))) {
+                DigestExchange exchange = members.get(id).exchange;
+                assertThat(exchange.census().serves(far, "far")).isEqualTo(isUp);
+                assertThat(exchange.knownFeatureLevels()).containsEntry(far, isUp ? 1 : 0);
+                assertThat(exchange.census().zoneOf(far)).isEqualTo("far");
+                assertThat(exchange.smallestStateLimit()).isEqualTo(77);
+            }
+            away.add(far);
+            writeAndApply(1);
+        }
+    }
+
+    private List<MemberId> addListeners(int count) {
+        List<MemberId> added = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            MemberId id = new MemberId("n" + i);
+            members.put(id, new Member(id));
+            added.add(id);
+        }
+        listeners.addAll(added);
+        return added;
+    }
+
+    private int callsOf(MemberId id) {
+        asked = 0;
+        members.get(id).exchange.tick();
+        return asked;
+    }
+
     private void write(int count) {
         for (int i = 0; i < count; i++) {
             log.add(new byte[] {(byte) log.size()});
@@ -269,6 +339,7 @@ class DigestExchangeTest {
         private DigestMarks marks;
         private DigestExchange exchange;
         private MachineState state = MachineState.EMPTY;
+        private MemberFacts facts = new MemberFacts(1, 0, 0, "", true);
         private boolean isOfAnotherVersion;
 
         Member(MemberId id) {
@@ -283,11 +354,10 @@ class DigestExchangeTest {
         }
 
         private DigestExchange.Ensemble ensemble() {
+            Set<MemberId> voters = new HashSet<>(members.keySet());
+            voters.removeAll(listeners);
             return new DigestExchange.Ensemble(
-                    members.keySet(),
-                    members.keySet(),
-                    Optional.ofNullable(leader),
-                    id.equals(leader) && !away.isEmpty());
+                    members.keySet(), voters, Optional.ofNullable(leader), id.equals(leader) && !away.isEmpty());
         }
 
         private CompletableFuture<DigestExchange.Answer> ask(MemberId member, List<Long> zxids) {
@@ -298,7 +368,9 @@ class DigestExchangeTest {
             boolean isSilent = isOfAnotherVersion != members.get(member).isOfAnotherVersion;
             Map<Long, Long> digests =
                     isSilent ? new HashMap<>() : members.get(member).marks.at(zxids);
-            return CompletableFuture.completedFuture(new DigestExchange.Answer(digests, 1));
+            Member other = members.get(member);
+            return CompletableFuture.completedFuture(new DigestExchange.Answer(
+                    digests, other.facts, isLeaderEarlier ? Optional.empty() : other.exchange.listeners()));
         }
 
         void apply(int count) {

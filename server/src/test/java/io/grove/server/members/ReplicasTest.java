@@ -87,17 +87,31 @@ class ReplicasTest {
     void changesAreDue(int count, String voters, String listeners, int leader, String dead, String expected) {
         Membership list = new Membership(1, true, pods(voters), pods(listeners));
 
-        List<MemberChange> changes = new Replicas(pod(0), count)
+        List<MemberChange> changes = new Replicas(pod(0), "grove", true, count)
                 .changes(describe(pod(leader), pod(leader), list, pods(dead)), SILENCE_MS_MAX);
 
         assertThat(text(changes)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, '', 1", "2, '', 0", "1, -listeners-1, 1", "0, -listeners-1, 2"})
+    void listenersFollowTheirOwnNumberAndGetNoVote(int count, String expected, int mismatches) {
+        List<Member> listeners = List.of(member("grove-listeners-0", "here"), member("grove-listeners-1", "here"));
+        Membership list = new Membership(1, true, pods("01"), listeners);
+        Description leader = describe(pod(0), pod(0), list, List.of());
+        Replicas replicas = new Replicas(pod(0), "grove-listeners", false, count);
+
+        assertThat(text(replicas.changes(leader, SILENCE_MS_MAX))).isEqualTo(expected);
+        assertThat(replicas.mismatches(list)).isEqualTo(mismatches);
+        assertThat(new Replicas(pod(0), "grove", true, 3).changes(leader, SILENCE_MS_MAX))
+                .isEmpty();
     }
 
     @Test
     void membersWithOtherNamesOrDomainsStay() {
         List<Member> voters = List.of(pod(0), member("grove-old-4", "here"), member("grove-3", "there"));
         Membership list = new Membership(1, true, voters, List.of(member("grove-04", "here"), member("n4", "here")));
-        Replicas replicas = new Replicas(pod(0), 1);
+        Replicas replicas = new Replicas(pod(0), "grove", true, 1);
 
         assertThat(replicas.changes(describe(pod(0), pod(0), list, List.of()), SILENCE_MS_MAX))
                 .isEmpty();
@@ -161,7 +175,7 @@ class ReplicasTest {
 
         ReplicasWatch watchOf(int number, ReplicasWatch.Scale scale) {
             return new ReplicasWatch(
-                    pod(number), pods("0"), () -> of(number), this, scale, new SystemTicker(), SILENCE_MS_MAX);
+                    pod(number), "", pods("0"), () -> of(number), this, scale, new SystemTicker(), SILENCE_MS_MAX);
         }
 
         private Description of(int number) {

@@ -142,6 +142,15 @@ public final class TestEnsemble implements AutoCloseable {
         start(id, flags);
     }
 
+    /** Starts a member again that has joined, with the founders in its settings. */
+    public void startJoinedMember(String id, String moreFlag) throws ServerStartException {
+        List<String> known = new ArrayList<>(ids);
+        known.add(id);
+        List<String> flags = new ArrayList<>(flags(id, known));
+        flags.add(moreFlag);
+        start(id, flags);
+    }
+
     /** Where other members reach one, on loopback. */
     public String peerAddress(String id) {
         return "127.0.0.1:" + peerPort(id);

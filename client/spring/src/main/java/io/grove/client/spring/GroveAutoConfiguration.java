@@ -7,6 +7,7 @@ import io.grove.client.recipe.LastingClient;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.nio.file.Path;
+import java.util.Objects;
 import net.javacrumbs.shedlock.core.LockProvider;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -36,6 +37,7 @@ public class GroveAutoConfiguration {
         ClientConfig config = ClientConfig.of(properties.servers())
                 .withSessionTimeout(properties.sessionTimeout())
                 .withLearnMembers(properties.learnMembers())
+                .withZone(Objects.requireNonNullElse(properties.zone(), ""))
                 .withClientName("spring");
         String tokenFile = properties.tokenFile();
         if (tokenFile != null && !tokenFile.isBlank()) {

@@ -17,6 +17,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param learnMembers whether the client also connects to the members that the ensemble names
  * @param tls the files for TLS; null for plain text
  * @param tokenFile the file with the token of this application, which is read again for each use; null for none
+ * @param zone the zone whose members the client prefers; null for none
  */
 @ConfigurationProperties("grove")
 public record GroveProperties(
@@ -25,7 +26,8 @@ public record GroveProperties(
         @DefaultValue("/spring") String root,
         @DefaultValue("true") boolean learnMembers,
         @Nullable Tls tls,
-        @Nullable String tokenFile) {
+        @Nullable String tokenFile,
+        @Nullable String zone) {
 
     /**
      * Settings under {@code grove.tls}: paths of files, in the forms that {@link ClientTls} takes.
@@ -67,6 +69,17 @@ public record GroveProperties(
     /** The constructor that Spring uses. */
     @ConstructorBinding
     public GroveProperties {}
+
+    /** Settings without a zone. */
+    public GroveProperties(
+            String servers,
+            Duration sessionTimeout,
+            String root,
+            boolean learnMembers,
+            @Nullable Tls tls,
+            @Nullable String tokenFile) {
+        this(servers, sessionTimeout, root, learnMembers, tls, tokenFile, null);
+    }
 
     /** Settings without a token. */
     public GroveProperties(

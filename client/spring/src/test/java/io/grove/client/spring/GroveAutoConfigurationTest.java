@@ -146,7 +146,9 @@ class GroveAutoConfigurationTest {
 
     @Test
     void learningTheMembersCanBeSwitchedOff(TestMember member) {
-        assertThat(start(member).getBean(ClientConfig.class).learnMembers()).isTrue();
+        assertThat(start(member, "grove.zone=East").getBean(ClientConfig.class))
+                .extracting(ClientConfig::learnMembers, ClientConfig::zone)
+                .containsExactly(true, "east");
         assertThat(start(member, "grove.learn-members=false")
                         .getBean(ClientConfig.class)
                         .learnMembers())

@@ -79,6 +79,7 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
     private final BackupCalls backups;
     private final UnaryAnswers calls;
     private final AuditSearches searches;
+    private final Zones zones;
 
     ClusterGrpcService(
             EndpointServices services, Headers headers, String version, BackupCalls backups, UnaryAnswers calls) {
@@ -88,12 +89,18 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
         this.memberCalls = new MemberCallAnswers(services.meters(), services.ticker());
         this.headers = headers;
         this.version = version;
+        this.zones = new Zones(services);
         this.searches = new AuditSearches(services.audit().log());
     }
 
     @Override
     public void getStatus(GetStatusRequest request, StreamObserver<GetStatusResponse> observer) {
-        observer.onNext(status());
+        String zone = Zones.nameOrNone(request.getZone());
+        GetStatusResponse status = status();
+        observer.onNext(
+                zone.isEmpty()
+                        ? status
+                        : status.toBuilder().setZoneAdvice(zones.advice(zone)).build());
         observer.onCompleted();
     }
 
@@ -172,7 +179,7 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
         }
         return status.setGroup(members.groupId().toString())
                 .setEnsemble(members.identity().affiliation().ensembleText())
-                .addAllMembers(MemberMapping.members(members.membership()))
+                .addAllMembers(MemberMapping.members(members.membership(), zones::of))
                 .build();
     }
 
@@ -183,7 +190,7 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                 observer,
                 services.members()::describeEnsemble,
                 description -> MemberMapping.list(
-                                description, 2 * services.config().get(Settings.ELECTION_TIMEOUT_MAX))
+                                description, 2 * services.config().get(Settings.ELECTION_TIMEOUT_MAX), zones::of)
                         .setHeader(header())
                         .build());
     }
@@ -201,7 +208,7 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                         MemberMapping.catchUpMs(request.hasCatchUpTimeout(), request.getCatchUpTimeout())),
                 members -> AddMemberResponse.newBuilder()
                         .setHeader(header())
-                        .addAllMembers(MemberMapping.members(members))
+                        .addAllMembers(MemberMapping.members(members, zones::of))
                         .build());
     }
 
@@ -216,7 +223,7 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                         MemberMapping.catchUpMs(request.hasCatchUpTimeout(), request.getCatchUpTimeout())),
                 members -> PromoteMemberResponse.newBuilder()
                         .setHeader(header())
-                        .addAllMembers(MemberMapping.members(members))
+                        .addAllMembers(MemberMapping.members(members, zones::of))
                         .build());
     }
 
@@ -229,7 +236,7 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                         new MemberChange.Remove(MemberMapping.id(request.getId())), request.getForce(), 0),
                 members -> RemoveMemberResponse.newBuilder()
                         .setHeader(header())
-                        .addAllMembers(MemberMapping.members(members))
+                        .addAllMembers(MemberMapping.members(members, zones::of))
                         .build());
     }
 
@@ -246,7 +253,7 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                         MemberMapping.catchUpMs(request.hasCatchUpTimeout(), request.getCatchUpTimeout())),
                 members -> ReplaceMemberResponse.newBuilder()
                         .setHeader(header())
-                        .addAllMembers(MemberMapping.members(members))
+                        .addAllMembers(MemberMapping.members(members, zones::of))
                         .build());
     }
 

@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 final class SessionConnection implements StreamObserver<ConnectRequest> {
     private final SessionStream stream;
     private final StreamTimes times;
+    private final MemberAddresses members;
     private final @Nullable Spans spans;
     private boolean isHandshakeRead;
 
@@ -46,8 +47,8 @@ final class SessionConnection implements StreamObserver<ConnectRequest> {
             ServerCallStreamObserver<ConnectResponse> call) {
         spans = services.spans();
         times = new StreamTimes(services.meters(), services.ticker(), services.audit(), Callers.current());
-        SessionDrain drain = new SessionDrain(
-                services.config(), headers, new MemberAddresses(services.members()::membership), call, times);
+        members = new MemberAddresses(services.members()::membership, new Zones(services));
+        SessionDrain drain = new SessionDrain(services.config(), headers, members, call, times);
         SerialDrain serial = new SerialDrain(executor, drain::drain);
         // A request to the drain only uses the executor, so that it may be made under the state lock.
         stream = services.core()
@@ -105,6 +106,7 @@ final class SessionConnection implements StreamObserver<ConnectRequest> {
     private void open(Open open) {
         isHandshakeRead = true;
         times.handshakeStarted(Operation.OPEN_SESSION);
+        members.setZone(Zones.name(open.getZone()));
         stream.open(new OpenSessionParams(
                 FieldMapping.timeoutMs(open.hasTimeout(), open.getTimeout()),
                 open.getClientName(),
@@ -114,6 +116,7 @@ final class SessionConnection implements StreamObserver<ConnectRequest> {
     private void attach(Attach attach) {
         isHandshakeRead = true;
         times.handshakeStarted(Operation.ATTACH_SESSION);
+        members.setZone(Zones.nameOrNone(attach.getZone()));
         stream.attach(
                 FieldMapping.credential(attach.hasSession(), attach.getSession()),
                 FieldMapping.notNegative("last_zxid_seen", attach.getLastZxidSeen()));

@@ -173,9 +173,11 @@ final class SessionDrain {
         if (frame instanceof OutboundFrame.Opened opened) {
             times.opened(opened.sessionId());
             response.setOpened(opened(opened).addAllMembers(members.takeNews(source)));
+            members.advice(source).ifPresent(response.getOpenedBuilder()::setZoneAdvice);
         } else if (frame instanceof OutboundFrame.Progress progress) {
             response.setHeartbeatAck(
                     HeartbeatAck.newBuilder().setZxid(progress.zxid()).addAllMembers(members.takeNews(source)));
+            members.advice(source).ifPresent(response.getHeartbeatAckBuilder()::setZoneAdvice);
         } else if (frame instanceof OutboundFrame.ContactChanged changed) {
             response.setContactChanged(ContactChanged.newBuilder().setInContact(changed.inContact()));
         } else if (frame instanceof OutboundFrame.Closed closed) {

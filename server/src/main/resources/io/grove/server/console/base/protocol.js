@@ -63,7 +63,7 @@
  *   zxid?: string | number, digest?: string, znodes?: string | number, sessions?: string | number,
  *   connections?: string | number, watches?: string | number, not_ready?: string, uptime_ms?: string | number,
  *   version?: string, commit?: string, feature_level?: number, known_feature_level?: number, voter?: boolean,
- *   lag?: string | number | null, disk_free_bytes?: string | number | null, console?: string | null,
+ *   lag?: string | number | null, disk_free_bytes?: string | number | null, console?: string | null, zone?: string,
  *   state_bytes?: number, state_bytes_max?: number, history?: { zxid: string, time: string, bytes: number }
  * }} Member
  *

@@ -10,6 +10,7 @@ import io.grove.replication.Progress;
 import io.grove.server.members.Description;
 import io.grove.server.members.MemberChange;
 import java.util.List;
+import java.util.function.Function;
 
 /** Converts members to the public protocol. */
 public final class MemberMapping {
@@ -18,21 +19,24 @@ public final class MemberMapping {
 
     private MemberMapping() {}
 
-    public static List<io.grove.api.v1.Member> members(Membership membership) {
-        return membership.all().map(member -> member(membership, member)).toList();
+    public static List<io.grove.api.v1.Member> members(Membership membership, Function<MemberId, String> zones) {
+        return membership.all().map(member -> member(membership, member, zones)).toList();
     }
 
-    private static io.grove.api.v1.Member member(Membership membership, Member member) {
+    private static io.grove.api.v1.Member member(
+            Membership membership, Member member, Function<MemberId, String> zones) {
         return io.grove.api.v1.Member.newBuilder()
                 .setId(member.id().value())
                 .setClientAddress(member.clientAddress())
                 .setPeerAddress(member.peerAddress())
                 .setRaftAddress(member.raftAddress())
                 .setVoter(membership.hasVoter(member.id()))
+                .setZone(zones.apply(member.id()))
                 .build();
     }
 
-    public static ListMembersResponse.Builder list(Description description, long silenceMsMax) {
+    public static ListMembersResponse.Builder list(
+            Description description, long silenceMsMax, Function<MemberId, String> zones) {
         ListMembersResponse.Builder list = ListMembersResponse.newBuilder();
         Membership membership = description.membership();
         boolean isByLeader =
@@ -40,7 +44,7 @@ public final class MemberMapping {
         membership.all().forEach(member -> {
             boolean leads = description.leader().filter(member.id()::equals).isPresent();
             MemberProgress.Builder line = list.addMembersBuilder()
-                    .setMember(member(membership, member))
+                    .setMember(member(membership, member, zones))
                     .setLeader(leads);
             if (isByLeader && leads) {
                 line.setLag(0).setReachable(true).setSilence(Duration.getDefaultInstance());

@@ -55,6 +55,7 @@ function MemberCard({ member }) {
   /** @type {[string, string | undefined | null | false][]} */
   const facts = [
     ["Address", member.address],
+    ["Zone", member.zone],
     ["Not ready", member.not_ready],
     ["Behind the leader", known(member.lag) && (Number(member.lag) ? `${count(member.lag)} entries` : "nothing")],
     ["Free disk", known(member.disk_free_bytes) && bytes(member.disk_free_bytes)],

@@ -1,0 +1,49 @@
+package io.grove.client.internal;
+
+import io.grove.api.v1.ClusterServiceGrpc;
+import io.grove.api.v1.GetStatusRequest;
+import io.grove.api.v1.GetStatusResponse;
+import io.grove.client.ClientConfig;
+import io.grove.client.MemberAddress;
+
+/** Keeps a client without a session in its zone, by asking its member every few seconds. Used on the loop. */
+final class ZoneFollower {
+    private static final long AGAIN_MS = 3_000;
+
+    private final ClientConfig config;
+    private final UnaryCaller caller;
+    private final MemberRotation rotation;
+
+    ZoneFollower(ClientConfig config, UnaryCaller caller, MemberRotation rotation) {
+        this.config = config;
+        this.caller = caller;
+        this.rotation = rotation;
+    }
+
+    /** Asks after a while, so that a client for one call does not; ends with the loop. */
+    void askLater() {
+        caller.loop().after(AGAIN_MS, this::ask);
+    }
+
+    private void ask() {
+        GetStatusRequest request =
+                GetStatusRequest.newBuilder().setZone(config.zone()).build();
+        UnaryCaller.Call<Runnable> call = (channel, limitNanos, answered, failed) -> {
+            MemberAddress member = rotation.current();
+            UnaryCall.stub(ClusterServiceGrpc.newStub(channel), caller.loop(), limitNanos)
+                    .getStatus(
+                            request, UnaryCall.observer(status -> answered.accept(() -> take(member, status)), failed));
+        };
+        caller.ask(0, call, Runnable::run, failure -> askLater());
+    }
+
+    private void take(MemberAddress member, GetStatusResponse status) {
+        long timeoutNanos = config.sessionTimeout().toNanos();
+        if (member.equals(rotation.current())
+                && rotation.advised(
+                        status.getZoneAdvice(), timeoutNanos, caller.loop().nowNanos())) {
+            rotation.failed();
+        }
+        askLater();
+    }
+}

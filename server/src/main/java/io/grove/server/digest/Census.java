@@ -1,0 +1,85 @@
+package io.grove.server.digest;
+
+import io.grove.replication.MemberId;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+
+/** What the other members have said of themselves, to this member or to the leader. Immutable. */
+public final class Census {
+    static final Census NONE = new Census(Map.of(), Map.of());
+
+    /** Those of the last round. */
+    private final Map<MemberId, MemberFacts> present;
+    /** Limits and zone also count while a member is down, because the member will return. */
+    private final Map<MemberId, MemberFacts> last;
+
+    private final long stateLimit;
+    private final long requestLimit;
+
+    private Census(Map<MemberId, MemberFacts> present, Map<MemberId, MemberFacts> last) {
+        this.present = Map.copyOf(present);
+        this.last = Map.copyOf(last);
+        this.stateLimit = smallest(last, MemberFacts::stateBytesMax);
+        this.requestLimit = smallest(last, MemberFacts::requestBytesMax);
+    }
+
+    private static long smallest(Map<MemberId, MemberFacts> facts, ToLongFunction<MemberFacts> limit) {
+        return facts.values().stream()
+                .mapToLong(limit)
+                .filter(bytes -> bytes > 0)
+                .min()
+                .orElse(Long.MAX_VALUE);
+    }
+
+    /** After a round with these members. */
+    Census with(Set<MemberId> members, Map<MemberId, MemberFacts> heard) {
+        Map<MemberId, MemberFacts> all = new HashMap<>(last);
+        all.putAll(heard);
+        all.keySet().retainAll(members);
+        return new Census(heard, all);
+    }
+
+    /** The facts of those among these members that have answered in the last round. */
+    Map<MemberId, MemberFacts> presentOf(Set<MemberId> members) {
+        return members.stream()
+                .filter(present::containsKey)
+                .collect(Collectors.toUnmodifiableMap(member -> member, present::get));
+    }
+
+    /** 0 for a member that has not answered in the last round. */
+    int knownFeatureLevelOf(MemberId member) {
+        MemberFacts facts = present.get(member);
+        return facts == null ? 0 : facts.knownFeatureLevel();
+    }
+
+    /** Whether a member has answered in the last round, and no client waits for it to become ready. */
+    boolean isSettled(MemberId member) {
+        MemberFacts facts = present.get(member);
+        return facts != null && (facts.isReady() || facts.zone().isEmpty());
+    }
+
+    /** The smallest limit of the state; {@link Long#MAX_VALUE} if no member has reported one. */
+    long stateLimit() {
+        return stateLimit;
+    }
+
+    /** The same for the size of a request. */
+    long requestLimit() {
+        return requestLimit;
+    }
+
+    /** The last zone that a member has reported; empty for none. */
+    public String zoneOf(MemberId member) {
+        return Optional.ofNullable(last.get(member)).map(MemberFacts::zone).orElse("");
+    }
+
+    /** Whether a member has said in the last round that it is ready for the clients of this zone. */
+    public boolean serves(MemberId member, String zone) {
+        MemberFacts facts = present.get(member);
+        return facts != null && facts.isReady() && facts.zone().equals(zone);
+    }
+}

@@ -1,0 +1,55 @@
+package io.grove.server.endpoint.grpc;
+
+import io.grove.api.internal.text.ZoneName;
+import io.grove.api.v1.ZoneAdvice;
+import io.grove.replication.MemberId;
+import io.grove.server.config.Settings;
+import io.grove.server.digest.Census;
+import io.grove.server.endpoint.EndpointServices;
+import io.grove.server.endpoint.grpc.mapping.RefusedException;
+
+/** The zones of the members, as this member knows them. Thread-safe. */
+final class Zones {
+    private final EndpointServices services;
+
+    Zones(EndpointServices services) {
+        this.services = services;
+    }
+
+    /** The zone that a client has named; refuses one that is not valid. */
+    static String name(String typed) {
+        try {
+            return ZoneName.of(typed);
+        } catch (IllegalArgumentException e) {
+            throw RefusedException.badArguments(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** The zone that a client has named; empty if it is not valid. */
+    static String nameOrNone(String typed) {
+        try {
+            return ZoneName.of(typed);
+        } catch (IllegalArgumentException notValid) {
+            return "";
+        }
+    }
+
+    /** Empty for a member without a zone. */
+    String of(MemberId member) {
+        return member.equals(services.config().ensemble().self())
+                ? services.config().get(Settings.ZONE)
+                : services.digests().census().zoneOf(member);
+    }
+
+    ZoneAdvice advice(String zone) {
+        Census others = services.digests().census();
+        ZoneAdvice.Builder advice =
+                ZoneAdvice.newBuilder().setInside(zone.equals(services.config().get(Settings.ZONE)));
+        services.members()
+                .membership()
+                .all()
+                .filter(member -> others.serves(member.id(), zone))
+                .forEach(member -> advice.addMembers(member.clientAddress()));
+        return advice.build();
+    }
+}
