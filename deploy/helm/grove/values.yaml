@@ -19,6 +19,17 @@ replicas: 3
 # Whether members read replicas from the API of Kubernetes, and leave and join by themselves. false: you do it by hand.
 changeMembers: true
 
+listeners:
+  # Whether there is a second StatefulSet, NAME-listeners, with a service of that name. Its members have no vote.
+  enabled: false
+  # Their number. It has to be 0 before they are disabled.
+  replicas: 2
+  # Labels of the nodes that may run listeners. Empty: as for the voters.
+  nodeSelector: {}
+# The label that gives each member its zone, usually topology.kubernetes.io/zone: its value in the nodeSelector, or else
+# on the pod. Empty: no zones.
+zoneLabel: ""
+
 image:
   # The registry, such as registry.example.com:5000. It replaces one at the beginning of the repository.
   registry: ""

@@ -83,3 +83,7 @@
 # Earlier charts accepted these.
 - set: backup.continuous=null,monitoring.alerts=true,monitoring.serviceMonitor=true
 - release: grove-continuous
+- {set: "listeners.enabled=true,changeMembers=false", says: "set changeMembers to true"}
+- {set: "listeners.enabled=true", release: a-name-that-has-forty-three-characters-in-i, says: "too long for listeners"}
+- {set: "listeners.enabled=true,listeners.replicas=0", gives: "replicas: 0"}
+- {set: "listeners=null,zoneLabel=null", gives: "kind: StatefulSet"}

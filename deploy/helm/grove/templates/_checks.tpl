@@ -85,7 +85,7 @@
     {{- fail "zookeeper.serviceName names a service without a port: set zookeeper.port to 2181." -}}
   {{- else if not (regexMatch "^[a-z]([-a-z0-9]{0,61}[a-z0-9])?$" .) -}}
     {{- fail (printf "zookeeper.serviceName is %q: use at most 63 lower-case letters, digits and '-', beginning with a letter." .) -}}
-  {{- else if has . (list $name (print $name "-members") (print $name "-console")) -}}
+  {{- else if has . (list $name (print $name "-members") (print $name "-console") (include "grove.listeners" $)) -}}
     {{- fail (printf "zookeeper.serviceName is %s, which is the name of one of Grove's own services: empty it." .) -}}
   {{- end -}}
 {{- end -}}
@@ -134,7 +134,7 @@
 {{- $known := list "enabled" "nameOverride" "fullnameOverride" "commonLabels" "commonAnnotations" "clusterDomain" "affinity" "podSecurityContext" "containerSecurityContext" "extraVolumes" "extraVolumeMounts" "extraEnv" "initContainers" "extraContainers" "console" "replicas" "changeMembers" "image" "cluster" "settings" "heap" "memory" "cpu" "javaOptions" "storage" "spread" "nodeSelector" "tolerations" "priorityClassName" "podLabels" "podAnnotations" "service" "zookeeper" "networkPolicy" "tls" "superuser" "authentication" "tokens" "backup" "restore" "monitoring" "checkCluster" -}}
 {{- $elsewhere := dict "replicaCount" "replicas" "persistence" "storage" "resources" "memory and cpu" "heapSize" "heap" "jvmFlags" "javaOptions" "auth" "superuser and tls" "metrics" "monitoring" "disasterRecovery" "backup" "topologySpreadConstraints" "spread" "securityContext" "podSecurityContext and containerSecurityContext" "sidecars" "extraContainers" "imagePullSecrets" "image.pullSecrets" "fourlwCommandsWhitelist" "zookeeper.words in settings" "podAntiAffinityPreset" "spread" "clusterName" "cluster" "extraEnvVars" "extraEnv or settings" "env" "extraEnv or settings" "configuration" "settings" "config" "settings" -}}
 {{- range $key, $_ := .Values -}}
-  {{- if not (or (has $key $known) (eq $key "global")) -}}
+  {{- if not (or (has $key $known) (has $key (list "global" "listeners" "zoneLabel"))) -}}
     {{- if hasKey $elsewhere $key -}}
       {{- fail (printf "This chart has no value %s, which is from another chart or version: use %s. `helm show values` lists all." $key (get $elsewhere $key)) -}}
     {{- end -}}

@@ -127,6 +127,10 @@ has only the first. The second is one that no pod of another chart has.
 {{- $service := printf "%s.%s" (include "grove.fullname" .) .Release.Namespace }}
 {{- $names := list (printf "*.%s" $members) (printf "*.%s.%s" $members .Values.clusterDomain) (include "grove.fullname" .) $service }}
 {{- $names = concat $names (list (printf "%s.svc" $service) (printf "%s.svc.%s" $service .Values.clusterDomain) "localhost") .Values.tls.hosts }}
+{{- with include "grove.listeners" . }}
+  {{- $long := printf "%s.%s" . $.Release.Namespace }}
+  {{- $names = concat $names (list . $long (print $long ".svc") (printf "%s.svc.%s" $long $.Values.clusterDomain)) }}
+{{- end }}
 {{- join "," $names }}
 {{- end }}
 

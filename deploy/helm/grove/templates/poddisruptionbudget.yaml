@@ -1,13 +1,19 @@
+{{- $listeners := include "grove.listeners" . -}}
 # A drain takes one member at a time, so that the others keep a majority.
-apiVersion: {{ if semverCompare ">=1.21-0" .Capabilities.KubeVersion.Version }}policy/v1{{ else }}policy/v1beta1{{ end }}
+{{- range $name := compact (list (include "grove.fullname" .) $listeners) }}
+{{- if eq $name $listeners }}
+---
+# Listeners have a budget of their own, so that none of them holds up the eviction of a voter.
+{{- end }}
+apiVersion: {{ if semverCompare ">=1.21-0" $.Capabilities.KubeVersion.Version }}policy/v1{{ else }}policy/v1beta1{{ end }}
 kind: PodDisruptionBudget
 metadata:
-  name: {{ include "grove.fullname" . }}
+  name: {{ $name }}
   labels:
-    {{- include "grove.labels" . | nindent 4 }}
-  {{- include "grove.annotations" (list .) }}
+    {{- include "grove.labels" $ | nindent 4 }}
+  {{- include "grove.annotations" (list $) }}
 spec:
   maxUnavailable: 1
   selector:
-    matchLabels:
-      {{- include "grove.selector" . | nindent 6 }}
+    {{- include "grove.kindSelector" (list $ (eq $name $listeners)) | nindent 4 }}
+{{- end }}

@@ -12,7 +12,7 @@ rules:
   {{- if .Values.changeMembers }}
   - apiGroups: ["apps"]
     resources: ["statefulsets/scale"]
-    resourceNames: [{{ quote $name }}]
+    resourceNames: [{{ quote $name }}{{ with include "grove.listeners" . }}, {{ quote . }}{{ end }}]
     verbs: ["get"]
   {{- end }}
   {{- if include "grove.ownsCertificate" . }}

@@ -1,13 +1,18 @@
 {{- $name := include "grove.fullname" . }}
 {{- /* For the largest ensemble: a pod that has to go is needed until its member is removed. */}}
-{{- range $i := until 5 }}
+{{- $pods := list }}
+{{- range until 5 }}{{ $pods = append $pods (printf "%s-%d" $name .) }}{{ end }}
+{{- with $listeners := include "grove.listeners" . }}
+  {{- range until (int $.Values.listeners.replicas) }}{{ $pods = append $pods (printf "%s-%d" $listeners .) }}{{ end }}
+{{- end }}
+{{- range $pod := $pods }}
 ---
-# A permanent address by which the other members reach {{ $name }}-{{ $i }}. The name server keeps the old address of a pod
+# A permanent address by which the other members reach {{ $pod }}. The name server keeps the old address of a pod
 # for up to 30 s, and members that all have restarted would not find each other meanwhile.
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ $name }}-{{ $i }}-peer
+  name: {{ $pod }}-peer
   labels:
     {{- include "grove.labels" $ | nindent 4 }}
   {{- include "grove.annotations" (list $) }}
@@ -15,7 +20,7 @@ spec:
   publishNotReadyAddresses: true
   selector:
     {{- include "grove.selector" $ | nindent 4 }}
-    statefulset.kubernetes.io/pod-name: {{ $name }}-{{ $i }}
+    statefulset.kubernetes.io/pod-name: {{ $pod }}
   ports:
     - name: peer
       protocol: TCP

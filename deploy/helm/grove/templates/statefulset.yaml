@@ -1,15 +1,36 @@
 {{- include "grove.checkValues" . }}
 {{- include "grove.checkCluster" . }}
+{{- include "grove.checkListeners" . }}
+{{- $listeners := include "grove.listeners" . }}
+{{- $sets := list . }}
+{{- if $listeners }}
+  {{- /* Listeners are made like voters, but get their data from the leader, and may run on other nodes. */}}
+  {{- $values := deepCopy .Values }}
+  {{- $_ := set $values.restore "from" "" }}
+  {{- $_ := set $values "nodeSelector" (.Values.listeners.nodeSelector | default .Values.nodeSelector) }}
+  {{- $sets = append $sets (dict "Values" $values "Release" .Release "Chart" .Chart "Files" .Files "Template" .Template) }}
+{{- end }}
+{{- range $place, $_ := $sets }}
+{{- $listens := eq $place 1 }}
+{{- $selector := include ($listens | ternary "grove.listenerSelector" "grove.selector") . }}
+{{- $sameKind := include "grove.kindSelector" (list . $listens) }}
+{{- if $listens }}
+---
+{{- end }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: {{ include "grove.fullname" . }}
+  name: {{ $listens | ternary $listeners (include "grove.fullname" .) }}
   labels:
     {{- include "grove.labels" . | nindent 4 }}
   {{- include "grove.annotations" (list . (.Chart.IsRoot | ternary dict (dict "grove.io/dependency" (dir .Template.BasePath)))) }}
 spec:
+  {{- if $listens }}
+  replicas: {{ .Values.listeners.replicas }}
+  {{- else }}
   # A new ensemble begins with GROVE_MEMBERS below: before the first start, change both.
   replicas: {{ .Values.replicas }}
+  {{- end }}
   serviceName: {{ include "grove.fullname" . }}-members
   # All at once: a member alone can't become ready. Rolling updates still go one by one.
   podManagementPolicy: Parallel
@@ -17,11 +38,11 @@ spec:
     type: RollingUpdate
   selector:
     matchLabels:
-      {{- include "grove.selector" . | nindent 6 }}
+      {{- $selector | nindent 6 }}
   template:
     metadata:
       labels:
-        {{- merge (include "grove.texts" .Values.podLabels | fromYaml) (include "grove.labels" . | fromYaml) | toYaml | nindent 8 }}
+        {{- merge (include "grove.texts" .Values.podLabels | fromYaml) (include "grove.labels" . | fromYaml) (fromYaml $selector) | toYaml | nindent 8 }}
       annotations:
         # Part of the pod, and no ConfigMap: a pod that an update has not reached restarts with the settings that it had.
         grove.io/settings: |
@@ -53,16 +74,14 @@ spec:
           requiredDuringSchedulingIgnoredDuringExecution:
             - topologyKey: kubernetes.io/hostname
               labelSelector:
-                matchLabels:
-                  {{- include "grove.selector" . | nindent 18 }}
+                {{- $sameKind | nindent 16 }}
           {{- else }}
           preferredDuringSchedulingIgnoredDuringExecution:
             - weight: 100
               podAffinityTerm:
                 topologyKey: kubernetes.io/hostname
                 labelSelector:
-                  matchLabels:
-                    {{- include "grove.selector" . | nindent 20 }}
+                  {{- $sameKind | nindent 18 }}
           {{- end }}
         {{- end }}
       topologySpreadConstraints:
@@ -70,8 +89,7 @@ spec:
           maxSkew: 1
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
-            matchLabels:
-              {{- include "grove.selector" . | nindent 14 }}
+            {{- $sameKind | nindent 12 }}
       {{- with .Values.initContainers }}
       initContainers:
         {{- toYaml . | nindent 8 }}
@@ -112,6 +130,24 @@ spec:
             # Members follow the number of replicas. No line of the settings, which an earlier release would refuse.
             - name: GROVE_KUBERNETES_API
               value: $(KUBERNETES_SERVICE_HOST):$(KUBERNETES_SERVICE_PORT)
+            {{- end }}
+            {{- with $listeners }}
+            - name: GROVE_KUBERNETES_LISTENERS
+              value: {{ . }}
+            {{- end }}
+            {{- if $listens }}
+            - name: GROVE_BOOTSTRAP
+              value: "false"
+            {{- end }}
+            {{- if .Values.zoneLabel }}
+            - name: GROVE_ZONE
+              {{- with get (include "grove.texts" .Values.nodeSelector | fromYaml) .Values.zoneLabel }}
+              value: {{ quote . }}
+              {{- else }}
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.labels['{{ .Values.zoneLabel }}']
+              {{- end }}
             {{- end }}
             {{- if and .Values.tokens.kubernetes (not (index .Values.settings "jwt.kubernetes.api")) }}
             - name: GROVE_JWT_KUBERNETES_API
@@ -330,7 +366,7 @@ spec:
     - metadata:
         name: data
         labels:
-          {{- include "grove.selector" . | nindent 10 }}
+          {{- $selector | nindent 10 }}
       spec:
         accessModes: ["ReadWriteOnce"]
         {{- with include "grove.storageClassName" . }}
@@ -339,3 +375,4 @@ spec:
         resources:
           requests:
             storage: {{ .Values.storage.size }}
+{{- end }}
