@@ -77,34 +77,8 @@ public final class ConnectionOptions {
             converter = Time.class)
     private @Nullable Duration waiting;
 
-    @Option(
-            names = "--tls-ca",
-            paramLabel = "FILE",
-            description = "Connect with TLS to members whose certificate comes from an authority in this file: PEM,"
-                    + " DER, PKCS #12 or JKS. Default: $GROVE_TLS_CA, or plain text")
-    private @Nullable Path tlsAuthority;
-
-    @Option(
-            names = "--tls-cert",
-            paramLabel = "FILE",
-            description = "Certificate to show to members, or a key store. Default: $GROVE_TLS_CERT, or none")
-    private @Nullable Path tlsCertificate;
-
-    @Option(names = "--tls-key", paramLabel = "FILE", description = "Its private key. Default: $GROVE_TLS_KEY")
-    private @Nullable Path tlsKey;
-
-    @Option(
-            names = "--tls-ca-password-file",
-            paramLabel = "FILE",
-            description = "Has the password of a trust store. Default: $GROVE_TLS_CA_PASSWORD_FILE")
-    private @Nullable Path tlsAuthorityPassword;
-
-    @Option(
-            names = "--tls-key-password-file",
-            paramLabel = "FILE",
-            description = "Has the password of an encrypted key, or of a key store, which then needs no --tls-key."
-                    + " Default: $GROVE_TLS_KEY_PASSWORD_FILE")
-    private @Nullable Path tlsKeyPassword;
+    @Mixin
+    private final TlsOptions tlsFiles = new TlsOptions();
 
     @Option(
             names = "--auth",
@@ -223,6 +197,7 @@ public final class ConnectionOptions {
     static boolean has(OptionSpec option) {
         return option.userObject() instanceof Field field
                 && (field.getDeclaringClass() == ConnectionOptions.class
+                        || field.getDeclaringClass() == TlsOptions.class
                         || field.getDeclaringClass() == TokenOptions.class);
     }
 
@@ -371,25 +346,11 @@ public final class ConnectionOptions {
     }
 
     private @Nullable ClientTls tls() {
-        Path authority = orVariable(tlsAuthority, "GROVE_TLS_CA", ConnectionOptions::path);
-        Path certificate = orVariable(tlsCertificate, "GROVE_TLS_CERT", ConnectionOptions::path);
-        Path key = orVariable(tlsKey, "GROVE_TLS_KEY", ConnectionOptions::path);
-        Path ofAuthority = orVariable(tlsAuthorityPassword, "GROVE_TLS_CA_PASSWORD_FILE", ConnectionOptions::path);
-        Path ofKey = orVariable(tlsKeyPassword, "GROVE_TLS_KEY_PASSWORD_FILE", ConnectionOptions::path);
-        key = key == null && ofKey != null ? certificate : key;
-        if (ofKey != null && key == null) {
-            throw wrongUsage("--tls-key-password-file is of no use without --tls-cert");
+        try {
+            return tlsFiles.tls((given, variable) -> orVariable(given, variable, ConnectionOptions::path));
+        } catch (IllegalArgumentException e) {
+            throw wrongUsage(String.valueOf(e.getMessage()));
         }
-        if (ofAuthority != null && authority == null) {
-            throw wrongUsage("--tls-ca-password-file is of no use without --tls-ca");
-        }
-        if ((certificate == null) != (key == null)) {
-            throw wrongUsage("--tls-cert and --tls-key are given together");
-        }
-        if (authority == null && certificate != null) {
-            throw wrongUsage("--tls-cert is of no use without --tls-ca");
-        }
-        return authority == null ? null : new ClientTls(authority, certificate, key, ofAuthority, ofKey);
     }
 
     /** A list of addresses with its root, held in one value so that the option is not repeatable. */
