@@ -6,6 +6,7 @@ import io.grove.command.Command;
 import io.grove.command.ErrorCode;
 import io.grove.command.Result;
 import io.grove.machine.Applied;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -34,8 +35,10 @@ class TenantSimulationTest {
 
     private static void count(SimEnsemble ensemble, Map<String, Long> counts) {
         ensemble.cores.forEach(core -> {
-            counts.merge("delayed", core.tenantUse("a").delayed(), Long::sum);
-            counts.merge("refused", core.tenantUse("a").refused(), Long::sum);
+            for (String tenant : List.of("a", "b")) {
+                counts.merge("delayed", core.tenantUse(tenant).delayed(), Long::sum);
+                counts.merge("refused", core.tenantUse(tenant).refused(), Long::sum);
+            }
         });
         for (long zxid = 1; zxid <= ensemble.oracle.zxid(); zxid++) {
             Applied applied = ensemble.oracle.at(zxid);

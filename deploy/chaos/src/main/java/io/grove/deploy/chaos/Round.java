@@ -49,6 +49,7 @@ final class Round {
     private final Random random;
     private final Consumer<String> story;
     private final Recorder recorder = new Recorder();
+    private final Prober prober = new Prober(recorder);
     private final Workspace space;
     private final PastCheck past;
     private final List<RecordingClient> observers = new ArrayList<>();
@@ -105,6 +106,7 @@ final class Round {
             workers.add(worker);
             worker.start();
         }
+        prober.start(members);
     }
 
     private void harm(Deadline deadline) throws InterruptedException, EnsembleException, TimeoutException {
@@ -149,6 +151,7 @@ final class Round {
 
     /** Waits until all is quiet, and reads the final state. */
     private void end() throws InterruptedException, TimeoutException, EnsembleException {
+        prober.close();
         awaitReady();
         Deadline deadline = Deadline.after(PATIENCE);
         for (Worker worker : workers) {
@@ -227,6 +230,7 @@ final class Round {
     }
 
     private void close() {
+        prober.close();
         observers.forEach(RecordingClient::close);
         for (Worker worker : workers) {
             RecordingClient client = worker.client();
