@@ -42,7 +42,7 @@ public final class TestMember implements AppliedListener {
     final AtomicInteger restores = new AtomicInteger();
     volatile RuntimeException bug;
     boolean recordsPaths = true;
-    Consumer<MachineState> witness = state -> {};
+    volatile Consumer<MachineState> witness = state -> {};
 
     public TestMember(RatisSettings settings) {
         this(settings, FeatureLevel.KNOWN);

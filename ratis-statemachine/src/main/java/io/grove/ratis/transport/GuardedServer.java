@@ -66,6 +66,7 @@ final class GuardedServer implements RaftServerProtocol, RaftServerAsynchronousP
     private final RaftServer server;
     private final Admissions admissions;
     private final Votes votes = new Votes();
+    private final ApplyBacklog backlog = new ApplyBacklog();
 
     /** Whether a cut is complete but its record still exists. Guarded by the division's lock. */
     private boolean isCutNoted;
@@ -111,6 +112,11 @@ final class GuardedServer implements RaftServerProtocol, RaftServerAsynchronousP
         if (request.getEntriesCount() == 0) {
             return ratis.appendEntriesAsync(request);
         }
+        return appendAsFollower(division, request).thenCompose(reply -> backlog.answer(division, request, reply));
+    }
+
+    private CompletableFuture<AppendEntriesReplyProto> appendAsFollower(
+            RaftServer.Division division, AppendEntriesRequestProto request) throws IOException {
         while (true) {
             synchronized (division) {
                 if (Candidacy.isFollowing(division)) {

@@ -1,0 +1,72 @@
+package io.grove.ratis.transport;
+
+import java.util.ArrayDeque;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.server.RaftServer;
+
+/**
+ * Limits the entries that a follower has received and not applied. Ratis keeps them all in the heap, and a leader sends
+ * them faster than they are applied, also while a snapshot is being loaded. The leader sends nothing but heartbeats
+ * until it has an answer, so the answer waits. Thread-safe.
+ */
+final class ApplyBacklog {
+    private static final long BYTES_MAX = 8 << 20;
+
+    /** What Ratis holds for an entry, beside its commands. */
+    private static final long ENTRY_BYTES = 500;
+
+    private static final Executor SOON = CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS, Runnable::run);
+
+    // Guarded by this object.
+    private final ArrayDeque<Received> waiting = new ArrayDeque<>();
+    private long bytes;
+
+    private record Received(long lastIndex, long bytes) {}
+
+    /** The answer to a request with entries, as soon as there is room for more. */
+    CompletableFuture<AppendEntriesReplyProto> answer(
+            RaftServer.Division division, AppendEntriesRequestProto request, AppendEntriesReplyProto reply) {
+        CompletableFuture<AppendEntriesReplyProto> answer = new CompletableFuture<>();
+        if (reply.getResult() == AppendResult.SUCCESS) {
+            add(request);
+            awaitRoom(division, answer, reply);
+        } else {
+            answer.complete(reply);
+        }
+        return answer;
+    }
+
+    private synchronized void add(AppendEntriesRequestProto request) {
+        int count = request.getEntriesCount();
+        long size = request.getSerializedSize() + ENTRY_BYTES * count;
+        waiting.addLast(new Received(request.getEntries(count - 1).getIndex(), size));
+        bytes += size;
+    }
+
+    /** Entries that are not committed cannot be applied, and their commit may need this answer. */
+    private void awaitRoom(
+            RaftServer.Division division,
+            CompletableFuture<AppendEntriesReplyProto> answer,
+            AppendEntriesReplyProto reply) {
+        long applied = division.getInfo().getLastAppliedIndex();
+        if (bytesAfter(applied) > BYTES_MAX
+                && applied < division.getRaftLog().getLastCommittedIndex()
+                && division.getInfo().isAlive()) {
+            SOON.execute(() -> awaitRoom(division, answer, reply));
+        } else {
+            answer.complete(reply);
+        }
+    }
+
+    private synchronized long bytesAfter(long applied) {
+        while (!waiting.isEmpty() && waiting.getFirst().lastIndex() <= applied) {
+            bytes -= waiting.removeFirst().bytes();
+        }
+        return bytes;
+    }
+}

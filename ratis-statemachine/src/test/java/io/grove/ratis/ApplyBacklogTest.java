@@ -1,0 +1,42 @@
+package io.grove.ratis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A follower that applies more slowly than the leader sends, as one does that loads a large snapshot. */
+@Tag("ensemble")
+@Timeout(60)
+class ApplyBacklogTest {
+    private static final int ENTRY_BYTES = 512 << 10;
+    private static final int ENTRIES = 40;
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void itTakesFewEntriesAheadAndTheRestLater() throws Exception {
+        CompletableFuture<Void> applies = new CompletableFuture<>();
+        try (TestGroup group = new TestGroup(folder, 3).start()) {
+            TestMember leader = group.awaitLeader();
+            TestMember slow = group.anyFollower();
+            slow.witness = state -> applies.join();
+            try {
+                for (int i = 0; i < ENTRIES; i++) {
+                    leader.node.propose(TestMember.setData(ENTRY_BYTES, 1)).get(20, TimeUnit.SECONDS);
+                }
+
+                assertThat(slow.division().getRaftLog().getNextIndex()).isLessThan(ENTRIES * 3 / 4);
+            } finally {
+                applies.complete(null);
+            }
+            group.awaitEqual(ENTRIES);
+        }
+    }
+}
