@@ -74,7 +74,7 @@ final class Chores implements AutoCloseable {
                 () -> collaborators
                         .membershipSeen()
                         .accept(membership.current(), membership.admissions().getOrDefault(settings.self(), 0L)),
-                () -> member.snapshots().tick(division.getInfo().getLastAppliedIndex(), machine.znodeCount()));
+                () -> member.snapshots().tick(division.getInfo().getLastAppliedIndex(), machine.state()));
         chores = Timers.named("grove-raft-chores-" + settings.self());
         checks = Timers.named("grove-raft-checks-" + settings.self());
         lockProbe = Timers.named("grove-raft-lock-" + settings.self());

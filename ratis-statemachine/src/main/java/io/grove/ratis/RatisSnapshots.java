@@ -147,9 +147,10 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
     }
 
     /** Requests a snapshot when enough entries were applied since the last one, or the last one is damaged. */
-    void tick(long appliedIndex, long znodeCount) {
+    void tick(long appliedIndex, MachineState state) {
         long latest = Math.max(latestIndex(), 0);
-        boolean isDue = schedule.isDue(latest, appliedIndex, znodeCount);
+        boolean isDue = schedule.isDue(
+                latest, appliedIndex, state.tree().znodeCount(), state.footprint().bytes());
         boolean isDamaged = damaged != null && damaged == store.latest();
         if (schedule.isPaused()) {
             return;

@@ -288,8 +288,8 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
 
     // Snapshots
 
-    long znodeCount() {
-        return position.state().tree().znodeCount();
+    MachineState state() {
+        return position.state();
     }
 
     @Override

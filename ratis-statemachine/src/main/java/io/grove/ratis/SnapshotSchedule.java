@@ -9,6 +9,12 @@ final class SnapshotSchedule {
     /** Delay after a failure, whose usual cause is a full disk. */
     private static final long RETRY_MS = 30_000;
 
+    /**
+     * The limits on the log count once for each part of the state of this size. With fixed limits a member with a large
+     * state would write snapshots without a pause, and the work for a growing tree would be quadratic.
+     */
+    private static final long STATE_BYTES_PER_LIMIT = 1L << 30;
+
     private final RatisSettings.Snapshots settings;
     /** Members take turns, so that a snapshot never slows down a majority at once. */
     private final long phaseEntries;
@@ -50,10 +56,11 @@ final class SnapshotSchedule {
     }
 
     /** Whether enough has happened since the snapshot at the index {@code latest}. */
-    boolean isDue(long latest, long appliedIndex, long znodeCount) {
+    boolean isDue(long latest, long appliedIndex, long znodeCount, long stateBytes) {
+        long times = 1 + stateBytes / STATE_BYTES_PER_LIMIT;
         return lull.isSnapshotDue(Timestamp.currentTimeNanos(), bytesSinceCapture.get(), znodeCount)
-                || turn(appliedIndex) > turn(latest)
-                || bytesSinceCapture.get() >= settings.everyBytes()
+                || turn(appliedIndex / times) > turn(latest / times)
+                || bytesSinceCapture.get() / times >= settings.everyBytes()
                 || (appliedIndex > latest && lastAttempt.elapsedTimeMs() >= settings.everyMs());
     }
 

@@ -362,15 +362,19 @@ public final class Settings {
             86_400_000,
             "How long a container stays after its last child is deleted."));
 
-    public static final Setting<Integer> SNAPSHOT_ENTRIES = ROWS.add(
-            count("snapshot.entries", "100000", 10, 100_000_000, "Log entries after which a snapshot is written."));
+    public static final Setting<Integer> SNAPSHOT_ENTRIES = ROWS.add(count(
+            "snapshot.entries",
+            "100000",
+            10,
+            100_000_000,
+            "Log entries after which a snapshot is written; as many again for each GiB of the state."));
     public static final Setting<Integer> SNAPSHOT_LOG_BYTES = ROWS.add(bytes(
             "snapshot.log.bytes",
             "256MiB",
             1 << 20,
             1 << 30,
-            "Bytes of log after which a snapshot is written, if that comes first; it is written after an hour"
-                    + " in any case."));
+            "Bytes of log after which a snapshot is written, if that comes first; as many again for each GiB of"
+                    + " the state. It is written after an hour in any case."));
     public static final Setting<Integer> SNAPSHOTS_KEPT =
             ROWS.add(count("snapshots.kept", "3", 2, 100, "Snapshots that are kept."));
     public static final Setting<Integer> SNAPSHOTS_BYTES_KEPT = ROWS.add(bytes(
