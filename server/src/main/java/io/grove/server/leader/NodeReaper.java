@@ -44,8 +44,8 @@ public final class NodeReaper {
 
     /** A command was applied. */
     public synchronized void applied(Applied applied) {
-        if (applied.isMove() && applied.next().move().isFinished()) {
-            restored(applied.next());
+        if (applied.isMove() && applied.envelope().command() instanceof Command.Move step) {
+            index.moved(step, applied.next());
         } else if (!applied.changes().isEmpty()) {
             index.applied(applied);
         }

@@ -2,6 +2,7 @@ package io.grove.server.leader;
 
 import io.grove.command.Change;
 import io.grove.command.Command;
+import io.grove.command.MoveEdit;
 import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
 import io.grove.tree.NodeKind;
@@ -51,6 +52,35 @@ final class ReapIndex {
                 }
                 forget(change.path().parent());
             }
+        }
+    }
+
+    /** A step of a move has no changes, but names the znodes that it has touched. */
+    void moved(Command.Move step, MachineState state) {
+        // The step may be a late repetition, so only the state says what is there.
+        if (state.move().step() == 1) {
+            List.copyOf(byPath.keySet()).forEach(path -> follow(state, path));
+        }
+        for (MoveEdit edit : step.edits()) {
+            if (edit instanceof MoveEdit.PutZnode put) {
+                if (put.stat().kind() == NodeKind.CONTAINER || put.stat().kind() == NodeKind.TTL) {
+                    follow(state, put.path());
+                } else {
+                    followIfKnown(state, put.path());
+                }
+                if (!put.path().isRoot()) {
+                    followIfKnown(state, put.path().parent());
+                }
+            } else if (edit instanceof MoveEdit.RemoveZnode remove) {
+                followIfKnown(state, remove.path());
+                follow(state, remove.path().parent());
+            }
+        }
+    }
+
+    private void followIfKnown(MachineState state, ZnodePath path) {
+        if (byPath.containsKey(path)) {
+            follow(state, path);
         }
     }
 

@@ -9,6 +9,8 @@ import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
 import io.grove.command.Expected;
 import io.grove.command.FeatureLevel;
+import io.grove.command.MoveEdit;
+import io.grove.command.MoveProgress;
 import io.grove.command.TenantStep;
 import io.grove.machine.Applied;
 import io.grove.machine.CoordinationMachine;
@@ -18,7 +20,9 @@ import io.grove.server.time.LogClock;
 import io.grove.tree.Acl;
 import io.grove.tree.CreateMode;
 import io.grove.tree.FirstNumbers;
+import io.grove.tree.NodeKind;
 import io.grove.tree.SessionId;
+import io.grove.tree.Stat;
 import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
 import java.util.List;
@@ -232,6 +236,36 @@ class NodeReaperTest {
         delete("/ttl");
 
         assertThat(reaper.size()).isZero();
+    }
+
+    /** A search of the whole tree at the last step would hold the state lock for seconds. */
+    @Test
+    void aMoveIsFollowedStepByStep() {
+        apply(new Command.RaiseFeatureLevel(FeatureLevel.ACCESS));
+        move(1, 1, put("/", NodeKind.PERSISTENT, 3), put("/lock", NodeKind.CONTAINER, 1), put("/ttl", NodeKind.TTL, 0));
+        assertThat(reaper.size()).isEqualTo(2);
+
+        move(1, 2, put("/lock/a", NodeKind.PERSISTENT, 0));
+        assertThat(reaper.size()).isOne();
+
+        move(1, 3, new MoveEdit.RemoveZnode(new ZnodePath("/lock/a")), new MoveEdit.RemoveZnode(new ZnodePath("/ttl")));
+        reaper.sweep(state);
+        assertThat(proposed).containsExactly(new Command.Reap(new ZnodePath("/lock"), 1));
+
+        move(2, 1);
+        assertThat(reaper.size()).as("a new run begins with nothing").isZero();
+    }
+
+    private static MoveEdit put(String path, NodeKind kind, long creations) {
+        long czxid = path.equals("/") ? 0 : 1;
+        long ttlMs = kind == NodeKind.TTL ? TTL_MS : 0;
+        Stat stat = new Stat(czxid, czxid, 1, 0, 0, 0, 2 * creations, 0, SessionId.NONE, 0, 0, kind, ttlMs);
+        return new MoveEdit.PutZnode(new ZnodePath(path), stat, Acl.OPEN, new byte[0]);
+    }
+
+    private void move(long run, long step, MoveEdit... edits) {
+        apply(new Command.Move(new MoveProgress(run, step, 1, false), List.of(edits), OptionalLong.empty()));
+        assertThat(state.move().step()).isEqualTo(step);
     }
 
     private void createSpent(String path) {
