@@ -1,0 +1,179 @@
+package io.grove.comparison;
+
+import static io.grove.comparison.SizedEnsemble.MB;
+import static io.grove.comparison.SizedEnsemble.PATIENCE;
+
+import io.grove.client.CreateOptions;
+import io.grove.client.GroveClient;
+import io.grove.client.Operation;
+import io.grove.comparison.SizedEnsemble.Step;
+import io.grove.deploy.ensemble.LocalEnsemble;
+import io.grove.deploy.time.Deadline;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.SplittableRandom;
+
+/** All that takes longer with more znodes, for one size of the tree. */
+final class ManyZnodes {
+    /** The default of a fifth of the heap would need more memory than three members find on one small machine. */
+    static final List<String> FLAGS = List.of("--state.bytes.max=1024GiB");
+
+    private static final int UNDER_WAY = 32;
+    private static final int PER_COMMIT = 100;
+    private static final int PER_FOLDER = 1_000;
+    private static final int PADDING_BYTES = 500_000;
+
+    /** As Base64 they are 100 characters, which compress by a quarter. */
+    private static final int RANDOM_BYTES = 75;
+
+    private final SizedEnsemble ensemble;
+    private final LocalEnsemble members;
+    private final int count;
+    private final SplittableRandom random = new SplittableRandom(1);
+
+    /** The steps in their order, and sizes in bytes. */
+    record Figures(int znodes, List<Step> steps, long snapshot, long liveHeap, long resident) {}
+
+    ManyZnodes(SizedEnsemble ensemble, int count) {
+        this.ensemble = ensemble;
+        this.members = ensemble.members;
+        this.count = count;
+    }
+
+    Figures measure() throws Exception {
+        List<Step> steps = new ArrayList<>();
+        long zxid;
+        try (GroveClient client = ensemble.client()) {
+            steps.add(ensemble.step("load, 100 znodes in a commit", () -> load(client)));
+            steps.add(ensemble.step("write a snapshot, all members at once", () -> causeSnapshots(client))
+                    .taking(gauge(ensemble.leader(), "grove_raft_snapshot_write_seconds")));
+            zxid = client.set(path(0), value()).join().stat().mzxid();
+            client.set(path(0), value()).join();
+        }
+        long snapshot = (long) gauge(ensemble.leader(), "grove_raft_snapshot_bytes");
+        // The first command of a distribution prepares the later ones.
+        ensemble.command("count", "/");
+        Path backup = members.layout().folder().resolve("backup");
+        steps.add(ensemble.step("`grove backup`", () -> ensemble.command("backup", backup.toString())));
+        Files.delete(backup);
+        long resident = ensemble.resident();
+        String follower = ensemble.follower();
+        members.kill(follower);
+        steps.add(ensemble.step("restart a killed follower, until it is ready", () -> {
+            members.start(follower);
+            ensemble.awaitReady(follower);
+        }));
+        long liveHeap = ensemble.liveHeap(follower);
+        // The command needs as much memory as a member, and so takes the place of this one.
+        members.forget(follower);
+        steps.add(ensemble.step(
+                "`grove history show` of a znode",
+                () -> ensemble.command("history", "show", path(0), "--at=" + zxid)));
+        steps.add(ensemble.step("fill a new member, until it votes and is ready", () -> replace(follower)));
+        return new Figures(count, steps, snapshot, liveHeap, resident);
+    }
+
+    private static String folder(int number) {
+        return "/f" + number / PER_FOLDER;
+    }
+
+    private static String path(int number) {
+        return folder(number) + "/z" + number % PER_FOLDER;
+    }
+
+    private byte[] value() {
+        byte[] bytes = new byte[RANDOM_BYTES];
+        random.nextBytes(bytes);
+        return Base64.getEncoder().encode(bytes);
+    }
+
+    private void load(GroveClient client) throws Exception {
+        Window window = new Window(UNDER_WAY);
+        for (int first = 0; first < count; first += PER_COMMIT) {
+            List<Operation> creates = new ArrayList<>();
+            if (first % PER_FOLDER == 0) {
+                creates.add(Operation.create(folder(first), null, CreateOptions.persistent()));
+            }
+            for (int number = first; number < Math.min(count, first + PER_COMMIT); number++) {
+                creates.add(Operation.create(path(number), value(), CreateOptions.persistent()));
+            }
+            window.awaitRoom();
+            window.add(client.commit(creates));
+        }
+        window.awaitAll();
+    }
+
+    /** No command asks for a snapshot, so the log is filled until each member has one of the whole tree. */
+    private void causeSnapshots(GroveClient client) throws Exception {
+        long loaded = members.statuses().values().stream()
+                .mapToLong(status -> status.raft().committedIndex())
+                .max()
+                .orElseThrow();
+        client.create("/padding", null).join();
+        Deadline deadline = Deadline.after(PATIENCE);
+        for (String member : members.layout().ids()) {
+            while (gauge(member, "grove_raft_snapshot_index") < loaded) {
+                for (int i = 0; i < UNDER_WAY && !isWriting(member); i++) {
+                    client.set("/padding", new byte[PADDING_BYTES]).join();
+                }
+                do {
+                    SizedEnsemble.pause(deadline, member + " writes no snapshot");
+                } while (isWriting(member));
+            }
+        }
+    }
+
+    private boolean isWriting(String member) {
+        return SnapshotFiles.isWritten(members.layout().dataFolder(member));
+    }
+
+    private double gauge(String member, String name) throws IOException {
+        URI page = URI.create("http://127.0.0.1:" + members.layout().member(member).admin() + "/metrics");
+        try (BufferedReader lines =
+                new BufferedReader(new InputStreamReader(page.toURL().openStream(), StandardCharsets.UTF_8))) {
+            return lines.lines()
+                    .filter(line -> line.startsWith(name + " ") || line.startsWith(name + "{"))
+                    .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+                    .max()
+                    .orElseThrow();
+        }
+    }
+
+    private void replace(String lost) throws Exception {
+        members.join(ensemble.spare(), Deadline.after(PATIENCE));
+        ensemble.command("members", "replace", lost, ensemble.spare().peerAddress());
+        ensemble.awaitReady(ensemble.spare().id());
+    }
+
+    static String markdown(Figures small, Figures large, String heap) {
+        StringBuilder text = new StringBuilder(String.format(Locale.ROOT, """
+                Three members with heaps of %s; znodes of 100 random characters.
+                The last three columns are of the larger tree.
+
+                | seconds | %,d znodes | %,d | ratio | longest write, s | failed writes | elections |
+                |---|---:|---:|---:|---:|---:|---:|
+                """, heap, small.znodes(), large.znodes()));
+        for (int i = 0; i < small.steps().size(); i++) {
+            Step step = large.steps().get(i);
+            text.append(row(step.name(), small.steps().get(i).seconds(), step.seconds(), step.writes()));
+        }
+        return text
+                + row("snapshot, MB", small.snapshot() / MB, large.snapshot() / MB, "| |")
+                + row("live heap of a member, MB", small.liveHeap() / MB, large.liveHeap() / MB, "| |")
+                + row("memory of a member, MB", small.resident() / MB, large.resident() / MB, "| |");
+    }
+
+    private static String row(String name, double small, double large, String writes) {
+        return String.format(
+                Locale.ROOT, "| %s | %,.1f | %,.1f | %.1f | %s |\n", name, small, large, large / small, writes);
+    }
+}

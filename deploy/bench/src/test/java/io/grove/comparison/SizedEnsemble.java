@@ -1,0 +1,158 @@
+package io.grove.comparison;
+
+import io.grove.Grove;
+import io.grove.client.ClientConfig;
+import io.grove.client.GroveClient;
+import io.grove.deploy.ensemble.ChildProcess;
+import io.grove.deploy.ensemble.EnsembleLayout;
+import io.grove.deploy.ensemble.Launcher;
+import io.grove.deploy.ensemble.LocalEnsemble;
+import io.grove.deploy.ensemble.MemberPorts;
+import io.grove.deploy.time.Deadline;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeoutException;
+
+/** Three running members of Grove, and steps that are timed while a client writes. */
+final class SizedEnsemble implements AutoCloseable {
+    static final Duration PATIENCE = Duration.ofMinutes(20);
+    static final double MB = 1e6;
+
+    private static final int MEMBERS = 3;
+    private static final Duration LOOK = Duration.ofMillis(100);
+
+    final LocalEnsemble members;
+    private final MemberPorts spare;
+    private final String heap;
+    private final SteadyWriter writer;
+
+    /** What a step has taken, and what the writer has noticed of it. */
+    record Step(String name, double seconds, SteadyWriter.Waits waits, long terms) {
+        Step taking(double otherSeconds) {
+            return new Step(name, otherSeconds, waits, terms);
+        }
+
+        String writes() {
+            return String.format(Locale.ROOT, "%.2f | %d | %d", waits.longestSeconds(), waits.failures(), terms);
+        }
+    }
+
+    interface Work {
+        void run() throws Exception;
+    }
+
+    SizedEnsemble(Path folder, Launcher launcher, String heap, List<String> flags) throws Exception {
+        EnsembleLayout layout = EnsembleLayout.atFreePorts(folder, MEMBERS + 1);
+        this.spare = layout.members().get(MEMBERS);
+        this.heap = heap;
+        members = LocalEnsemble.at(layout.first(MEMBERS), launcher, flags, (id, member) -> withHeap(member));
+        // Members must not outlive this process, however it ends.
+        Runtime.getRuntime().addShutdownHook(new Thread(members::stopAll));
+        members.startAll();
+        members.awaitStart(System.err::println);
+        writer = new SteadyWriter(client());
+    }
+
+    private ProcessBuilder withHeap(ProcessBuilder process) {
+        process.environment().put("GROVE_HEAP", heap);
+        return process;
+    }
+
+    GroveClient client() {
+        return Grove.connect(ClientConfig.of(members.layout().clientAddresses())
+                .withSessionTimeout(Duration.ofSeconds(60))
+                .withRequestTimeout(Duration.ofSeconds(60)));
+    }
+
+    /** The ports for one more member. */
+    MemberPorts spare() {
+        return spare;
+    }
+
+    String leader() throws Exception {
+        return members.awaitLeader(Deadline.after(PATIENCE));
+    }
+
+    String follower() throws Exception {
+        String leader = leader();
+        return members.layout().ids().stream()
+                .filter(id -> !id.equals(leader))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    Step step(String name, Work work) throws Exception {
+        long termBefore = term();
+        writer.reset();
+        Deadline begun = Deadline.after(PATIENCE);
+        work.run();
+        double seconds = begun.elapsed().toMillis() / 1e3;
+        Step step = new Step(name, seconds, writer.waits(), term() - termBefore);
+        System.err.println(step);
+        return step;
+    }
+
+    private long term() throws Exception {
+        return Deadline.after(PATIENCE).awaitValue("a term", () -> members.statuses().values().stream()
+                .map(status -> status.raft().term())
+                .max(Long::compare));
+    }
+
+    void awaitReady(String member) throws Exception {
+        Deadline deadline = Deadline.after(PATIENCE);
+        while (!ReadinessPage.isGood(members.layout().member(member).admin(), "/readyz")) {
+            if (!members.process(member).isAlive()) {
+                throw new IOException(member + " has ended: " + members.process(member).lastWords());
+            }
+            pause(deadline, member + " is not ready");
+        }
+    }
+
+    static void pause(Deadline deadline, String failure) throws Exception {
+        if (deadline.isOver()) {
+            throw new TimeoutException(failure);
+        }
+        deadline.pause(LOOK);
+    }
+
+    /** Runs a command of the launcher as an operator would, with the heap of a member. */
+    void command(String... words) throws Exception {
+        List<String> arguments = new ArrayList<>(List.of(words));
+        arguments.add("--servers=" + members.layout().clientAddresses());
+        ChildProcess command = ChildProcess.start(
+                words[0],
+                withHeap(members.launcher().command(arguments)),
+                members.layout().folder());
+        if (!command.awaitEnd(Deadline.after(PATIENCE))) {
+            command.kill();
+        }
+        if (command.exitCode() != 0) {
+            throw new IOException("grove " + words[0] + " has failed: " + command.lastWords());
+        }
+    }
+
+    /** Bytes of the live objects of a member, which stands still for this. */
+    long liveHeap(String member) throws Exception {
+        return Memory.liveHeap(members.process(member).pid(), members.layout().folder())
+                .orElseThrow();
+    }
+
+    /** Bytes of physical memory of the largest member. */
+    long resident() throws IOException {
+        long most = 0;
+        for (String id : members.layout().ids()) {
+            most = Math.max(most, Memory.resident(members.process(id).pid()));
+        }
+        return most;
+    }
+
+    @Override
+    public void close() {
+        writer.close();
+        members.close();
+    }
+}

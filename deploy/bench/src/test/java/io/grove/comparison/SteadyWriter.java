@@ -1,0 +1,64 @@
+package io.grove.comparison;
+
+import io.grove.client.GroveClient;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** A client that writes about 20 times a second, one value after the other, and notes its waits. Thread-safe. */
+final class SteadyWriter implements AutoCloseable {
+    private static final String PATH = "/steady";
+    private static final long PAUSE_MS = 50;
+
+    private final GroveClient client;
+    private long sentNanos;
+    private boolean isWaiting;
+    private long longestNanos;
+    private int failures;
+    private boolean isClosed;
+
+    record Waits(double longestSeconds, int failures) {}
+
+    SteadyWriter(GroveClient client) {
+        this.client = client;
+        client.create(PATH, null).join();
+        write();
+    }
+
+    private synchronized void write() {
+        if (!isClosed) {
+            sentNanos = System.nanoTime();
+            isWaiting = true;
+            var unused = client.set(PATH, new byte[1]).whenComplete((done, failure) -> written(failure != null));
+        }
+    }
+
+    private synchronized void written(boolean hasFailed) {
+        longestNanos = longestNanos();
+        isWaiting = false;
+        failures += hasFailed ? 1 : 0;
+        CompletableFuture.delayedExecutor(PAUSE_MS, TimeUnit.MILLISECONDS, Runnable::run)
+                .execute(this::write);
+    }
+
+    private long longestNanos() {
+        return isWaiting ? Math.max(longestNanos, System.nanoTime() - sentNanos) : longestNanos;
+    }
+
+    synchronized void reset() {
+        longestNanos = 0;
+        failures = 0;
+    }
+
+    /** Since the last reset, with the write that still waits. */
+    synchronized Waits waits() {
+        return new Waits(longestNanos() / 1e9, failures);
+    }
+
+    @Override
+    public void close() {
+        synchronized (this) {
+            isClosed = true;
+        }
+        client.close();
+    }
+}
