@@ -407,7 +407,7 @@ type AddMemberRequest struct {
 	Member *Member `protobuf:"bytes,1,opt,name=member,proto3" json:"member,omitempty"`
 	// Whether to promote it as soon as it has caught up.
 	Promote bool `protobuf:"varint,2,opt,name=promote,proto3" json:"promote,omitempty"`
-	// Time limit for catching up; 60 s when not set, at most an hour.
+	// Time limit for catching up, at most an hour. When not set: 60 s, and as much again for each 256 MiB of the state.
 	CatchUpTimeout *durationpb.Duration `protobuf:"bytes,3,opt,name=catch_up_timeout,json=catchUpTimeout,proto3" json:"catch_up_timeout,omitempty"`
 	// Whether to promote it even if the running voters would then be no majority.
 	Force         bool `protobuf:"varint,4,opt,name=force,proto3" json:"force,omitempty"`
@@ -533,7 +533,7 @@ type PromoteMemberRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Its id.
 	Id string `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
-	// Time limit for catching up; 60 s when not set, at most an hour.
+	// Time limit for catching up, at most an hour. When not set: 60 s, and as much again for each 256 MiB of the state.
 	CatchUpTimeout *durationpb.Duration `protobuf:"bytes,2,opt,name=catch_up_timeout,json=catchUpTimeout,proto3" json:"catch_up_timeout,omitempty"`
 	// Whether to do it even if the running voters would then be no majority.
 	Force         bool `protobuf:"varint,3,opt,name=force,proto3" json:"force,omitempty"`
@@ -765,7 +765,7 @@ type ReplaceMemberRequest struct {
 	Id string `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
 	// The member to add: id and all addresses.
 	Member *Member `protobuf:"bytes,2,opt,name=member,proto3" json:"member,omitempty"`
-	// Time limit for catching up; 60 s when not set, at most an hour.
+	// Time limit for catching up, at most an hour. When not set: 60 s, and as much again for each 256 MiB of the state.
 	CatchUpTimeout *durationpb.Duration `protobuf:"bytes,3,opt,name=catch_up_timeout,json=catchUpTimeout,proto3" json:"catch_up_timeout,omitempty"`
 	// Whether to do it even if the running voters would then be no majority.
 	Force         bool `protobuf:"varint,4,opt,name=force,proto3" json:"force,omitempty"`

@@ -120,11 +120,11 @@ final class HistoryKeeper implements KeptHistory, AutoCloseable {
     }
 
     @Override
-    public CompletableFuture<Void> purge(long term) {
+    public CompletableFuture<Void> purge(long term, long limitMs) {
         try {
-            return new HistoryPurge(member, term).runOn(thread).thenRunAsync(this::tend, thread);
+            return new HistoryPurge(member, term).runOn(thread, limitMs).thenRunAsync(this::tend, thread);
         } catch (RejectedExecutionException closed) {
-            return KeptHistory.NONE.purge(term);
+            return KeptHistory.NONE.purge(term, limitMs);
         }
     }
 

@@ -19,7 +19,6 @@ import org.slf4j.LoggerFactory;
 final class HistoryPurge {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryPurge.class);
     private static final long STEP_MS = 100;
-    private static final long LIMIT_MS = 120_000;
 
     private final MemberDisk member;
     private final HistoryFolder folder;
@@ -36,9 +35,9 @@ final class HistoryPurge {
         this.term = term;
     }
 
-    CompletableFuture<Void> runOn(ScheduledExecutorService thread) {
+    CompletableFuture<Void> runOn(ScheduledExecutorService thread, long limitMs) {
         ScheduledFuture<?> steps = thread.scheduleWithFixedDelay(this::tryStep, 0, STEP_MS, TimeUnit.MILLISECONDS);
-        return done.orTimeout(LIMIT_MS, TimeUnit.MILLISECONDS).whenComplete((unused, failure) -> steps.cancel(false));
+        return done.orTimeout(limitMs, TimeUnit.MILLISECONDS).whenComplete((unused, failure) -> steps.cancel(false));
     }
 
     private void tryStep() {

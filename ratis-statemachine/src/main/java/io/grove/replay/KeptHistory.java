@@ -43,9 +43,10 @@ public interface KeptHistory {
 
     /**
      * Deletes the history, and each snapshot and log file that was written in this term or before. A member that leads
-     * in this term ends it, because only a new term closes the open log files. The future always completes.
+     * in this term ends it, because only a new term closes the open log files. The future completes within
+     * the limit.
      */
-    default CompletableFuture<Void> purge(long term) {
+    default CompletableFuture<Void> purge(long term, long limitMs) {
         return CompletableFuture.failedFuture(new IOException(NOT_RUNNING));
     }
 }

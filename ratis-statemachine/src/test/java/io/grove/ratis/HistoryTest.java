@@ -252,7 +252,7 @@ class HistoryTest {
         past.propose(member, new byte[0]);
         assertThat(keptFiles()).isNotEmpty();
 
-        member.node.history().purge(member.node.status().term()).get();
+        member.node.history().purge(member.node.status().term(), 120_000).get();
 
         assertThat(TestHistory.filesWith(group.folder("n1"), "leaked-secret")).isEmpty();
         assertThat(keptFiles()).isEmpty();

@@ -1,14 +1,19 @@
 package io.grove.cli;
 
 import io.grove.Grove;
+import io.grove.api.internal.health.SizedLimits;
 import io.grove.cli.SessionsCommand.AdminCommand;
 import io.grove.cli.time.DurationOption;
 import io.grove.client.ChangeOptions;
+import io.grove.client.ClientConfig;
 import io.grove.client.GroveAdmin;
+import io.grove.client.MemberClient;
 import io.grove.client.MemberDescription;
 import io.grove.client.NewMember;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -52,11 +57,10 @@ final class MembersCommand {
         @Option(
                 names = "--catch-up",
                 paramLabel = "SECONDS",
-                defaultValue = "60",
-                description =
-                        "Time limit for a new member to catch up, in seconds or with a unit. Default: ${DEFAULT-VALUE}",
+                description = "Time limit for a new member to catch up, in seconds or with a unit. Default: 60, and as"
+                        + " much again for each 256 MiB of the state.",
                 converter = DurationOption.Seconds.class)
-        private Duration catchUp = Duration.ofSeconds(60);
+        private @Nullable Duration givenCatchUp;
 
         @Option(
                 names = "--force",
@@ -66,9 +70,30 @@ final class MembersCommand {
 
         abstract List<MemberDescription> change(GroveAdmin admin, ChangeOptions options);
 
+        /** As the first ready member tells it, because the one to replace may be silent; 0 if none does. */
+        private long stateBytes() {
+            ClientConfig config = connection().clientConfig();
+            List<MemberClient> members = config.members().stream()
+                    .map(address -> Grove.member(address, config.requestTimeout(), config.tls()))
+                    .toList();
+            CompletableFuture<Long> first = new CompletableFuture<>();
+            CompletableFuture<?>[] answers = members.stream()
+                    .map(member -> member.status()
+                            .thenApply(status -> status.notReady().isEmpty()
+                                    && first.complete(status.state().bytes())))
+                    .toArray(CompletableFuture<?>[]::new);
+            var unused = CompletableFuture.allOf(answers).whenComplete((all, failure) -> first.complete(0L));
+            try {
+                return first.join();
+            } finally {
+                members.forEach(MemberClient::close);
+            }
+        }
+
         @Override
         public Integer call() {
             Reachability.require(connection().servers(), connection().waiting());
+            Duration catchUp = givenCatchUp != null ? givenCatchUp : SizedLimits.catchUp(stateBytes());
             try (GroveAdmin admin =
                     Grove.admin(connection().clientConfig().withRequestTimeout(catchUp.plus(BEYOND_CATCH_UP)))) {
                 List<MemberDescription> changed = change(admin, new ChangeOptions(catchUp, isForced));

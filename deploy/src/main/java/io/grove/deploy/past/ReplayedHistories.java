@@ -1,5 +1,6 @@
 package io.grove.deploy.past;
 
+import io.grove.api.internal.health.SizedLimits;
 import io.grove.cli.past.Histories;
 import io.grove.cli.past.Past;
 import io.grove.cli.past.PastBackups;
@@ -27,8 +28,8 @@ import java.util.function.Consumer;
 
 /** The histories of {@code grove server}. */
 public final class ReplayedHistories implements Histories {
-    /** Longer than a member tries to purge. */
-    private static final Duration PURGE_LIMIT = Duration.ofSeconds(150);
+    /** A command waits this much longer than a member tries to purge. */
+    private static final Duration BEYOND_PURGE = Duration.ofSeconds(30);
 
     /** After this time, the members that have not finished are named. */
     private static final long QUIET_S = 5;
@@ -77,17 +78,22 @@ public final class ReplayedHistories implements Histories {
                 .mapToLong(status -> status.raft().term())
                 .max()
                 .orElseThrow();
+        long stateBytes = survey.answers().stream()
+                .mapToLong(status -> status.state().bytes())
+                .max()
+                .orElseThrow();
+        Duration limit = SizedLimits.purge(stateBytes).plus(BEYOND_PURGE);
         List<HistoryCalls> calls = new ArrayList<>();
         try {
             Map<MemberAddress, CompletableFuture<?>> purges = new LinkedHashMap<>();
             for (MemberAddress member : routes.addresses()) {
-                calls.add(new HistoryCalls(config.withRequestTimeout(PURGE_LIMIT), member));
+                calls.add(new HistoryCalls(config.withRequestTimeout(limit), member));
                 purges.put(member, calls.get(calls.size() - 1).purge(term));
             }
             CompletableFuture.delayedExecutor(QUIET_S, TimeUnit.SECONDS)
                     .execute(() -> purges.forEach((member, purge) -> {
                         if (!purge.isDone()) {
-                            remarks.accept("waiting for " + member + ", for at most " + PURGE_LIMIT.toSeconds() + " s");
+                            remarks.accept("waiting for " + member + ", for at most " + limit.toSeconds() + " s");
                         }
                     }));
             return failures(purges);

@@ -205,7 +205,7 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                                 MemberMapping.applicant(request.hasMember(), request.getMember()),
                                 request.getPromote()),
                         request.getForce(),
-                        MemberMapping.catchUpMs(request.hasCatchUpTimeout(), request.getCatchUpTimeout())),
+                        catchUpMs(request.hasCatchUpTimeout(), request.getCatchUpTimeout())),
                 members -> AddMemberResponse.newBuilder()
                         .setHeader(header())
                         .addAllMembers(MemberMapping.members(members, zones::of))
@@ -220,7 +220,7 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                 () -> new ChangeOrder(
                         new MemberChange.Promote(MemberMapping.id(request.getId())),
                         request.getForce(),
-                        MemberMapping.catchUpMs(request.hasCatchUpTimeout(), request.getCatchUpTimeout())),
+                        catchUpMs(request.hasCatchUpTimeout(), request.getCatchUpTimeout())),
                 members -> PromoteMemberResponse.newBuilder()
                         .setHeader(header())
                         .addAllMembers(MemberMapping.members(members, zones::of))
@@ -250,7 +250,7 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                                 MemberMapping.id(request.getId()),
                                 MemberMapping.applicant(request.hasMember(), request.getMember())),
                         request.getForce(),
-                        MemberMapping.catchUpMs(request.hasCatchUpTimeout(), request.getCatchUpTimeout())),
+                        catchUpMs(request.hasCatchUpTimeout(), request.getCatchUpTimeout())),
                 members -> ReplaceMemberResponse.newBuilder()
                         .setHeader(header())
                         .addAllMembers(MemberMapping.members(members, zones::of))
@@ -414,5 +414,10 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
             case LISTENER -> Role.ROLE_LISTENER;
             case STARTING -> Role.ROLE_STARTING;
         };
+    }
+
+    private long catchUpMs(boolean isPresent, com.google.protobuf.Duration timeout) {
+        return MemberMapping.catchUpMs(
+                isPresent, timeout, services.core().state().footprint().bytes());
     }
 }

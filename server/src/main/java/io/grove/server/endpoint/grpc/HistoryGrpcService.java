@@ -1,6 +1,7 @@
 package io.grove.server.endpoint.grpc;
 
 import io.grove.access.Duty;
+import io.grove.api.internal.health.SizedLimits;
 import io.grove.history.v1.HistoryServiceGrpc;
 import io.grove.history.v1.Origin;
 import io.grove.history.v1.PurgeHistoryRequest;
@@ -108,12 +109,13 @@ final class HistoryGrpcService extends HistoryServiceGrpc.HistoryServiceImplBase
     public void purgeHistory(PurgeHistoryRequest request, StreamObserver<PurgeHistoryResponse> observer) {
         calls.run(Operation.PURGE_HISTORY, Duty.MEMBERS, false, observer, (caller, answer) -> {
             services.audit().done(caller, SessionId.NONE, Operation.PURGE_HISTORY);
+            long limitMs = SizedLimits.purge(services.core().state().footprint().bytes())
+                    .toMillis();
             try {
                 // A later term would make this member give up one leadership after the other.
                 services.history()
                         .get()
-                        .purge(Math.min(
-                                request.getTerm(), services.log().status().term()))
+                        .purge(Math.min(request.getTerm(), services.log().status().term()), limitMs)
                         .get();
             } catch (ExecutionException e) {
                 Throwable cause = e.getCause();

@@ -2,6 +2,7 @@ package io.grove.server.endpoint.zookeeper;
 
 import io.grove.access.Access;
 import io.grove.access.Duty;
+import io.grove.api.internal.health.SizedLimits;
 import io.grove.machine.MachineState;
 import io.grove.replication.Member;
 import io.grove.replication.Membership;
@@ -38,7 +39,6 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 final class Reconfiguration {
-    private static final long CATCH_UP_MS = 60_000;
     private static final long PUBLISHED_MS = 50;
     private static final int LOOKS = 100;
 
@@ -83,10 +83,12 @@ final class Reconfiguration {
                     RefusalReason.NO_AUTH,
                     "changing members needs WRITE on " + ConfigData.PATH + ", or a role with the duty " + Duty.MEMBERS);
         }
+        long catchUpMs =
+                SizedLimits.catchUp(services.core().state().footprint().bytes()).toMillis();
         CompletableFuture<Membership> done = CompletableFuture.completedFuture(members);
         for (MemberChange change : changes) {
             done = done.thenCompose(before -> services.audit()
-                    .changing(caller, change, services.members().submit(new ChangeOrder(change, false, CATCH_UP_MS))));
+                    .changing(caller, change, services.members().submit(new ChangeOrder(change, false, catchUpMs))));
         }
         return done.thenCompose(this::published).exceptionally(Reconfiguration::refusal);
     }

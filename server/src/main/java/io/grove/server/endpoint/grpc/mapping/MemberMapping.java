@@ -1,6 +1,7 @@
 package io.grove.server.endpoint.grpc.mapping;
 
 import com.google.protobuf.Duration;
+import io.grove.api.internal.health.SizedLimits;
 import io.grove.api.v1.ListMembersResponse;
 import io.grove.api.v1.MemberProgress;
 import io.grove.replication.Member;
@@ -14,9 +15,6 @@ import java.util.function.Function;
 
 /** Converts members to the public protocol. */
 public final class MemberMapping {
-    private static final long CATCH_UP_MS = 60_000;
-    private static final long CATCH_UP_MS_MAX = 3_600_000;
-
     private MemberMapping() {}
 
     public static List<io.grove.api.v1.Member> members(Membership membership, Function<MemberId, String> zones) {
@@ -80,9 +78,11 @@ public final class MemberMapping {
                 member.getId(), member.getRaftAddress(), member.getPeerAddress(), member.getClientAddress());
     }
 
-    public static long catchUpMs(boolean isPresent, Duration timeout) {
-        long ms = isPresent ? FieldMapping.durationMs("catch_up_timeout", timeout) : CATCH_UP_MS;
-        if (ms > CATCH_UP_MS_MAX) {
+    public static long catchUpMs(boolean isPresent, Duration timeout, long stateBytes) {
+        long ms = isPresent
+                ? FieldMapping.durationMs("catch_up_timeout", timeout)
+                : SizedLimits.catchUp(stateBytes).toMillis();
+        if (ms > SizedLimits.CATCH_UP_MAX.toMillis()) {
             throw RefusedException.badArguments("catch_up_timeout is more than an hour");
         }
         return ms;
