@@ -9,11 +9,7 @@ import io.grove.client.Operation;
 import io.grove.comparison.SizedEnsemble.Step;
 import io.grove.deploy.ensemble.LocalEnsemble;
 import io.grove.deploy.time.Deadline;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -137,15 +133,12 @@ final class ManyZnodes {
     }
 
     private double gauge(String member, String name) throws IOException {
-        URI page = URI.create("http://127.0.0.1:" + members.layout().member(member).admin() + "/metrics");
-        try (BufferedReader lines =
-                new BufferedReader(new InputStreamReader(page.toURL().openStream(), StandardCharsets.UTF_8))) {
-            return lines.lines()
-                    .filter(line -> line.startsWith(name + " ") || line.startsWith(name + "{"))
-                    .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
-                    .max()
-                    .orElseThrow();
-        }
+        return ReadinessPage.text(members.layout().member(member).admin(), "/metrics", PATIENCE)
+                .lines()
+                .filter(line -> line.startsWith(name + " ") || line.startsWith(name + "{"))
+                .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+                .max()
+                .orElseThrow();
     }
 
     private void replace(String lost) throws Exception {
