@@ -150,7 +150,10 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
     void tick(long appliedIndex, MachineState state) {
         long latest = Math.max(latestIndex(), 0);
         boolean isDue = schedule.isDue(
-                latest, appliedIndex, state.tree().znodeCount(), state.footprint().bytes());
+                latest,
+                appliedIndex,
+                state.tree().znodeCount(),
+                state.footprint().bytes());
         boolean isDamaged = damaged != null && damaged == store.latest();
         if (schedule.isPaused()) {
             return;

@@ -1,5 +1,7 @@
 package io.grove.comparison;
 
+import static io.grove.comparison.WriteClock.CLOCK;
+
 import io.grove.api.v1.AddWatchRequest;
 import io.grove.api.v1.Attach;
 import io.grove.api.v1.ConnectRequest;
@@ -129,7 +131,7 @@ final class CrowdSession {
         private final ClientCall<ConnectRequest, ConnectResponse> call;
         private Future<?> timer = CompletableFuture.completedFuture(null);
         private long limitMs;
-        private long beatNanos = System.nanoTime();
+        private long beatNanos = CLOCK.nanos();
 
         Attempt(MemberAddress member) {
             this.member = member;
@@ -149,8 +151,8 @@ final class CrowdSession {
         }
 
         private void awaitBeat() {
-            after(timeoutMs / 3 - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beatNanos), () -> {
-                beatNanos = System.nanoTime();
+            after(timeoutMs / 3 - TimeUnit.NANOSECONDS.toMillis(CLOCK.nanos() - beatNanos), () -> {
+                beatNanos = CLOCK.nanos();
                 call.sendMessage(ConnectRequest.newBuilder()
                         .setHeartbeat(Heartbeat.newBuilder().setAcknowledgedWriteNumber(begun.isDone() ? 1 : 0))
                         .build());
@@ -169,7 +171,9 @@ final class CrowdSession {
                 call.sendMessage(requests());
                 awaitBeat();
             } else if (frame.hasHeartbeatAck()) {
-                zxid = served == null ? zxid : Math.max(zxid, frame.getHeartbeatAck().getZxid());
+                zxid = served == null
+                        ? zxid
+                        : Math.max(zxid, frame.getHeartbeatAck().getZxid());
                 awaitBeat();
             }
             frame.getItems().getItemsList().forEach(this::received);
@@ -197,7 +201,8 @@ final class CrowdSession {
             if (attempt == this) {
                 isExpired = StatusProto.fromStatusAndTrailers(status, trailers).getDetailsList().stream()
                         .anyMatch(detail -> detail.getValue().toStringUtf8().contains("SESSION_EXPIRED"));
-                end(status.getCode() + " " + String.valueOf(status.getDescription()).replaceAll("[0-9]\\w*", "N"));
+                end(status.getCode() + " "
+                        + String.valueOf(status.getDescription()).replaceAll("[0-9]\\w*", "N"));
             }
         }
 

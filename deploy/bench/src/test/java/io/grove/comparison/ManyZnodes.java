@@ -72,8 +72,7 @@ final class ManyZnodes {
         // The command needs as much memory as a member, and so takes the place of this one.
         members.forget(follower);
         steps.add(ensemble.step(
-                "`grove history show` of a znode",
-                () -> ensemble.command("history", "show", path(0), "--at=" + zxid)));
+                "`grove history show` of a znode", () -> ensemble.command("history", "show", path(0), "--at=" + zxid)));
         steps.add(ensemble.step("fill a new member, until it votes and is ready", () -> replace(follower)));
         return new Figures(count, steps, snapshot, liveHeap, resident);
     }

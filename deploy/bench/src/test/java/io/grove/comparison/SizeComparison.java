@@ -67,8 +67,8 @@ final class SizeComparison implements Callable<Integer> {
             return 0;
         }
         StolenTime before = StolenTime.now();
-        try (SizedEnsemble ensemble =
-                        new SizedEnsemble(folder.resolve("sessions"), new Launcher(launcher), ManySessions.HEAP, List.of());
+        try (SizedEnsemble ensemble = new SizedEnsemble(
+                        folder.resolve("sessions"), new Launcher(launcher), ManySessions.HEAP, List.of());
                 ManySessions run = new ManySessions(
                         ensemble, sessions, sessionsPerConnection, Duration.ofSeconds(timeoutSeconds))) {
             publish("size-sessions", run.measure(), before);

@@ -97,16 +97,20 @@ final class SizedEnsemble implements AutoCloseable {
     }
 
     private long term() throws Exception {
-        return Deadline.after(PATIENCE).awaitValue("a term", () -> members.statuses().values().stream()
-                .map(status -> status.raft().term())
-                .max(Long::compare));
+        return Deadline.after(PATIENCE)
+                .awaitValue(
+                        "a term",
+                        () -> members.statuses().values().stream()
+                                .map(status -> status.raft().term())
+                                .max(Long::compare));
     }
 
     void awaitReady(String member) throws Exception {
         Deadline deadline = Deadline.after(PATIENCE);
         while (!ReadinessPage.isGood(members.layout().member(member).admin(), "/readyz")) {
             if (!members.process(member).isAlive()) {
-                throw new IOException(member + " has ended: " + members.process(member).lastWords());
+                throw new IOException(
+                        member + " has ended: " + members.process(member).lastWords());
             }
             pause(deadline, member + " is not ready");
         }

@@ -1,5 +1,7 @@
 package io.grove.comparison;
 
+import static io.grove.comparison.WriteClock.CLOCK;
+
 import io.grove.client.GroveClient;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +28,7 @@ final class SteadyWriter implements AutoCloseable {
 
     private synchronized void write() {
         if (!isClosed) {
-            sentNanos = System.nanoTime();
+            sentNanos = CLOCK.nanos();
             isWaiting = true;
             var unused = client.set(PATH, new byte[1]).whenComplete((done, failure) -> written(failure != null));
         }
@@ -41,7 +43,7 @@ final class SteadyWriter implements AutoCloseable {
     }
 
     private long longestNanos() {
-        return isWaiting ? Math.max(longestNanos, System.nanoTime() - sentNanos) : longestNanos;
+        return isWaiting ? Math.max(longestNanos, CLOCK.nanos() - sentNanos) : longestNanos;
     }
 
     synchronized void reset() {

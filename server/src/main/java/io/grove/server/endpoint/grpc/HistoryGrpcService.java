@@ -115,7 +115,11 @@ final class HistoryGrpcService extends HistoryServiceGrpc.HistoryServiceImplBase
                 // A later term would make this member give up one leadership after the other.
                 services.history()
                         .get()
-                        .purge(Math.min(request.getTerm(), services.log().status().term()), limitMs)
+                        .purge(
+                                Math.min(
+                                        request.getTerm(),
+                                        services.log().status().term()),
+                                limitMs)
                         .get();
             } catch (ExecutionException e) {
                 Throwable cause = e.getCause();
