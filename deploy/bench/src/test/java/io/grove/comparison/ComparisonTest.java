@@ -100,7 +100,7 @@ class ComparisonTest {
     void onlyPausesAreReadFromTheLogOfACollector() {
         assertThat(Pauses.parse("""
                 [1.0s][info][gc,phases] GC(1)   Evacuate Collection Set: 9.6ms
-                [1.0s][info][gc       ] GC(1) Pause Young (Normal) (G1 Evacuation Pause) 30M->18M(40M) 13.540ms
+                [1.0s][info][gc       ] GC(1) Pause Young (Normal) 30M->18M(40M) 13.540ms
                 [2.0s][info][gc       ] GC(2) Concurrent Mark Cycle 80.100ms
                 [3.0s][info][gc,phases] GC(3) Y: Pause Mark Start (Major) 0,012ms
                 """)).containsExactly(13.54, 0.012);

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /** The pauses of the collector of a member on a Java VM, from a log that it is asked to write while it runs. */
 record Pauses(Path log) {
-    /** G1, the parallel and the serial collector, Shenandoah and ZGC end a pause with such a line. */
+    /** The line with which a collector ends a pause. ZGC names the generation in it. */
     private static final Pattern PAUSE = Pattern.compile("GC\\(\\d+\\) (?:\\w: )?Pause .* (\\d+)[.,](\\d+)ms\\n");
 
     /** The log begins with the first call for a member. */
