@@ -10,6 +10,7 @@ import io.grove.replication.MemberStream;
 import io.grove.server.session.Confirmation;
 import io.grove.server.sim.SimTime;
 import io.grove.server.testing.SilentLog;
+import io.grove.server.write.ReadAnswer;
 import java.io.EOFException;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -29,6 +30,9 @@ class SocketCarrierTest {
     private final PeerStream stream = new PeerStream(PeerStreamTest.LEADER, new PeerStream.Listener() {
         @Override
         public void answered(PeerStream from, Confirmation answer) {}
+
+        @Override
+        public void answered(PeerStream from, ReadAnswer answer) {}
 
         @Override
         public void lost(PeerStream from) {}
