@@ -28,14 +28,15 @@ final class AccessCodec {
     }
 
     static Caller caller(List<IdentityEntry> entries) throws FormatException {
-        if (entries.size() == 1 && identity(entries.get(0)).equals(ENSEMBLE)) {
-            return Caller.ENSEMBLE;
-        }
         List<Identity> identities = new ArrayList<>(entries.size());
         for (IdentityEntry entry : entries) {
             identities.add(identity(entry));
         }
-        return new Caller(identities);
+        return callerOf(identities);
+    }
+
+    static Caller callerOf(List<Identity> identities) {
+        return identities.size() == 1 && identities.get(0).equals(ENSEMBLE) ? Caller.ENSEMBLE : new Caller(identities);
     }
 
     static IdentityEntry encode(Identity identity) {

@@ -193,7 +193,7 @@ final class OperationCodec {
         return Strict.path(entry, value);
     }
 
-    private static Expected expected(boolean hasVersion, long version, boolean hasMzxid, long mzxid) {
+    static Expected expected(boolean hasVersion, long version, boolean hasMzxid, long mzxid) {
         if (!hasVersion && !hasMzxid) {
             return Expected.ANY;
         }

@@ -14,8 +14,8 @@ final class Strict {
     private Strict() {}
 
     static void refuseUnknownFields(Message message) throws FormatException {
-        var unknown = message.getUnknownFields().asMap();
-        if (!unknown.isEmpty()) {
+        if (!message.getUnknownFields().isEmpty()) {
+            var unknown = message.getUnknownFields().asMap();
             throw new FormatException(
                     "unknown field " + unknown.keySet().iterator().next() + " in "
                             + message.getDescriptorForType().getName() + "; a newer version may have written it");

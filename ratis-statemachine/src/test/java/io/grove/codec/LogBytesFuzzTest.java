@@ -1,6 +1,7 @@
 package io.grove.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import com.google.protobuf.ByteString;
@@ -28,6 +29,7 @@ class LogBytesFuzzTest {
         try {
             Batch batch = LogCodec.decode(bytes);
             assertKept(bytes, LogCodec.encode(batch));
+            assertThat(LogCodec.encode(batch)).isEqualTo(encodedByGeneratedParser(bytes));
             LogFuzz.apply(batch);
         } catch (FormatException refused) {
             assertThat(refused).message().isNotBlank();
@@ -44,5 +46,9 @@ class LogBytesFuzzTest {
     /** Nothing is dropped or added; the order of fields, and which number means true, protobuf leaves to the writer. */
     private static void assertKept(byte[] bytes, byte[] encodedAgain) {
         assertThat(encodedAgain).hasSameSizeAs(bytes);
+    }
+
+    private static byte[] encodedByGeneratedParser(byte[] bytes) {
+        return assertDoesNotThrow(() -> LogCodec.encode(LogCodec.decodeAsMessage(bytes)));
     }
 }

@@ -1,6 +1,7 @@
 package io.grove.server.peer;
 
-import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.UnsafeByteOperations;
 import io.grove.codec.FormatException;
 import io.grove.codec.LogCodec;
 import io.grove.command.CommandEnvelope;
@@ -20,7 +21,6 @@ import io.grove.server.write.PeerInbox;
 import io.grove.server.write.UnverifiedHeartbeat;
 import io.grove.tree.SessionId;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -75,7 +75,7 @@ final class ForwardedFrames {
                 isProbed |= message.length == 0;
                 FollowUp.expect();
                 try {
-                    received(sender, ForwardRequest.parseFrom(message), onLost, onAnswer);
+                    received(sender, parse(message), onLost, onAnswer);
                 } finally {
                     FollowUp.run();
                 }
@@ -105,6 +105,13 @@ final class ForwardedFrames {
         } catch (IOException ended) {
             socket.close();
         }
+    }
+
+    /** The commands are not copied here, but when they are decoded. */
+    private static ForwardRequest parse(byte[] message) throws IOException {
+        CodedInputStream in = UnsafeByteOperations.unsafeWrap(message).newCodedInput();
+        in.enableAliasing(true);
+        return ForwardRequest.parseFrom(in);
     }
 
     /** The report that commands may have been lost. */
@@ -164,15 +171,11 @@ final class ForwardedFrames {
     }
 
     private static List<CommandEnvelope> envelopes(String sender, Commands frame) throws FormatException {
-        List<CommandEnvelope> envelopes = new ArrayList<>(frame.getEnvelopesCount());
         try {
-            for (ByteString encoded : frame.getEnvelopesList()) {
-                envelopes.add(LogCodec.decodeEnvelope(encoded));
-            }
+            return LogCodec.decodeEnvelopes(frame.getEnvelopesList());
         } catch (FormatException e) {
             LOG.warn("event=peer_commands_malformed member={} cause=\"{}\"", sender, e.getMessage());
             throw e;
         }
-        return envelopes;
     }
 }

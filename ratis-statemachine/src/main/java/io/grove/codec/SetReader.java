@@ -1,0 +1,150 @@
+package io.grove.codec;
+
+import com.google.protobuf.WireFormat;
+import io.grove.command.Command.SetData;
+import io.grove.command.CommandEnvelope;
+import io.grove.command.Expected;
+import io.grove.log.v1.EnvelopeEntry;
+import io.grove.log.v1.IdentityEntry;
+import io.grove.log.v1.OperationEntry;
+import io.grove.log.v1.SetDataEntry;
+import io.grove.tree.Caller;
+import io.grove.tree.Identity;
+import io.grove.tree.SessionId;
+import io.grove.tree.ZnodePath;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads exactly what {@link SetWriter} writes, if all texts are in ASCII. It refuses nothing: other bytes are left to
+ * protobuf's parser, so what is valid is decided in one place. Envelopes in a row share an equal caller. Not
+ * thread-safe.
+ */
+final class SetReader {
+    private static final int TAG_BITS = 3;
+
+    private byte[] bytes = {};
+    private int at;
+    private int end;
+
+    /** Whether the bytes have turned out to be something else; the values that are read then mean nothing. */
+    private boolean isOther;
+
+    private byte[] callerBytes = {};
+    private Caller caller = Caller.ANONYMOUS;
+
+    /** The envelope in a part of an array, of which it keeps nothing; null if it has another form. */
+    @Nullable CommandEnvelope read(byte[] source, int from, int length) {
+        bytes = source;
+        at = from;
+        end = from + length;
+        isOther = false;
+        long session = number(EnvelopeEntry.SESSION_ID_FIELD_NUMBER);
+        long epoch = number(EnvelopeEntry.ATTACH_EPOCH_FIELD_NUMBER);
+        long writeNumber = number(EnvelopeEntry.WRITE_NUMBER_FIELD_NUMBER);
+        long acknowledged = number(EnvelopeEntry.ACKNOWLEDGED_FIELD_NUMBER);
+        SetData set = set();
+        if (set == null || !readCaller()) {
+            return null;
+        }
+        CommandEnvelope envelope =
+                new CommandEnvelope(SessionId.of(session), epoch, writeNumber, acknowledged, caller, set);
+        // Equal sizes exclude numbers with needless bytes, and fields with the default value.
+        return SetWriter.size(envelope, set) == length ? envelope : null;
+    }
+
+    private @Nullable SetData set() {
+        int setEnd = endOf(EnvelopeEntry.OPERATION_FIELD_NUMBER);
+        if (setEnd < 0 || endOf(OperationEntry.SET_DATA_FIELD_NUMBER) != setEnd) {
+            return null;
+        }
+        int envelopeEnd = end;
+        end = setEnd;
+        String path = text(SetDataEntry.PATH_FIELD_NUMBER);
+        int dataEnd = endOf(SetDataEntry.DATA_FIELD_NUMBER);
+        byte[] data = dataEnd < 0 ? null : Arrays.copyOfRange(bytes, at, dataEnd);
+        at = Math.max(at, dataEnd);
+        boolean hasVersion = has(SetDataEntry.EXPECTED_VERSION_FIELD_NUMBER, WireFormat.WIRETYPE_VARINT);
+        long version = hasVersion ? varint() : 0;
+        boolean hasMzxid = has(SetDataEntry.EXPECTED_MZXID_FIELD_NUMBER, WireFormat.WIRETYPE_VARINT);
+        Expected expected = OperationCodec.expected(hasVersion, version, hasMzxid, hasMzxid ? varint() : 0);
+        end = envelopeEnd;
+        try {
+            return isOther || at != setEnd ? null : new SetData(new ZnodePath(path), data, expected);
+        } catch (IllegalArgumentException badPath) {
+            return null;
+        }
+    }
+
+    /** Reads the rest of the envelope. */
+    private boolean readCaller() {
+        if (Arrays.equals(bytes, at, end, callerBytes, 0, callerBytes.length)) {
+            return true;
+        }
+        int from = at;
+        List<Identity> identities = new ArrayList<>();
+        while (at < end && !isOther) {
+            int identityEnd = endOf(EnvelopeEntry.CALLER_FIELD_NUMBER);
+            identities.add(new Identity(text(IdentityEntry.SCHEME_FIELD_NUMBER), text(IdentityEntry.ID_FIELD_NUMBER)));
+            isOther |= at != identityEnd;
+        }
+        if (!isOther) {
+            callerBytes = Arrays.copyOfRange(bytes, from, end);
+            caller = AccessCodec.callerOf(identities);
+        }
+        return !isOther;
+    }
+
+    private long number(int field) {
+        return has(field, WireFormat.WIRETYPE_VARINT) ? varint() : 0;
+    }
+
+    private String text(int field) {
+        int textEnd = endOf(field);
+        if (textEnd < 0) {
+            return "";
+        }
+        int from = at;
+        while (at < textEnd) {
+            isOther |= bytes[at++] < 0;
+        }
+        return new String(bytes, from, textEnd - from, StandardCharsets.ISO_8859_1);
+    }
+
+    /** Enters a field with a length, and returns where it ends; -1 if it is not the next field. */
+    private int endOf(int field) {
+        if (!has(field, WireFormat.WIRETYPE_LENGTH_DELIMITED)) {
+            return -1;
+        }
+        long length = varint();
+        isOther |= length < 0 || length > end - at;
+        return isOther ? -1 : at + (int) length;
+    }
+
+    /** Whether this field is next; if so, its tag is read. */
+    private boolean has(int field, int wireType) {
+        int before = at;
+        if (at < end && varint() == ((long) field << TAG_BITS | wireType)) {
+            return true;
+        }
+        at = before;
+        return false;
+    }
+
+    private long varint() {
+        long value = 0;
+        for (int shift = 0; shift < Long.SIZE && at < end; shift += 7) {
+            byte next = bytes[at++];
+            value |= (next & 0x7FL) << shift;
+            if (next >= 0) {
+                isOther |= shift == Long.SIZE - 1 && next > 1;
+                return value;
+            }
+        }
+        isOther = true;
+        return 0;
+    }
+}
