@@ -50,13 +50,12 @@ final class AuditAppender implements AutoCloseable {
     }
 
     /** Adds complete lines at the end. */
-    void append(byte[] lines, long nowMs) throws IOException {
-        OpenFile file = open(lines.length, nowMs);
+    void append(ByteBuffer lines, long nowMs) throws IOException {
+        OpenFile file = open(lines.remaining(), nowMs);
         long end = file.channel().size();
         try {
-            ByteBuffer rest = ByteBuffer.wrap(lines);
-            while (rest.hasRemaining()) {
-                file.channel().write(rest);
+            while (lines.hasRemaining()) {
+                file.channel().write(lines);
             }
         } catch (IOException e) {
             try {

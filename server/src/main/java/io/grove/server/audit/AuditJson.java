@@ -2,15 +2,11 @@ package io.grove.server.audit;
 
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
-import com.google.gson.stream.JsonWriter;
-import io.grove.api.internal.text.Escapes;
 import io.grove.tree.Caller;
 import io.grove.tree.Identity;
 import io.grove.tree.SessionId;
 import java.io.IOException;
 import java.io.StringReader;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -19,10 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A record as a JSON object on one line. Clients choose most of the texts in it, so everything that a reader could take
- * for the end of a line, or a terminal for a command, is written as an escape sequence.
- */
+/** Reads the lines that {@link AuditLines} writes. */
 final class AuditJson {
     /** Always of the same length, so that a line begins with a time that can be compared as text. */
     private static final DateTimeFormatter TIME =
@@ -32,52 +25,6 @@ final class AuditJson {
     private static final int TIME_CHARS = "2000-01-01T00:00:00.000Z".length();
 
     private AuditJson() {}
-
-    /** The line, without its end. */
-    static String line(AuditRecord record) {
-        StringWriter text = new StringWriter(256);
-        try (JsonWriter json = new JsonWriter(text)) {
-            AuditRecord.Client client = record.client();
-            json.beginObject();
-            json.name("time").value(time(record.timeMs()));
-            json.name("zxid").value(record.zxid());
-            json.name("member").value(record.member());
-            json.name("operation").value(record.operation());
-            json.name("outcome").value(record.outcome());
-            list(json, "paths", record.paths());
-            list(json, "users", client.users().stream().map(Identity::toString).toList());
-            if (client.isService()) {
-                json.name("service").value(true);
-            }
-            text(json, "address", client.address());
-            if (!client.session().isNone()) {
-                json.name("session").value(client.session().value());
-            }
-            text(json, "client", client.name());
-            text(json, "detail", record.detail());
-            list(json, "tenants", record.tenants());
-            json.endObject();
-        } catch (IOException e) {
-            throw new UncheckedIOException("a text can always be written to", e);
-        }
-        return Escapes.LOG.line(text.toString());
-    }
-
-    private static void text(JsonWriter json, String name, String value) throws IOException {
-        if (!value.isEmpty()) {
-            json.name(name).value(value);
-        }
-    }
-
-    private static void list(JsonWriter json, String name, List<String> values) throws IOException {
-        if (!values.isEmpty()) {
-            json.name(name).beginArray();
-            for (String value : values) {
-                json.value(value);
-            }
-            json.endArray();
-        }
-    }
 
     /** The time in the form that lines have. */
     static String time(long timeMs) {

@@ -56,8 +56,8 @@ final class AuditQueue {
 
     private static long chars(AuditRecord record) {
         long length = 0;
-        for (String path : record.paths()) {
-            length += path.length();
+        for (int i = 0; i < record.paths().size(); i++) {
+            length += record.paths().get(i).length();
         }
         return length;
     }

@@ -3,7 +3,6 @@ package io.grove.server.audit;
 import io.grove.server.time.Ticker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -24,6 +23,7 @@ final class AuditWriter {
     private final Ticker ticker;
     private final AuditAppender appender;
     private final AuditQueue queue;
+    private final AuditLines lines = new AuditLines();
 
     private @Nullable AuditRecord newest;
     private long lostReported;
@@ -97,11 +97,7 @@ final class AuditWriter {
     }
 
     private void append(List<AuditRecord> records) throws IOException {
-        StringBuilder lines = new StringBuilder();
-        for (AuditRecord record : records) {
-            lines.append(AuditJson.line(record)).append('\n');
-        }
-        appender.append(lines.toString().getBytes(StandardCharsets.UTF_8), ticker.wallMillis());
+        appender.append(lines.of(records), ticker.wallMillis());
     }
 
     /** Writes what waits, and closes the file. */

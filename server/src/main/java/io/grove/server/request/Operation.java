@@ -132,6 +132,7 @@ public enum Operation {
         }
     }
 
+    private final String label = name().toLowerCase(Locale.ROOT);
     private final Kind kind;
     /** The command that no other operation proposes, if there is one. */
     private final @Nullable Class<? extends Command> command;
@@ -177,6 +178,6 @@ public enum Operation {
 
     /** Its name in metrics, logs and audit records. */
     public String label() {
-        return name().toLowerCase(Locale.ROOT);
+        return label;
     }
 }

@@ -34,7 +34,8 @@ public record Owner(String tenant, String address, String user, Object connectio
     public static Owner of(Caller caller, Object connection) {
         String address = "";
         String user = "";
-        for (Identity identity : caller.identities()) {
+        for (int i = 0; i < caller.identities().size(); i++) {
+            Identity identity = caller.identities().get(i);
             if (address.isEmpty() && identity.scheme().equals(Identity.IP)) {
                 address = identity.id();
             } else if (user.isEmpty() && identity.isProven()) {

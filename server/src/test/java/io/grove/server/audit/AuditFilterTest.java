@@ -6,6 +6,7 @@ import io.grove.server.audit.AuditRecord.Client;
 import io.grove.tree.Caller;
 import io.grove.tree.Identity;
 import io.grove.tree.SessionId;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -49,7 +50,7 @@ class AuditFilterTest {
         AuditRecord record = record(ANN, operation, path, "OK");
 
         assertThat(of(wanted, "").matches(record)).isEqualTo(isFound);
-        assertThat(of(wanted, "").mayMatch(AuditJson.line(record))).isIn(true, isFound);
+        assertThat(of(wanted, "").mayMatch(line(record))).isIn(true, isFound);
     }
 
     @ParameterizedTest
@@ -71,8 +72,8 @@ class AuditFilterTest {
         String path = "/a \"b\"\n\u00e9";
         AuditRecord record = record(ANN, "set", path + "/c", "OK");
 
-        assertThat(of(path, "").mayMatch(AuditJson.line(record))).isTrue();
-        assertThat(of("/other", "").mayMatch(AuditJson.line(record))).isFalse();
+        assertThat(of(path, "").mayMatch(line(record))).isTrue();
+        assertThat(of("/other", "").mayMatch(line(record))).isFalse();
     }
 
     @Test
@@ -101,5 +102,11 @@ class AuditFilterTest {
         assertThat(asked.matches(lost)).isTrue();
         assertThat(asked.matches(record(ANN, "set", "/other", "OK"))).isFalse();
         assertThat(of("/app", "").matches(lost)).isFalse();
+    }
+
+    private static String line(AuditRecord record) {
+        return StandardCharsets.UTF_8
+                .decode(new AuditLines().of(List.of(record)))
+                .toString();
     }
 }
