@@ -35,10 +35,10 @@ public final class Timeline<V> {
         return size == 0;
     }
 
-    /** Adds a value; throws {@link IllegalArgumentException} for a time that is not after all others. */
+    /** Adds a value; throws {@link IllegalArgumentException} for a time that is before another. */
     public void add(long time, V value) {
-        if (size > 0 && time <= time(size - 1)) {
-            throw new IllegalArgumentException(time + " is not after " + time(size - 1));
+        if (size > 0 && time < time(size - 1)) {
+            throw new IllegalArgumentException(time + " is before " + time(size - 1));
         }
         if (size == times.length) {
             grow();
@@ -87,7 +87,7 @@ public final class Timeline<V> {
         return (V) values[index(checked(place))];
     }
 
-    /** The value of exactly this time, or null. */
+    /** The first value of exactly this time, or null. */
     public @Nullable V at(long time) {
         int place = placeFrom(time);
         return place < size && time(place) == time ? value(place) : null;

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -93,19 +92,15 @@ public final class ChangeHistory {
         if (changes.isEmpty()) {
             return;
         }
-        if (changes.size() == 1 || ofTenants.isEmpty()) {
-            add(partAt(changes.get(0).path()), zxid, changes, List.of());
-        } else {
-            Map<RecentChanges, List<Integer>> places = new LinkedHashMap<>();
-            for (int i = 0; i < changes.size(); i++) {
-                places.computeIfAbsent(partAt(changes.get(i).path()), part -> new ArrayList<>())
-                        .add(i);
-            }
-            places.forEach((part, own) ->
-                    add(part, zxid, own.stream().map(changes::get).toList(), places.size() == 1 ? List.of() : own));
+        boolean isOfOnePart = changes.size() == 1 || ofTenants.isEmpty();
+        for (int i = 0; i < changes.size(); i++) {
+            Change change = changes.get(i);
+            RecentChanges part = partAt(change.path());
+            part.add(zxid, lastChanges.record(zxid, change, isOfOnePart ? 0 : i));
+            grow(change, 1);
+            compare(part);
         }
         recorded += changes.size();
-        lastChanges.record(zxid, changes);
         while (size > limits.changesMax() || bytes > limits.bytesMax()) {
             if (largest.size() == 0 || (++drops % DROPS_PER_SEARCH == 0 && !holdsMost(largest))) {
                 largest = rest;
@@ -127,11 +122,6 @@ public final class ChangeHistory {
                 : Objects.requireNonNull(ofTenants.get(tenant.root().value()));
     }
 
-    private void add(RecentChanges part, long zxid, List<Change> changes, List<Integer> places) {
-        grow(part.add(zxid, changes, places), 1);
-        compare(part);
-    }
-
     private void compare(RecentChanges part) {
         largest = share(part) > share(largest) ? part : largest;
     }
@@ -140,10 +130,14 @@ public final class ChangeHistory {
         return Math.max(part.size() / (limits.changesMax() + 1.0), part.bytes() / (limits.bytesMax() + 1.0));
     }
 
+    /** Drops the changes of the oldest command. */
     private void dropOldest(RecentChanges part) {
-        RecentChanges.Run oldest = part.dropOldest();
-        grow(oldest, -1);
-        lastChanges.forget(oldest.zxid(), oldest.changes());
+        long zxid = part.oldestZxid();
+        while (part.size() > 0 && part.oldestZxid() == zxid) {
+            Change oldest = part.dropOldest();
+            grow(oldest, -1);
+            lastChanges.forget(zxid, oldest);
+        }
     }
 
     private void dropAll(RecentChanges part) {
@@ -154,9 +148,9 @@ public final class ChangeHistory {
 
     // The state lock makes this safe; volatile is for readers of the gauges.
     @SuppressWarnings("NonAtomicVolatileUpdate")
-    private void grow(RecentChanges.Run run, int sign) {
-        size += sign * run.changes().size();
-        bytes += sign * run.bytes();
+    private void grow(Change change, int sign) {
+        size += sign;
+        bytes += sign * RecentChanges.bytes(change);
     }
 
     /** The state was replaced by that of a zxid; earlier changes are unknown. */

@@ -1,40 +1,67 @@
 package io.grove.server.watch;
 
 import io.grove.command.Change;
+import io.grove.server.watch.RecentChanges.Kept;
 import io.grove.tree.ZnodePath;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * When each znode with changes in the history was last changed. Most watches that resume have missed nothing, and this
  * shows it without a search. Guarded by the state lock.
  */
 final class LastChanges {
-    private final Map<ZnodePath, Long> zxids = new HashMap<>();
+    private final Map<ZnodePath, Last> byPath = new HashMap<>();
 
-    /** Adds the changes of a command; zxids come in order. */
-    void record(long zxid, List<Change> changes) {
-        for (Change change : changes) {
-            zxids.put(change.path(), zxid);
-            if (change instanceof Change.OfChildren) {
-                zxids.put(change.path().parent(), zxid);
-            }
+    private static final class Last {
+        private long zxid;
+        private @Nullable Kept kept;
+    }
+
+    /**
+     * Adds a change; zxids come in order.
+     *
+     * @return what the history keeps: the object of the znode's last change if that is equal. So repeated writes leave
+     *     nothing that the collector would have to copy
+     */
+    Kept record(long zxid, Change change, int place) {
+        if (change instanceof Change.OfChildren) {
+            touch(change.path().parent(), zxid);
+        }
+        Last last = touch(change.path(), zxid);
+        Kept kept = last.kept;
+        if (kept == null || kept.place() != place || !kept.change().equals(change)) {
+            kept = new Kept(change, place);
+            last.kept = kept;
+        }
+        return kept;
+    }
+
+    private Last touch(ZnodePath path, long zxid) {
+        Last last = byPath.computeIfAbsent(path, first -> new Last());
+        last.zxid = zxid;
+        return last;
+    }
+
+    /** Removes a change that leaves the history. */
+    void forget(long zxid, Change change) {
+        forget(zxid, change.path());
+        if (change instanceof Change.OfChildren) {
+            forget(zxid, change.path().parent());
         }
     }
 
-    /** Removes changes that leave the history. */
-    void forget(long zxid, List<Change> changes) {
-        for (Change change : changes) {
-            zxids.remove(change.path(), zxid);
-            if (change instanceof Change.OfChildren) {
-                zxids.remove(change.path().parent(), zxid);
-            }
+    private void forget(long zxid, ZnodePath path) {
+        Last last = byPath.get(path);
+        if (last != null && last.zxid == zxid) {
+            byPath.remove(path);
         }
     }
 
     /** Whether the watch may wait for a change after a zxid; changes of whole subtrees are not distinguished. */
     boolean hasAfter(long zxid, Watch watch) {
-        return watch.mode() == WatchMode.PERSISTENT_RECURSIVE || zxids.getOrDefault(watch.path(), 0L) > zxid;
+        Last last = byPath.get(watch.path());
+        return watch.mode() == WatchMode.PERSISTENT_RECURSIVE || (last != null && last.zxid > zxid);
     }
 }

@@ -6,7 +6,6 @@ import io.grove.tree.Acl;
 import io.grove.tree.AclEntry;
 import io.grove.tree.ZnodePath;
 import java.util.Iterator;
-import java.util.List;
 import java.util.stream.IntStream;
 
 /** The part of the {@link ChangeHistory} that belongs to one tenant, or to none. Guarded by the state lock. */
@@ -17,22 +16,19 @@ final class RecentChanges {
     /** Size of an entry of an access control list besides its texts. */
     private static final long ACL_ENTRY_BYTES = 96;
 
-    private final Timeline<Run> runs = new Timeline<>();
+    private final Timeline<Kept> changes = new Timeline<>();
     private final long sinceZxid;
-    private long recorded;
-    private int size;
     private long bytes;
 
     /** The newest changes that were dropped have this zxid. */
     private long droppedZxid;
 
     /**
-     * The changes of a command that belong to this part.
+     * A change without its zxid.
      *
-     * @param places their positions among all changes of the command; empty if they are all
-     * @param before number of changes that were recorded here before them
+     * @param place its position among the changes of its command if these may belong to several parts, otherwise 0
      */
-    record Run(long zxid, List<Change> changes, List<Integer> places, long before, long bytes) {}
+    record Kept(Change change, int place) {}
 
     /** A change, with its position among those of its command. */
     record Placed(long zxid, int place, Change change) {}
@@ -46,25 +42,21 @@ final class RecentChanges {
         return sinceZxid;
     }
 
-    Run add(long zxid, List<Change> changes, List<Integer> places) {
-        long newBytes = 0;
-        for (Change change : changes) {
-            newBytes += bytes(change);
-        }
-        Run run = new Run(zxid, changes, places, recorded, newBytes);
-        runs.add(zxid, run);
-        recorded += changes.size();
-        size += changes.size();
-        bytes += newBytes;
-        return run;
+    void add(long zxid, Kept kept) {
+        changes.add(zxid, kept);
+        bytes += bytes(kept.change());
     }
 
-    Run dropOldest() {
-        Run oldest = runs.value(0);
-        runs.removeFirst();
-        size -= oldest.changes().size();
-        bytes -= oldest.bytes();
-        droppedZxid = oldest.zxid();
+    /** Zxid of the oldest change. There has to be one. */
+    long oldestZxid() {
+        return changes.time(0);
+    }
+
+    Change dropOldest() {
+        Change oldest = changes.value(0).change();
+        droppedZxid = Math.max(droppedZxid, oldestZxid());
+        changes.removeFirst();
+        bytes -= bytes(oldest);
         return oldest;
     }
 
@@ -78,7 +70,7 @@ final class RecentChanges {
     }
 
     int size() {
-        return size;
+        return changes.size();
     }
 
     long bytes() {
@@ -87,29 +79,21 @@ final class RecentChanges {
 
     /** Number of changes after a zxid. */
     long countAfter(long zxid) {
-        int next = runs.placeFrom(zxid + 1);
-        return next == runs.size() ? 0 : recorded - runs.value(next).before();
+        return changes.size() - changes.placeFrom(zxid + 1);
     }
 
     /** The changes after a zxid at and below a path, in order. */
     Iterator<Placed> after(long zxid, ZnodePath path) {
-        return IntStream.range(runs.placeFrom(zxid + 1), runs.size())
-                .mapToObj(runs::value)
-                .<Placed>mapMulti((run, found) -> {
-                    for (int i = 0; i < run.changes().size(); i++) {
-                        Change change = run.changes().get(i);
-                        if (change.path().isWithin(path)) {
-                            found.accept(new Placed(
-                                    run.zxid(),
-                                    run.places().isEmpty() ? i : run.places().get(i),
-                                    change));
-                        }
-                    }
-                })
+        return IntStream.range(changes.placeFrom(zxid + 1), changes.size())
+                .filter(i -> changes.value(i).change().path().isWithin(path))
+                .mapToObj(i -> new Placed(
+                        changes.time(i),
+                        changes.value(i).place(),
+                        changes.value(i).change()))
                 .iterator();
     }
 
-    private static long bytes(Change change) {
+    static long bytes(Change change) {
         long parentBytes = change instanceof Change.OfChildren child ? bytes(child.parentAcl()) : 0;
         return CHANGE_BYTES + change.path().value().length() + bytes(change.acl()) + parentBytes;
     }

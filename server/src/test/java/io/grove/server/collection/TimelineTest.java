@@ -47,7 +47,9 @@ class TimelineTest {
     @Test
     void timesContinue() {
         timeline.add(3, "a");
-        assertThatThrownBy(() -> timeline.add(3, "b")).hasMessage("3 is not after 3");
+        timeline.add(3, "b");
+        assertThat(timeline.at(3)).isEqualTo("a");
+        assertThatThrownBy(() -> timeline.add(2, "b")).hasMessage("2 is before 3");
         timeline.clear();
         timeline.add(1, "c");
         assertThat(timeline.at(1)).isEqualTo("c");
