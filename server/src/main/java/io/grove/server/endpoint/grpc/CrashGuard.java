@@ -57,7 +57,7 @@ final class CrashGuard implements ServerInterceptor {
             }
             try {
                 event.run();
-            } catch (RuntimeException | AssertionError problem) {
+            } catch (RuntimeException | AssertionError | LinkageError problem) {
                 if (problem.getCause() instanceof InvalidProtocolBufferException malformed) {
                     close(Refusal.badArguments("the message is malformed: " + malformed.getMessage()));
                 } else {
