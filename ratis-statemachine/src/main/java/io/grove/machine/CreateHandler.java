@@ -185,7 +185,7 @@ final class CreateHandler {
                 if (refusal != null) {
                     return failure(refusal);
                 }
-                Znode znode = draft.setData(path, existing, create.data());
+                Znode znode = draft.setData(path, create.data());
                 return new Result.Created(path.value(), znode.stat(), CreateOutcome.DATA_SET);
             }
             case FAIL -> {

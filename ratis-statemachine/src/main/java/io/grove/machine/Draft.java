@@ -18,13 +18,14 @@ import io.grove.tree.Permission;
 import io.grove.tree.Quota;
 import io.grove.tree.QuotaTable;
 import io.grove.tree.SessionId;
+import io.grove.tree.Trail;
 import io.grove.tree.TreeWalk;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
 import io.grove.tree.ZnodeTree;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +57,9 @@ final class Draft {
     private int featureLevel;
     private Footprint footprint;
     private long releasedBytes;
-    private final List<Change> changes = new ArrayList<>(1);
+    /** Immutable as long as it has at most one change, as with most commands. */
+    private List<Change> changes = List.of();
+
     private Explanation explanation = Explanation.NONE;
 
     /** The sums of the depths of what the command has created as parents, and deleted as trees. */
@@ -166,6 +169,15 @@ final class Draft {
         return changes;
     }
 
+    private void changed(Change change) {
+        if (changes.isEmpty()) {
+            changes = List.of(change);
+        } else {
+            changes = changes.size() == 1 ? new ArrayList<>(changes) : changes;
+            changes.add(change);
+        }
+    }
+
     @Nullable Znode find(ZnodePath path) {
         return tree.find(path);
     }
@@ -210,7 +222,7 @@ final class Draft {
         if (!znode.owner().isNone()) {
             sessions = sessions.withEphemeral(znode.owner(), path);
         }
-        changes.add(new Change.NodeCreated(path, shared, parentAcl));
+        changed(new Change.NodeCreated(path, shared, parentAcl));
         return znode;
     }
 
@@ -226,11 +238,11 @@ final class Draft {
                 .plus(znode.kind(), HeapBytes.ofZnode(path, znode))
                 .plusParents(parent.children().isEmpty() ? 1 : 0);
         if (old == null) {
-            changes.add(new Change.NodeCreated(path, znode.acl(), parent.acl()));
+            changed(new Change.NodeCreated(path, znode.acl(), parent.acl()));
         } else {
             contentDigest -= StateDigest.znode(path, old);
             resize(old, HeapBytes.ofZnode(path, old), 0);
-            changes.add(new Change.DataChanged(path, znode.acl()));
+            changed(new Change.DataChanged(path, znode.acl()));
         }
     }
 
@@ -252,17 +264,24 @@ final class Draft {
         if (!znode.owner().isNone()) {
             sessions = sessions.withoutEphemeral(znode.owner(), path);
         }
-        changes.add(new Change.NodeDeleted(path, znode.acl(), parentAfter.acl()));
+        changed(new Change.NodeDeleted(path, znode.acl(), parentAfter.acl()));
     }
 
-    /** Sets the data of a znode; {@code old} is its current state. */
-    Znode setData(ZnodePath path, Znode old, byte @Nullable [] data) {
-        tree = tree.setData(path, data, zxid, timeMs);
-        Znode znode = existing(path);
+    /** Sets the data of a znode that exists. */
+    Znode setData(ZnodePath path, byte @Nullable [] data) {
+        return setData(Objects.requireNonNull(tree.trail(path), "PARENT_EXISTS"), data);
+    }
+
+    /** The same with a trail in the current tree. */
+    Znode setData(Trail trail, byte @Nullable [] data) {
+        ZnodePath path = trail.path();
+        Znode old = trail.znode();
+        Znode znode = old.withData(data, zxid, timeMs);
+        tree = trail.with(znode);
         contentDigest -= StateDigest.znode(path, old);
         contentDigest += StateDigest.znode(path, znode);
         resize(old, HeapBytes.ofData(old.data()), HeapBytes.ofData(data));
-        changes.add(new Change.DataChanged(path, old.acl()));
+        changed(new Change.DataChanged(path, old.acl()));
         return znode;
     }
 
@@ -330,9 +349,10 @@ final class Draft {
     void record(Session session, long acknowledged, Result result) {
         WriteWindow window = session.window();
         long forgottenBytes = 0;
-        for (Map.Entry<Long, RecordedWrite> write : window.acknowledgedBy(acknowledged)) {
-            contentDigest -= StateDigest.write(session.id(), write.getKey(), write.getValue());
-            forgottenBytes += HeapBytes.ofRecorded(write.getValue().result());
+        for (int i = 0; i < window.countUpTo(acknowledged); i++) {
+            RecordedWrite forgotten = window.recorded().get(i);
+            contentDigest -= StateDigest.write(session.id(), window.firstNumber() + i, forgotten);
+            forgottenBytes += HeapBytes.ofRecorded(forgotten.result());
         }
         footprint = footprint.plusResults(HeapBytes.ofRecorded(result) - forgottenBytes);
         releasedBytes += forgottenBytes;
@@ -353,7 +373,7 @@ final class Draft {
         featureLevel = before.featureLevel();
         footprint = before.footprint();
         releasedBytes = 0;
-        changes.clear();
+        changes = List.of();
     }
 
     MachineState finish() {

@@ -27,17 +27,20 @@ final class Fingerprint {
     /** A text as it enters a fingerprint, for those that enter many. */
     record Text(int length, long polynomial) {
         static Text of(String text) {
-            long polynomial = 0;
-            int length = text.length();
-            for (int i = 0; i < length; i++) {
-                polynomial = polynomial * GOLDEN_GAMMA + text.charAt(i);
-            }
-            return new Text(length, polynomial);
+            return new Text(text.length(), polynomialOf(text));
         }
     }
 
+    private static long polynomialOf(String text) {
+        long polynomial = 0;
+        for (int i = 0; i < text.length(); i++) {
+            polynomial = polynomial * GOLDEN_GAMMA + text.charAt(i);
+        }
+        return polynomial;
+    }
+
     Fingerprint add(String text) {
-        return add(Text.of(text));
+        return add(text.length()).add(polynomialOf(text));
     }
 
     Fingerprint add(Text text) {

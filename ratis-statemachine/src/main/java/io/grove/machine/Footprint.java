@@ -9,7 +9,6 @@ import io.grove.tree.QuotaTable;
 import io.grove.tree.TreeWalk;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodeTree;
-import java.util.Map;
 
 /**
  * The memory that a state needs, in bytes. It is computed from the content with {@link HeapBytes}, so it is equal on
@@ -78,8 +77,8 @@ public record Footprint(long lasting, long passing, long parents, long sessions,
     /** Adds (sign 1) or removes (sign -1) a session with its results. */
     Footprint plus(Session session, int sign) {
         long resultBytes = 0;
-        for (Map.Entry<Long, RecordedWrite> write : session.window().recorded()) {
-            resultBytes += HeapBytes.ofRecorded(write.getValue().result());
+        for (RecordedWrite write : session.window().recorded().toList()) {
+            resultBytes += HeapBytes.ofRecorded(write.result());
         }
         return new Footprint(
                 lasting,
@@ -90,10 +89,10 @@ public record Footprint(long lasting, long passing, long parents, long sessions,
     }
 
     Footprint plusLasting(long bytes) {
-        return new Footprint(lasting + bytes, passing, parents, sessions, results);
+        return bytes == 0 ? this : new Footprint(lasting + bytes, passing, parents, sessions, results);
     }
 
     Footprint plusResults(long bytes) {
-        return new Footprint(lasting, passing, parents, sessions, results + bytes);
+        return bytes == 0 ? this : new Footprint(lasting, passing, parents, sessions, results + bytes);
     }
 }

@@ -13,7 +13,7 @@ final class PublishConfigHandler {
     static Result apply(Draft draft, Command.PublishConfig config) {
         Znode znode = draft.existing(SystemPaths.CONFIG);
         if (!Arrays.equals(znode.data(), config.data())) {
-            draft.setData(SystemPaths.CONFIG, znode, config.data());
+            draft.setData(SystemPaths.CONFIG, config.data());
         }
         return new Result.Done();
     }

@@ -3,6 +3,7 @@ package io.grove.machine;
 import io.grove.command.Command;
 import io.grove.command.Result;
 import io.grove.tree.Permission;
+import io.grove.tree.Trail;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
 
@@ -15,10 +16,11 @@ final class SetDataHandler {
 
     static Result apply(Draft draft, Command.SetData setData) {
         ZnodePath path = setData.path();
-        Znode znode = draft.find(path);
-        if (znode == null) {
+        Trail trail = draft.tree().trail(path);
+        if (trail == null) {
             return Refusal.noNode(path).at(draft, path);
         }
+        Znode znode = trail.znode();
         if (!draft.isListed(Permission.WRITE, znode)) {
             return Refusal.noAuth(Permission.WRITE, path).at(draft, path);
         }
@@ -29,6 +31,6 @@ final class SetDataHandler {
         if (!setData.expected().isMetBy(znode)) {
             return Refusal.badVersion(path, znode, setData.expected()).at(draft, path);
         }
-        return new Result.DataSet(draft.setData(path, znode, setData.data()).stat());
+        return new Result.DataSet(draft.setData(trail, setData.data()).stat());
     }
 }

@@ -25,7 +25,6 @@ import io.grove.tree.ZnodeTree;
 import io.grove.tree.ZnodeVisitor;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -260,14 +259,19 @@ public final class StateDigest {
                 .add(session.lingerMs())
                 .add(session.ephemeralsMax())
                 .add(session.terms().labels().size());
-        session.terms().labels().forEach((name, value) -> fingerprint.add(name).add(value));
+        if (!session.terms().labels().isEmpty()) {
+            session.terms()
+                    .labels()
+                    .forEach((name, value) -> fingerprint.add(name).add(value));
+        }
         return (session.tenant().isEmpty() ? fingerprint : fingerprint.add(session.tenant())).value();
     }
 
     static long writes(Session session) {
         long sum = 0;
-        for (Map.Entry<Long, RecordedWrite> write : session.window().recorded()) {
-            sum += write(session.id(), write.getKey(), write.getValue());
+        long number = session.window().firstNumber();
+        for (RecordedWrite write : session.window().recorded().toList()) {
+            sum += write(session.id(), number++, write);
         }
         return sum;
     }

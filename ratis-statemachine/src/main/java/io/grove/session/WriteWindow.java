@@ -1,9 +1,6 @@
 package io.grove.session;
 
-import io.grove.collection.PersistentSortedMap;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
+import io.grove.collection.PersistentQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,37 +8,33 @@ import org.jspecify.annotations.Nullable;
  * order (SESSION_FIFO). Immutable.
  *
  * @param lastNumber number of the last applied write, 0 before the first
- * @param recorded the applied writes by number, except those whose results the client has acknowledged
+ * @param recorded the last applied writes, without a gap: those whose results the client has not acknowledged
  */
-public record WriteWindow(long lastNumber, PersistentSortedMap<Long, RecordedWrite> recorded) {
+public record WriteWindow(long lastNumber, PersistentQueue<RecordedWrite> recorded) {
     /** Before the first write. */
-    public static final WriteWindow EMPTY = new WriteWindow(0, PersistentSortedMap.empty());
+    public static final WriteWindow EMPTY = new WriteWindow(0, PersistentQueue.empty());
 
     /** Refuses numbers that do not fit with {@link IllegalArgumentException}. */
     public WriteWindow {
-        Long first = recorded.firstKey();
-        Long last = recorded.lastKey();
-        if (lastNumber < 0 || (first != null && first < 1) || (last != null && last > lastNumber)) {
+        if (lastNumber < recorded.size()) {
             throw new IllegalArgumentException(
-                    "writes " + first + " to " + last + " are recorded, the last applied one is " + lastNumber);
+                    recorded.size() + " writes are recorded, the last applied one is " + lastNumber);
         }
+    }
+
+    /** Number of the oldest recorded write; that of the next write if none is recorded. */
+    public long firstNumber() {
+        return lastNumber - recorded.size() + 1;
     }
 
     /** The outcome of a write; null if it was not applied yet, or if the client has acknowledged the result. */
     public @Nullable RecordedWrite find(long number) {
-        return recorded.get(number);
+        return number < firstNumber() || number > lastNumber ? null : recorded.get((int) (number - firstNumber()));
     }
 
-    /** The recorded writes up to a number: {@link #plus} forgets them when it gets the same number. */
-    public List<Map.Entry<Long, RecordedWrite>> acknowledgedBy(long acknowledged) {
-        List<Map.Entry<Long, RecordedWrite>> writes = new ArrayList<>();
-        for (Map.Entry<Long, RecordedWrite> write : recorded) {
-            if (write.getKey() > acknowledged) {
-                break;
-            }
-            writes.add(write);
-        }
-        return writes;
+    /** How many recorded writes have at most this number: {@link #plus} forgets them when it gets the same number. */
+    public int countUpTo(long acknowledged) {
+        return acknowledged < firstNumber() ? 0 : (int) (Math.min(acknowledged, lastNumber) - firstNumber() + 1);
     }
 
     /**
@@ -51,10 +44,6 @@ public record WriteWindow(long lastNumber, PersistentSortedMap<Long, RecordedWri
      * @param write the outcome of the write
      */
     public WriteWindow plus(long acknowledged, RecordedWrite write) {
-        PersistentSortedMap<Long, RecordedWrite> kept = recorded;
-        for (Long first = kept.firstKey(); first != null && first <= acknowledged; first = kept.firstKey()) {
-            kept = kept.minus(first);
-        }
-        return new WriteWindow(lastNumber + 1, kept.plus(lastNumber + 1, write));
+        return new WriteWindow(lastNumber + 1, recorded.shifted(countUpTo(acknowledged), write));
     }
 }

@@ -4,7 +4,7 @@ import io.grove.access.AccessTable;
 import io.grove.codec.FormatException;
 import io.grove.codec.NewerVersionException;
 import io.grove.codec.SnapshotItem;
-import io.grove.collection.PersistentSortedMap;
+import io.grove.collection.PersistentQueue;
 import io.grove.command.FeatureLevel;
 import io.grove.machine.ContentCheck;
 import io.grove.machine.Footprint;
@@ -189,7 +189,7 @@ public final class SnapshotReader {
             }
             last = session.id();
             item = next();
-            WriteWindow window = new WriteWindow(session.lastWriteNumber(), readWrites(session.id()));
+            WriteWindow window = readWrites(session.id(), session.lastWriteNumber());
             sessions = sessions.with(new Session(
                     session.id(),
                     session.terms(),
@@ -200,19 +200,25 @@ public final class SnapshotReader {
         }
     }
 
-    private PersistentSortedMap<Long, RecordedWrite> readWrites(SessionId session) throws IOException {
-        PersistentSortedMap<Long, RecordedWrite> recorded = PersistentSortedMap.empty();
+    /** The writes of a session follow each other without a gap, up to its last one. */
+    private WriteWindow readWrites(SessionId session, long lastNumber) throws IOException {
+        PersistentQueue<RecordedWrite> recorded = PersistentQueue.empty();
+        long last = lastNumber;
         while (item instanceof SnapshotItem.OfWrite write) {
-            Long last = recorded.lastKey();
-            if (last != null && last >= write.writeNumber()) {
+            if (recorded.size() > 0 && write.writeNumber() != last + 1) {
                 throw new FormatException(
                         "write " + write.writeNumber() + " of session " + session + " stands after write " + last);
             }
-            recorded = recorded.plus(write.writeNumber(), new RecordedWrite(write.zxid(), write.result()));
+            last = write.writeNumber();
+            recorded = recorded.shifted(0, new RecordedWrite(write.zxid(), write.result()));
             writeCount++;
             item = next();
         }
-        return recorded;
+        if (last != lastNumber) {
+            throw new FormatException("the writes of session " + session + " are recorded up to " + last
+                    + ", the last applied one is " + lastNumber);
+        }
+        return new WriteWindow(lastNumber, recorded);
     }
 
     private void readZnodes(TreeLoader loader) throws IOException {

@@ -11,7 +11,6 @@ import io.grove.tree.ZnodePath;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -63,9 +62,9 @@ public final class SnapshotWriter {
                     session.lingerMs(),
                     session.lastWriteNumber(),
                     session.tenant()));
-            for (Map.Entry<Long, RecordedWrite> write : session.window().recorded()) {
-                RecordedWrite recorded = write.getValue();
-                write(new SnapshotItem.OfWrite(write.getKey(), recorded.zxid(), recorded.result()));
+            long number = session.window().firstNumber();
+            for (RecordedWrite recorded : session.window().recorded().toList()) {
+                write(new SnapshotItem.OfWrite(number++, recorded.zxid(), recorded.result()));
                 writes++;
             }
         }

@@ -52,6 +52,9 @@ public record Caller(List<Identity> identities) {
 
     /** Whether a list gives this permission to the caller. Only {@code Access} calls it. */
     public boolean may(Permission permission, Acl acl) {
+        if (acl.isOpen()) {
+            return true;
+        }
         if (acl.entries().size() > AclSchemes.FIRST_ENTRIES_MAX) {
             return isSuper() || isInLongList(permission, acl);
         }

@@ -267,7 +267,7 @@ public final class Znode {
     }
 
     /** This znode with new data. */
-    Znode withData(byte @Nullable [] dataAfter, long zxid, long timeMs) {
+    public Znode withData(byte @Nullable [] dataAfter, long zxid, long timeMs) {
         Rewrite rewriteAfter = new Rewrite(zxid, timeMs, version() + 1);
         return new Znode(this, attributes, dataAfter, rewriteAfter, family);
     }

@@ -1,7 +1,5 @@
 package io.grove.tree;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -54,9 +52,7 @@ public final class ZnodeTree {
 
     /** Adds a znode whose path is free; its parent counts the creation. */
     public ZnodeTree create(ZnodePath path, Znode znode, long zxid) {
-        String[] names = path.names();
-        Znode rootAfter = rewrite(names, names.length - 1, parent -> parent.withCreated(path.name(), znode, zxid));
-        return new ZnodeTree(rootAfter);
+        return rewrite(path.parent(), parent -> parent.withCreated(path.name(), znode, zxid));
     }
 
     /** Removes a znode without children, not the root; its parent counts the deletion. */
@@ -64,9 +60,7 @@ public final class ZnodeTree {
         if (path.isRoot()) {
             throw new IllegalStateException("PARENT_EXISTS: the root cannot be deleted");
         }
-        String[] names = path.names();
-        Znode rootAfter = rewrite(names, names.length - 1, parent -> parent.withDeleted(path.name(), zxid));
-        return new ZnodeTree(rootAfter);
+        return rewrite(path.parent(), parent -> parent.withDeleted(path.name(), zxid));
     }
 
     /** Adds a restored znode, or replaces one and keeps its children. Its parent counts nothing. */
@@ -74,30 +68,25 @@ public final class ZnodeTree {
         if (path.isRoot()) {
             return new ZnodeTree(znode.withChildrenOf(root));
         }
-        String[] names = path.names();
-        return new ZnodeTree(rewrite(names, names.length - 1, parent -> {
+        return rewrite(path.parent(), parent -> {
             Znode old = parent.child(path.name());
             return parent.withPlaced(path.name(), old == null ? znode : znode.withChildrenOf(old));
-        }));
+        });
     }
 
     /** Removes a znode that is not the root. Its parent counts nothing. */
     public ZnodeTree remove(ZnodePath path) {
-        String[] names = path.names();
-        return new ZnodeTree(rewrite(names, names.length - 1, parent -> parent.withPlaced(path.name(), null)));
+        return rewrite(path.parent(), parent -> parent.withPlaced(path.name(), null));
     }
 
     /** Sets the data of a znode. */
     public ZnodeTree setData(ZnodePath path, byte @Nullable [] data, long zxid, long timeMs) {
-        String[] names = path.names();
-        Znode rootAfter = rewrite(names, names.length, znode -> znode.withData(data, zxid, timeMs));
-        return new ZnodeTree(rootAfter);
+        return rewrite(path, znode -> znode.withData(data, zxid, timeMs));
     }
 
     /** Sets the access control list of a znode. */
     public ZnodeTree setAcl(ZnodePath path, Acl acl) {
-        String[] names = path.names();
-        return new ZnodeTree(rewrite(names, names.length, znode -> znode.withAcl(acl)));
+        return rewrite(path, znode -> znode.withAcl(acl));
     }
 
     /** Passes every znode to the visitor, a parent before its children, children in the order of their names. */
@@ -120,23 +109,17 @@ public final class ZnodeTree {
         return new TreeWalk(top, find(top));
     }
 
-    /** Changes the znode at the end of the first names, and all its ancestors. */
-    private Znode rewrite(String[] names, int depth, UnaryOperator<Znode> change) {
-        List<Znode> above = new ArrayList<>(depth);
-        Znode znode = root;
-        for (int i = 0; i < depth; i++) {
-            above.add(znode);
-            Znode child = znode.child(names[i]);
-            if (child == null) {
-                throw new IllegalStateException("PARENT_EXISTS: no znode " + names[i] + " at depth " + (i + 1));
-            }
-            znode = child;
+    /** The znode at a path with its ancestors, or null if there is none. */
+    public @Nullable Trail trail(ZnodePath path) {
+        return Trail.of(root, path);
+    }
+
+    /** Changes a znode, and all its ancestors. */
+    private ZnodeTree rewrite(ZnodePath path, UnaryOperator<Znode> change) {
+        Trail trail = trail(path);
+        if (trail == null) {
+            throw new IllegalStateException("PARENT_EXISTS: no znode " + path);
         }
-        Znode changed = change.apply(znode);
-        for (int i = depth - 1; i >= 0; i--) {
-            changed = above.get(i).withChild(names[i], znode, changed);
-            znode = above.get(i);
-        }
-        return changed;
+        return trail.with(change.apply(trail.znode()));
     }
 }

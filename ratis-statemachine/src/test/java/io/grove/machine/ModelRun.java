@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 
 /** One run of random commands, spoken in the language of scenarios, on the machine and on its model side by side. */
 final class ModelRun implements Gen.Run {
@@ -90,7 +91,8 @@ final class ModelRun implements Gen.Run {
         TreeMap<SessionId, String> sessions = new TreeMap<>();
         for (Session session : player.state().sessions()) {
             List<Long> cached = new ArrayList<>();
-            session.window().recorded().forEach((number, write) -> cached.add(number));
+            LongStream.rangeClosed(session.window().firstNumber(), session.lastWriteNumber())
+                    .forEach(cached::add);
             List<String> owned = new ArrayList<>();
             player.state().sessions().ephemerals(session.id()).forEach(path -> owned.add(path.value()));
             sessions.put(

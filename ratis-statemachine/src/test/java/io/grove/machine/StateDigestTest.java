@@ -4,7 +4,7 @@ import static io.grove.machine.MachineRun.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.access.AccessTable;
-import io.grove.collection.PersistentSortedMap;
+import io.grove.collection.PersistentQueue;
 import io.grove.command.Command;
 import io.grove.command.Result;
 import io.grove.session.RecordedWrite;
@@ -90,7 +90,7 @@ class StateDigestTest {
                 Session.opened(id, new Command.OpenSession(1000, new byte[] {2}, "c", false)),
                 Session.opened(id, new Command.OpenSession(1000, new byte[] {1}, "d", false)),
                 Session.opened(id, new Command.OpenSession(1000, new byte[] {1}, "c", true)),
-                new Session(id, terms, 1, 0, new WriteWindow(5, PersistentSortedMap.empty())),
+                new Session(id, terms, 1, 0, new WriteWindow(5, PersistentQueue.empty())),
                 new Session(id, terms, 1, 0, window(4, 3, new Result.Deleted())),
                 new Session(id, terms, 1, 0, window(5, 3, new Result.Deleted())),
                 new Session(id, terms, 1, 0, window(5, 4, new Result.Deleted())),
@@ -107,7 +107,7 @@ class StateDigestTest {
 
     private static WriteWindow window(long number, long zxid, Result result) {
         return new WriteWindow(
-                5, PersistentSortedMap.<Long, RecordedWrite>empty().plus(number, new RecordedWrite(zxid, result)));
+                number, PersistentQueue.<RecordedWrite>empty().shifted(0, new RecordedWrite(zxid, result)));
     }
 
     @Test

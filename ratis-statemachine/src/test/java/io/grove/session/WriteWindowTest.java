@@ -3,7 +3,7 @@ package io.grove.session;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.grove.collection.PersistentSortedMap;
+import io.grove.collection.PersistentQueue;
 import io.grove.command.Result;
 import org.junit.jupiter.api.Test;
 
@@ -24,11 +24,11 @@ class WriteWindowTest {
     @Test
     void forgetsWhatIsAcknowledgedAndNeverTheNewest() {
         WriteWindow window = WriteWindow.EMPTY.plus(0, WRITE).plus(0, WRITE).plus(1, WRITE);
-        assertThat(window.recorded().firstKey()).isEqualTo(2);
+        assertThat(window.firstNumber()).isEqualTo(2);
         assertThat(window.recorded().size()).isEqualTo(2);
 
         WriteWindow pruned = window.plus(Long.MAX_VALUE, WRITE);
-        assertThat(pruned.recorded().firstKey()).isEqualTo(4);
+        assertThat(pruned.firstNumber()).isEqualTo(4);
         assertThat(pruned.recorded().size()).isEqualTo(1);
 
         assertThat(pruned.plus(-1, WRITE).recorded().size()).isEqualTo(2);
@@ -36,10 +36,10 @@ class WriteWindowTest {
 
     @Test
     void refusesNumbersThatDoNotFit() {
-        PersistentSortedMap<Long, RecordedWrite> none = PersistentSortedMap.empty();
+        PersistentQueue<RecordedWrite> none = PersistentQueue.empty();
 
         assertThatThrownBy(() -> new WriteWindow(-1, none)).isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> new WriteWindow(1, none.plus(2L, WRITE))).isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> new WriteWindow(1, none.plus(0L, WRITE))).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> new WriteWindow(0, none.shifted(0, WRITE)))
+                .isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -182,7 +183,8 @@ public final class ScenarioPlayer {
         List<String> lines = new ArrayList<>();
         for (Session session : state.sessions()) {
             List<Long> cached = new ArrayList<>();
-            session.window().recorded().forEach((number, write) -> cached.add(number));
+            LongStream.rangeClosed(session.window().firstNumber(), session.lastWriteNumber())
+                    .forEach(cached::add);
             lines.add(name(session.id()) + " epoch=" + session.attachEpoch() + " timeout=" + session.timeoutMs()
                     + "ms last-write=" + session.lastWriteNumber() + " cached=" + cached + " ephemerals="
                     + state.sessions().ephemerals(session.id()) + rest(session));

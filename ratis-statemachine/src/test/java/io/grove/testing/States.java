@@ -10,6 +10,7 @@ import io.grove.command.Expected;
 import io.grove.machine.Applied;
 import io.grove.machine.CoordinationMachine;
 import io.grove.machine.MachineState;
+import io.grove.session.RecordedWrite;
 import io.grove.session.Session;
 import io.grove.tree.Acl;
 import io.grove.tree.AclEntry;
@@ -145,9 +146,10 @@ public final class States {
                     .append('\n')
                     .append(session.lastWriteNumber())
                     .append('\n');
-            session.window()
-                    .recorded()
-                    .forEach((number, write) -> text.append(number).append(' ').append(Described.text(write)));
+            for (long number = session.window().firstNumber(); number <= session.lastWriteNumber(); number++) {
+                RecordedWrite write = session.window().find(number);
+                text.append(number).append(' ').append(Described.text(write));
+            }
             text.append(state.sessions().ephemerals(session.id())).append('\n');
         }
         state.tree()

@@ -31,7 +31,8 @@ public final class Deletions {
 
     /** Adds the deletions among the changes of a command; zxids come in order. */
     public void record(long zxid, List<Change> changes) {
-        for (Change change : changes) {
+        for (int i = 0; i < changes.size(); i++) {
+            Change change = changes.get(i);
             if (change instanceof Change.NodeDeleted && !change.acl().isOpen()) {
                 Deletion deletion = new Deletion(change.path(), zxid);
                 // A commit may delete a path again, but no state contains the znode that it has created in between.

@@ -109,7 +109,12 @@ public final class LocalState implements AppliedListener {
     @Override
     public void applied(List<Applied> commands) {
         for (Applied command : commands) {
-            locked(() -> applyOne(command));
+            lock.lock();
+            try {
+                applyOne(command);
+            } finally {
+                lock.unlock();
+            }
         }
     }
 
@@ -128,7 +133,9 @@ public final class LocalState implements AppliedListener {
             history.record(next.zxid(), changes);
             Map<WatchSink, List<WatchEvent>> events = matcher.match(next, changes);
             lastReceivers = events.size();
-            deliver(next.zxid(), events);
+            if (lastReceivers > 0) {
+                deliver(next.zxid(), events);
+            }
         }
         current = next;
         for (AppliedObserver observer : observers) {

@@ -127,7 +127,9 @@ final class Pins {
 
     /** Removes the pins of states before which fewer bytes were replaced than this. */
     void dropBefore(long replacedBytes) {
-        dropIf(pin -> pin.replacedBytes() < replacedBytes);
+        if (!pins.isEmpty()) {
+            dropIf(pin -> pin.replacedBytes() < replacedBytes);
+        }
     }
 
     void clear() {

@@ -99,7 +99,8 @@ public final class RootHistory {
         if (applied.envelope().command() instanceof Command.SetAcl setAcl) {
             replaced += copiedBytes(setAcl.path());
         }
-        for (Change change : applied.changes()) {
+        for (int i = 0; i < applied.changes().size(); i++) {
+            Change change = applied.changes().get(i);
             replaced += copiedBytes(change.path());
             if (change instanceof Change.NodeDeleted) {
                 // The record of deletions keeps the whole path.

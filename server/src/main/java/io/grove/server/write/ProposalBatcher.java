@@ -9,6 +9,7 @@ import io.grove.server.time.ScheduledTask;
 import io.grove.server.time.Scheduler;
 import io.grove.server.write.ProposalQueue.Queued;
 import io.grove.tree.SessionId;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -287,8 +288,9 @@ public final class ProposalBatcher {
     }
 
     private void propose(ReplicatedLog target, List<Queued> group, int reign) {
-        Batch batch =
-                new Batch(clock.nowMs(), group.stream().map(Queued::envelope).toList());
+        CommandEnvelope[] envelopes = new CommandEnvelope[group.size()];
+        Arrays.setAll(envelopes, i -> group.get(i).envelope());
+        Batch batch = new Batch(clock.nowMs(), List.of(envelopes));
         CompletableFuture<Void> unused =
                 proposed(target, batch).whenComplete((done, failure) -> completed(group, reign, failure));
     }

@@ -75,7 +75,7 @@ final class ProposalQueue {
 
     /** Removes the commands of the next entry: at least one, and as many as fit with the paths that they imply. */
     List<Queued> take(int countMax, long bytesMax) {
-        List<Queued> group = new ArrayList<>();
+        List<Queued> group = new ArrayList<>(Math.min(countMax, size()));
         long taken = 0;
         for (Queued next = queue.peek(); next != null; next = queue.peek()) {
             taken += next.bytes() + ImpliedPaths.bytesMax(next.envelope().command());
