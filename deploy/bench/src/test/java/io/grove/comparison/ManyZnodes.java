@@ -50,7 +50,7 @@ final class ManyZnodes {
         long zxid;
         try (GroveClient client = ensemble.client()) {
             steps.add(ensemble.step("load, 100 znodes in a commit", () -> load(client)));
-            steps.add(ensemble.step("write a snapshot, all members at once", () -> causeSnapshots(client))
+            steps.add(ensemble.step("write a snapshot, in the leader", () -> causeSnapshots(client))
                     .taking(gauge(ensemble.leader(), "grove_raft_snapshot_write_seconds")));
             zxid = client.set(path(0), value()).join().stat().mzxid();
             client.set(path(0), value()).join();
@@ -115,16 +115,25 @@ final class ManyZnodes {
                 .orElseThrow();
         client.create("/padding", null).join();
         Deadline deadline = Deadline.after(PATIENCE);
+        for (List<String> left = behind(loaded); !left.isEmpty(); left = behind(loaded)) {
+            for (int i = 0; i < UNDER_WAY && !left.stream().allMatch(this::isWriting); i++) {
+                client.set("/padding", new byte[PADDING_BYTES]).join();
+            }
+            do {
+                SizedEnsemble.pause(deadline, left + " have no snapshot");
+            } while (left.stream().allMatch(this::isWriting));
+        }
+    }
+
+    /** The members whose snapshot ends before this index. */
+    private List<String> behind(long index) throws IOException {
+        List<String> behind = new ArrayList<>();
         for (String member : members.layout().ids()) {
-            while (gauge(member, "grove_raft_snapshot_index") < loaded) {
-                for (int i = 0; i < UNDER_WAY && !isWriting(member); i++) {
-                    client.set("/padding", new byte[PADDING_BYTES]).join();
-                }
-                do {
-                    SizedEnsemble.pause(deadline, member + " writes no snapshot");
-                } while (isWriting(member));
+            if (gauge(member, "grove_raft_snapshot_index") < index) {
+                behind.add(member);
             }
         }
+        return behind;
     }
 
     private boolean isWriting(String member) {
