@@ -24,7 +24,6 @@ import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
-import org.apache.ratis.util.ExitUtils;
 import org.apache.ratis.util.Timestamp;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,8 +53,7 @@ final class RatisServer implements AutoCloseable {
             RatisStateMachine machine,
             MeterRegistry meters)
             throws IOException {
-        // Ratis would exit the process, without a message from Grove, when it cannot bind its port.
-        ExitUtils.disableSystemExit();
+        RatisExit.disable();
         self = RaftPeerId.valueOf(settings.self().value());
         groupId = RaftGroupId.valueOf(guard.standing().groupId());
         named = RaftPeers.of(new Membership(-1, false, settings.others(), List.of()));

@@ -1,6 +1,7 @@
 package io.grove.server;
 
 import ch.qos.logback.classic.LoggerContext;
+import io.grove.ratis.RatisExit;
 import io.grove.server.config.AddressCaching;
 import io.grove.server.config.ConfigException;
 import io.grove.server.config.ConfigLoader;
@@ -57,6 +58,7 @@ public final class ServerMain {
             JsonLog.use(context);
         }
         loaded.effective().forEach(line -> LOG.info("event=config {}", line));
+        RatisExit.disable();
         Thread.setDefaultUncaughtExceptionHandler(ServerMain::endWith);
         GroveServer server;
         try (earlyPorts) {

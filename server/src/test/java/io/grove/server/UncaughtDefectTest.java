@@ -1,0 +1,60 @@
+package io.grove.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.grove.server.testing.OtherVm;
+import io.grove.testing.FreePorts;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Ratis installs a handler of uncaught exceptions, too, which would leave the member running without the thread. */
+class UncaughtDefectTest {
+    @Test
+    void endsTheProcessOfARunningMember(@TempDir Path folder) throws Exception {
+        OtherVm member = OtherVm.run(folder, Member.class);
+
+        assertThat(member.exitCode()).as(member.output()).isEqualTo(ServerMain.EXIT_FAILED);
+        assertThat(member.output()).contains("a defect of Grove in thread faulty");
+    }
+
+    static final class Member {
+        private Member() {}
+
+        public static void main(String[] arguments) {
+            List<String> flags = List.of(
+                    "--member=m1",
+                    "--members=m1=127.0.0.1:" + FreePorts.next() + ":" + FreePorts.next() + ":" + FreePorts.next(),
+                    "--data=" + Path.of(arguments[0], "data"),
+                    "--listen.host=127.0.0.1",
+                    "--zookeeper.port=0",
+                    "--admin.port=0");
+            new Thread(() -> ServerMain.run(flags)).start();
+            // The defect comes within the wait, because Awaitility resets the handler afterwards.
+            await().dontCatchUncaughtExceptions()
+                    .atMost(Duration.ofSeconds(100))
+                    .until(Member::failsIfStarted);
+        }
+
+        private static boolean failsIfStarted() throws InterruptedException {
+            if (Thread.getAllStackTraces().values().stream()
+                    .flatMap(Arrays::stream)
+                    .noneMatch(frame -> frame.getMethodName().equals("awaitForever"))) {
+                return false;
+            }
+            Thread faulty = new Thread(
+                    () -> {
+                        throw new IllegalStateException("of a test");
+                    },
+                    "faulty");
+            faulty.start();
+            faulty.join();
+            Runtime.getRuntime().halt(0);
+            return true;
+        }
+    }
+}

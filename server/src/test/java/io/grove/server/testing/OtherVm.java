@@ -1,0 +1,33 @@
+package io.grove.server.testing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** The end of a program of the tests that needs a Java VM of its own. */
+public record OtherVm(int exitCode, String output) {
+    /** Runs the program with these flags for the VM; its only argument is the folder. */
+    public static OtherVm run(Path folder, Class<?> program, String... flags) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(
+                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1"));
+        command.addAll(List.of(flags));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), program.getName(), folder.toString()));
+        Path output = folder.resolve("output");
+        Process process = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        try {
+            boolean hasEnded = process.waitFor(2, TimeUnit.MINUTES);
+            assertThat(hasEnded).as(Files.readString(output)).isTrue();
+            return new OtherVm(process.exitValue(), Files.readString(output));
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+}
