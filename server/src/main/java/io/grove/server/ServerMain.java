@@ -7,6 +7,7 @@ import io.grove.server.config.ConfigException;
 import io.grove.server.config.ConfigLoader;
 import io.grove.server.config.LogFormat;
 import io.grove.server.config.Settings;
+import io.grove.server.heap.HeapSizing;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
@@ -45,6 +46,7 @@ public final class ServerMain {
     public static int run(List<String> arguments) {
         ReloadSignal.handle(() -> {}); // The start reads all files.
         AddressCaching.apply();
+        HeapSizing.start();
         ConfigLoader.Loaded loaded;
         try {
             loaded = ConfigLoader.load(arguments);

@@ -99,7 +99,7 @@ class ArchitectureTest {
             server("state"),
             server("session", "metrics"),
             server("request"),
-            server("watch", "token", "sasl"),
+            server("watch", "token", "sasl", "heap"),
             server("collection", "config", "time", "security", "shares", "text", "past", "kubernetes"));
 
     private static final String INSIDE_RATIS = "io.grove.ratis.inside";

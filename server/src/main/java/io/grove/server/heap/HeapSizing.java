@@ -1,0 +1,75 @@
+package io.grove.server.heap;
+
+import io.grove.server.time.ThreadScheduler;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gives the collector the whole heap under load, and returns memory to the system when the member is idle. By itself G1
+ * does neither: it shrinks the heap during the start, then pauses six times as often, and keeps its pages when idle.
+ *
+ * <p>Shrinking costs a few pauses, and growing costs page faults. So a member whose load comes back soon waits twice as
+ * long the next time. One thread calls {@link #tick}, once a second.
+ */
+public final class HeapSizing {
+    static final int PATIENCE_MIN_S = 30;
+    static final int PATIENCE_MAX_S = 16 * 60;
+    static final int SHRINKING_S = 10;
+
+    /** A rest of this length was worth its cost. */
+    static final int LONG_REST_S = 10 * 60;
+
+    /** About a hundred lone writes. */
+    static final long BUSY_BYTES_PER_S = 2 << 20;
+
+    /** One busy second is no load: a page of metrics may allocate as much. */
+    private static final int BUSY_S = 2;
+
+    /** A complete collection of so much takes about a tenth of a second. */
+    static final long COMPACTED_BYTES_MAX = 80 << 20;
+
+    private static final Logger LOG = LoggerFactory.getLogger(HeapSizing.class);
+
+    private final Heap heap;
+    private int patienceSeconds = PATIENCE_MIN_S;
+    private int busySeconds;
+    private long idleSeconds;
+    private boolean hasRested;
+
+    HeapSizing(Heap heap) {
+        this.heap = heap;
+        heap.keepWhole();
+    }
+
+    /** Sizes the heap of this process from now on, unless its user has chosen another collector or own rules. */
+    public static void start() {
+        G1Heap.unlessConfigured()
+                .ifPresent(heap -> new ThreadScheduler("grove-heap").repeat(new HeapSizing(heap)::tick, 1_000));
+    }
+
+    void tick() {
+        busySeconds = heap.takeAllocatedBytes() < BUSY_BYTES_PER_S ? 0 : Math.min(BUSY_S, busySeconds + 1);
+        if (busySeconds == BUSY_S) {
+            if (idleSeconds >= patienceSeconds) {
+                grow();
+            }
+            idleSeconds = 0;
+        } else if (++idleSeconds == patienceSeconds) {
+            heap.beginShrinking();
+        } else if (idleSeconds == patienceSeconds + SHRINKING_S) {
+            if (busySeconds == 0 && heap.usedBytes() <= COMPACTED_BYTES_MAX) {
+                heap.compact();
+            }
+            heap.endShrinking();
+            LOG.debug("event=memory_returned heap_used_bytes={}", heap.usedBytes());
+        }
+    }
+
+    private void grow() {
+        heap.keepWhole();
+        // The first rest follows the start, which says nothing about the load.
+        boolean wasInVain = hasRested && idleSeconds < patienceSeconds + LONG_REST_S;
+        patienceSeconds = wasInVain ? Math.min(PATIENCE_MAX_S, 2 * patienceSeconds) : PATIENCE_MIN_S;
+        hasRested = true;
+    }
+}
