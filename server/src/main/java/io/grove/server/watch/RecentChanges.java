@@ -79,7 +79,7 @@ final class RecentChanges {
 
     /** Number of changes after a zxid. */
     long countAfter(long zxid) {
-        return changes.size() - changes.placeFrom(zxid + 1);
+        return (long) changes.size() - changes.placeFrom(zxid + 1);
     }
 
     /** The changes after a zxid at and below a path, in order. */
