@@ -59,8 +59,11 @@ public final class NodeReaper {
         }
     }
 
-    /** Proposes to delete what is over. */
+    /** Proposes to delete what is over, except during a move, when the machine would refuse it. */
     public void sweep(MachineState state) {
+        if (state.move().isRunning()) {
+            return;
+        }
         long nowMs = clock.nowMs();
         for (Command.Reap reap : over(state, nowMs)) {
             proposer.propose(reap);

@@ -15,6 +15,7 @@ import io.grove.command.TenantStep;
 import io.grove.machine.Applied;
 import io.grove.machine.CoordinationMachine;
 import io.grove.machine.MachineState;
+import io.grove.machine.StateDigest;
 import io.grove.server.sim.SimTime;
 import io.grove.server.time.LogClock;
 import io.grove.tree.Acl;
@@ -249,14 +250,29 @@ class NodeReaperTest {
         assertThat(reaper.size()).isOne();
 
         move(1, 3, new MoveEdit.RemoveZnode(new ZnodePath("/lock/a")), new MoveEdit.RemoveZnode(new ZnodePath("/ttl")));
-        reaper.sweep(state);
-        assertThat(proposed).containsExactly(new Command.Reap(new ZnodePath("/lock"), 1));
+        assertThat(reaper.size()).isOne();
 
         move(2, 1);
         assertThat(reaper.size()).as("a new run begins with nothing").isZero();
     }
 
-    private static MoveEdit put(String path, NodeKind kind, long creations) {
+    @Test
+    void nothingIsProposedUntilAMoveHasFinished() {
+        apply(new Command.RaiseFeatureLevel(FeatureLevel.ACCESS));
+        MoveEdit.PutZnode root = put("/", NodeKind.PERSISTENT, 3);
+        MoveEdit.PutZnode quotas = put("/zookeeper/quota", NodeKind.PERSISTENT, 0);
+        MoveEdit.PutZnode lock = put("/lock", NodeKind.CONTAINER, 1);
+        move(1, 1, root, quotas, lock);
+        reaper.sweep(state);
+        assertThat(proposed).isEmpty();
+
+        long digest = StateDigest.moved(root, 2) + StateDigest.moved(quotas, 0) + StateDigest.moved(lock, 0);
+        apply(new Command.Move(new MoveProgress(1, 2, 1, true), List.of(), OptionalLong.of(digest)));
+        reaper.sweep(state);
+        assertThat(proposed).containsExactly(new Command.Reap(lock.path(), 1));
+    }
+
+    private static MoveEdit.PutZnode put(String path, NodeKind kind, long creations) {
         long czxid = path.equals("/") ? 0 : 1;
         long ttlMs = kind == NodeKind.TTL ? TTL_MS : 0;
         Stat stat = new Stat(czxid, czxid, 1, 0, 0, 0, 2 * creations, 0, SessionId.NONE, 0, 0, kind, ttlMs);
