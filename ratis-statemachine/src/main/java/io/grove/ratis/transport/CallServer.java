@@ -162,6 +162,9 @@ final class CallServer {
             }
         } catch (IOException e) {
             LOG.debug("event=connection_ended reason=\"{}\"", e.toString());
+        } catch (RuntimeException defect) {
+            // Anyone may connect, and Java's TLS passes unchecked exceptions on: they must not end the member.
+            LOG.error("event=defect thread={}", Thread.currentThread().getName(), defect);
         } finally {
             entering.remove(connection);
             open.remove(connection);

@@ -95,6 +95,25 @@ class TransportTest {
         return REQUEST.toBuilder().setCandidateTerm(term).build();
     }
 
+    /** Anyone may connect, and the handler of uncaught exceptions ends the member. */
+    @Test
+    void anUnforeseenExceptionEndsOnlyItsConnection() throws Exception {
+        CompletableFuture<Thread> serving = new CompletableFuture<>();
+        CompletableFuture<Throwable> uncaught = new CompletableFuture<>();
+        server.acceptStreams(greeting -> {
+            Thread.currentThread().setUncaughtExceptionHandler((thread, defect) -> uncaught.complete(defect));
+            serving.complete(Thread.currentThread());
+            throw new IllegalStateException("of a test");
+        });
+        try (PeerConnection connection = connect()) {
+            assertThatThrownBy(() -> connection.ask(Frame.encode(SocketStream.OPEN, new byte[0]), TIMEOUT_MS))
+                    .isInstanceOf(IOException.class);
+        }
+        serving.get().join();
+
+        assertThat(uncaught).isNotDone();
+    }
+
     @Test
     void answersOneAfterTheOther() throws Exception {
         try (PeerConnection connection = connect()) {
