@@ -1,8 +1,10 @@
 package io.grove.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -37,6 +39,31 @@ class ApplyBacklogTest {
                 applies.complete(null);
             }
             group.awaitEqual(ENTRIES);
+        }
+    }
+
+    @Test
+    void itVotesMeanwhileAndTheNewLeaderCommitsWhenItHasApplied() throws Exception {
+        CompletableFuture<Void> applies = new CompletableFuture<>();
+        try (TestGroup group = new TestGroup(folder, 3).start()) {
+            TestMember leader = group.awaitLeader();
+            TestMember slow = group.anyFollower();
+            slow.witness = state -> applies.join();
+            try {
+                for (int i = 0; i < ENTRIES; i++) {
+                    leader.node.propose(TestMember.setData(ENTRY_BYTES, 1)).get(20, TimeUnit.SECONDS);
+                }
+                group.kill(group.idOf(leader));
+
+                await().atMost(Duration.ofSeconds(30))
+                        .until(() -> group.members().stream()
+                                .anyMatch(member -> member.division().getInfo().isLeader()));
+                assertThat(group.members()).noneMatch(TestMember::leads);
+            } finally {
+                applies.complete(null);
+            }
+            group.awaitLeader().node.propose(TestMember.setData(1, 1)).get(20, TimeUnit.SECONDS);
+            group.awaitEqual(ENTRIES + 1);
         }
     }
 }
