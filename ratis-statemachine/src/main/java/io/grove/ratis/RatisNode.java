@@ -351,6 +351,11 @@ public final class RatisNode implements ReplicatedLog, MembershipLog, Succession
     }
 
     @Override
+    public boolean missesVote() {
+        return folder.hadVote();
+    }
+
+    @Override
     public Map<MemberId, Long> admissions() {
         return log.admissions();
     }

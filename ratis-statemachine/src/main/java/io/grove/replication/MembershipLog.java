@@ -26,6 +26,11 @@ public interface MembershipLog extends Recognition.Self {
     /** Whether this member is admitted: a joining member is not, until its log contains it. */
     boolean isAdmitted();
 
+    /** Whether this member had a vote before its folder was lost, and has not got it back yet. */
+    default boolean missesVote() {
+        return false;
+    }
+
     /**
      * Numbers of the members that were added while the ensemble ran: when several members had the same id, each later
      * one has a larger number. Founding members have none.

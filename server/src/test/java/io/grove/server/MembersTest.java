@@ -144,6 +144,24 @@ class MembersTest {
         }
     }
 
+    /** The command is repeated, or the listener has returned by itself meanwhile. */
+    @Test
+    void aListenerThatHasReturnedGetsNoVote() throws Exception {
+        try (TestEnsemble ensemble = TestEnsemble.start(folder, 1)) {
+            ensemble.joinMember("m2", "m1");
+            var unusedAdded = cluster(ensemble, "m1").addMember(adding(ensemble, "m2"));
+
+            List<Member> members = cluster(ensemble, "m1")
+                    .replaceMember(ReplaceMemberRequest.newBuilder()
+                            .setId("m2")
+                            .setMember(Member.newBuilder().setPeerAddress(ensemble.peerAddress("m2")))
+                            .build())
+                    .getMembersList();
+
+            assertThat(members).extracting(Member::getVoter).containsExactly(true, false);
+        }
+    }
+
     /** The state after a leader has removed a member that lost its folder, and has crashed before it added it again. */
     @Test
     void anInterruptedReturnIsRepeated() throws Exception {

@@ -25,6 +25,7 @@ import java.util.UUID;
  * @param folders numbers of data folders, see {@link MembershipLog#folders}
  * @param committed how far the others have had the log, see {@link MembershipLog#committed}
  * @param knownFeatureLevel the highest feature level that its program knows
+ * @param missesNoVote the opposite of {@link MembershipLog#missesVote}; false from earlier versions
  */
 public record Description(
         Identity identity,
@@ -36,7 +37,8 @@ public record Description(
         Map<MemberId, Long> admissions,
         Map<MemberId, Long> folders,
         Map<MemberId, Long> committed,
-        int knownFeatureLevel) {
+        int knownFeatureLevel,
+        boolean missesNoVote) {
     /** Copies the collections. */
     public Description {
         progress = List.copyOf(progress);

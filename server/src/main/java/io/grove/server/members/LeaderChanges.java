@@ -260,23 +260,33 @@ final class LeaderChanges {
     private Membership readmit(MemberChange.Replace replace, Membership before, ChangeOrder order)
             throws ChangeRefusedException {
         MemberId id = replace.id();
-        boolean isEmpty = !describe(replace.applicant().peerAddress()).isAdmitted();
+        Description found = describe(replace.applicant().peerAddress());
+        boolean isEmpty = !found.isAdmitted();
         if (before.hasVoter(id) && !isEmpty) {
             throw new ChangeRefusedException(RefusalReason.MEMBER_EXISTS, "member " + id + " has its data, and a vote");
         }
-        boolean isListener = before.contains(id) && !before.hasVoter(id) && isEmpty;
         if (before.contains(id) && isEmpty) {
             Optional<Membership> unused = remove(id, order);
             LOG.info("event=lost_member_returns member={} step=vote_taken", id);
         }
         Member added = add(replace.applicant(), order);
         LOG.info("event=lost_member_returns member={} step=filled", id);
-        if (isListener) {
+        if (wasListener(found, before)) {
             return members.membership();
         }
         Membership after = promote(added.id(), order);
         LOG.info("event=lost_member_returns member={} step=vote_returned", id);
         return after;
+    }
+
+    /**
+     * After an interrupted return the list no longer shows whether a member had a vote, so the member is believed. It
+     * may have been removed before it saw its vote in the list; then the number of voters is usually even.
+     */
+    private static boolean wasListener(Description member, Membership list) {
+        MemberId id = member.self().id();
+        boolean isUntouched = list.contains(id) && !member.isAdmitted();
+        return !list.hasVoter(id) && member.missesNoVote() && (isUntouched || hasOddVoters(list));
     }
 
     /** Transfers leadership if this member is the one to remove; returns whether it no longer leads. */

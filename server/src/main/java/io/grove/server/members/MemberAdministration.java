@@ -81,7 +81,8 @@ public final class MemberAdministration {
                 members.admissions(),
                 members.folders(),
                 members.committed(),
-                members.knownFeatureLevel());
+                members.knownFeatureLevel(),
+                !members.missesVote());
     }
 
     /** The leader's description, or this member's when the leader does not answer. */

@@ -95,7 +95,8 @@ public final class Remembrance {
                 Map.of(),
                 Map.of(),
                 Map.of(),
-                log.knownFeatureLevel());
+                log.knownFeatureLevel(),
+                false);
         Belonging.refusal(own, answers).ifPresent(reason -> {
             throw new CompletionException(new StartRefusedException(Reason.OTHER_CLUSTER, reason));
         });

@@ -42,6 +42,7 @@ final class MemberMessages {
                 .setGreeting(new Greeting(description.identity(), Optional.empty()).encode())
                 .setAdmitted(description.isAdmitted())
                 .setKnownFeatureLevel(description.knownFeatureLevel())
+                .setMissesNoVote(description.missesNoVote())
                 .setLeader(description.leader().map(MemberId::value).orElse(""))
                 .setMembership(message(description.membership(), description.admissions()));
         for (Progress progress : description.progress()) {
@@ -71,7 +72,8 @@ final class MemberMessages {
                 admissions(message.getMembership()),
                 numbers(message.getFoldersMap()),
                 numbers(message.getCommittedMap()),
-                Math.max(FeatureLevel.FIRST, message.getKnownFeatureLevel()));
+                Math.max(FeatureLevel.FIRST, message.getKnownFeatureLevel()),
+                message.getMissesNoVote());
     }
 
     /** A founder names the folders from which the id follows. */

@@ -40,7 +40,8 @@ class BelongingTest {
                 Map.of(),
                 Map.of(),
                 Map.of(),
-                FeatureLevel.KNOWN);
+                FeatureLevel.KNOWN,
+                true);
     }
 
     @ParameterizedTest(name = "own voters {0} with {1} answering, others {2} with {3} answering: {4}")

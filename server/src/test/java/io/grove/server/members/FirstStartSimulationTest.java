@@ -172,7 +172,8 @@ class FirstStartSimulationTest {
                     Map.of(),
                     folders,
                     Map.of(),
-                    FeatureLevel.KNOWN);
+                    FeatureLevel.KNOWN,
+                    true);
         }
     }
 }

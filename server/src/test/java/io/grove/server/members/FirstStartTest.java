@@ -146,7 +146,17 @@ class FirstStartTest {
         Identity identity =
                 new Identity("test", group, Affiliation.NONE, member(id), isAdmitted ? 0 : Identity.WAITING);
         return new Description(
-                identity, true, isAdmitted, leader, list, List.of(), Map.of(), folders, Map.of(), FeatureLevel.KNOWN);
+                identity,
+                true,
+                isAdmitted,
+                leader,
+                list,
+                List.of(),
+                Map.of(),
+                folders,
+                Map.of(),
+                FeatureLevel.KNOWN,
+                true);
     }
 
     private static Membership none() {

@@ -64,6 +64,35 @@ class LeaderChangesTest {
         assertThat(String.join(" ", logged)).isEqualTo(expected);
     }
 
+    @ParameterizedTest(name = "{0}, has data: {1}, misses no vote: {2}")
+    @CsvSource({
+        // A voter, and each state in which its return can be interrupted.
+        "ABX/,  false, true,  AB/ AB/X ABX/",
+        "AB/,   false, false, AB/X ABX/",
+        "AB/X,  false, false, AB/ AB/X ABX/",
+        "AB/X,  true,  false, ABX/",
+        "ABC/X, true,  false, ABCX/",
+        // It was removed before it had seen its vote in the list.
+        "AB/,   false, true,  AB/X ABX/",
+        // A listener.
+        "ABC/X, false, true,  ABC/ ABC/X",
+        "AB/X,  false, true,  AB/ AB/X",
+        "ABC/,  false, true,  ABC/X",
+        "ABC/X, true,  true,  ''"
+    })
+    void aLostMemberReturnsAsWhatItWas(String list, boolean hasData, boolean missesNoVote, String expected)
+            throws Exception {
+        Played ensemble = new Played(list, "", "");
+        ensemble.hasData = hasData;
+        ensemble.missesNoVote = missesNoVote;
+        MemberChange itself =
+                new MemberChange.Replace(new MemberId("X"), new MemberChange.Applicant("", "", "X:2", ""));
+
+        assertThat(changes(ensemble).make(new ChangeOrder(itself, false, 0))).contains(ensemble.membership());
+
+        assertThat(String.join(" ", logged)).isEqualTo(expected);
+    }
+
     @ParameterizedTest
     @CsvSource({"ABC/N, '', there is no member X", "AB/, '', there is no member X", "ABX/N, XN, has not caught up"})
     void nothingChangesWithoutAReason(String list, String dead, String refusal) {
@@ -154,6 +183,8 @@ class LeaderChangesTest {
         private long silenceMs = 2 * SILENCE_MS_MAX;
         private final String unreachable;
         private Membership list;
+        private boolean hasData = true;
+        private boolean missesNoVote = true;
 
         Played(String first, String silent, String unreachable) {
             int slash = first.indexOf('/');
@@ -218,14 +249,15 @@ class LeaderChangesTest {
             return CompletableFuture.completedFuture(new Description(
                     identity(member(id)),
                     true,
-                    list.contains(new MemberId(id)),
+                    list.contains(new MemberId(id)) && (hasData || !logged.isEmpty()),
                     Optional.of(LEADER),
                     list,
                     List.of(),
                     Map.of(),
                     Map.of(),
                     Map.of(),
-                    FeatureLevel.KNOWN));
+                    FeatureLevel.KNOWN,
+                    missesNoVote));
         }
 
         @Override

@@ -53,7 +53,8 @@ class ReplicasTest {
                 Map.of(),
                 Map.of(),
                 Map.of(),
-                FeatureLevel.KNOWN);
+                FeatureLevel.KNOWN,
+                true);
     }
 
     private static String text(List<MemberChange> changes) {
