@@ -204,9 +204,9 @@ public record ClientConfig(
 
     /**
      * The same with a preference for the members whose setting {@code zone} has this value; empty for none. The client
-     * uses other members while none of these is ready, and returns by itself, which a session reports as SUSPENDED and
-     * RECONNECTED. Throws {@link IllegalArgumentException} unless the name has at most 63 letters, digits, '.', '-' and
-     * '_'. Case does not matter.
+     * uses other members while none of these is ready, and returns by itself. A session reports that as SUSPENDED only
+     * if it takes longer than a sixth of its timeout. Throws {@link IllegalArgumentException} unless the name has at
+     * most 63 letters, digits, '.', '-' and '_'. Case does not matter.
      */
     public ClientConfig withZone(String name) {
         return new ClientConfig(

@@ -179,10 +179,20 @@ final class SessionConnection implements StreamAttempt.Owner {
     private void suspend() {
         closing.streamEnded();
         LOG.info("event=session_suspended client={} reason=\"{}\"", config.clientName(), lastProblem.getMessage());
-        List<Runnable> calls = status.suspend();
+        List<Runnable> calls = streams.isLeaving() ? List.of() : status.suspend();
+        if (streams.isLeaving()) {
+            loop.after(TimeUnit.NANOSECONDS.toMillis(lease.timeoutNanos()) / 6, this::suspendUnlessServed);
+        }
         traffic.broken();
         callbackQueue.post(calls);
         backOff();
+    }
+
+    /** A move to the client's zone is reported only if it takes long, because programs give up work at a suspension. */
+    private void suspendUnlessServed() {
+        if (!isServed() || !traffic.isAdmitted()) {
+            callbackQueue.post(status.suspend());
+        }
     }
 
     private void resume() {

@@ -60,6 +60,35 @@ class ZoneReturnTest {
         assertThat(times.get(29)).isBetween(times.get(0) + TIMEOUT_MS / 4, 2L * TIMEOUT_MS);
     }
 
+    /** At a suspension, partitions are revoked and an application reports that it is not healthy. */
+    @Test
+    void aReturnIsNoSuspension() {
+        TestClient test = client(1, CONFIG).connected();
+
+        test.dialer.zone.add(NEAR);
+        test.loop.advance(3 * TIMEOUT_MS);
+
+        assertThat(tried(test)).containsExactly("far", "near");
+        assertThat(test.sessionEvents).containsExactly(SessionEvent.CONNECTED);
+    }
+
+    @Test
+    void aReturnThatTakesLongIsASuspension() {
+        TestClient test = client(1, CONFIG).connected();
+        test.dialer.zone.add(NEAR);
+        test.loop.until("the move", () -> test.dialer.last().member.equals(NEAR));
+        test.dialer.down.addAll(
+                test.dialer.named.stream().map(MemberAddress::parse).toList());
+        test.dialer.last().cut();
+
+        test.loop.advance(TIMEOUT_MS / 6);
+        assertThat(test.sessionEvents).containsExactly(SessionEvent.CONNECTED, SessionEvent.SUSPENDED);
+
+        test.dialer.down.clear();
+        test.loop.advance(TIMEOUT_MS / 3);
+        assertThat(test.sessionEvents).endsWith(SessionEvent.SUSPENDED, SessionEvent.RECONNECTED);
+    }
+
     @Test
     void aZoneOutOfReachIsTriedEverMoreRarelyAndCostsNoLease() {
         TestClient test = client(1, CONFIG, NEAR);
