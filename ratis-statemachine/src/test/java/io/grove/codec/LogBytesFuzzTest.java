@@ -1,7 +1,6 @@
 package io.grove.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import com.google.protobuf.ByteString;
@@ -49,6 +48,10 @@ class LogBytesFuzzTest {
     }
 
     private static byte[] encodedByGeneratedParser(byte[] bytes) {
-        return assertDoesNotThrow(() -> LogCodec.encode(LogCodec.decodeAsMessage(bytes)));
+        try {
+            return LogCodec.encode(LogCodec.decodeAsMessage(bytes));
+        } catch (FormatException refused) {
+            throw new AssertionError("only the generated parser refuses these bytes", refused);
+        }
     }
 }
