@@ -112,8 +112,8 @@ final class MembershipParts implements AutoCloseable {
     }
 
     void startWatches() {
-        scheduler.repeat(removal::tick, tickMs);
-        watching.repeat(belonging::tick, BelongingWatch.PERIOD_MS);
+        scheduler.repeat(new FolderTask(removal::tick), tickMs);
+        watching.repeat(new FolderTask(belonging::tick), BelongingWatch.PERIOD_MS);
         Stream.concat(voters.stream(), listeners.stream())
                 .forEach(watch -> scaling.repeat(watch::tick, ReplicasWatch.PERIOD_MS));
     }

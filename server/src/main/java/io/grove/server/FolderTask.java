@@ -1,0 +1,33 @@
+package io.grove.server;
+
+import java.io.UncheckedIOException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A periodic task that writes to the data folder. A failed write is no defect, and does not end the member: it may lack
+ * only a file descriptor, and the next run writes again. A disk that stays broken is found by its probe.
+ */
+final class FolderTask implements Runnable {
+    private static final Logger LOG = LoggerFactory.getLogger(FolderTask.class);
+
+    private final Runnable task;
+    private boolean isFailing;
+
+    FolderTask(Runnable task) {
+        this.task = task;
+    }
+
+    @Override
+    public void run() {
+        try {
+            task.run();
+            isFailing = false;
+        } catch (UncheckedIOException e) {
+            if (!isFailing) {
+                LOG.warn("event=folder_not_written cause=\"{}\"", String.valueOf(e.getCause()));
+            }
+            isFailing = true;
+        }
+    }
+}
