@@ -157,7 +157,7 @@ final class ManyZnodes {
 
     static String markdown(Figures small, Figures large, String heap) {
         StringBuilder text = new StringBuilder(String.format(Locale.ROOT, """
-                Three members with heaps of %s; znodes of 100 random characters.
+                Three members with heaps of %s and no limit of the state; znodes of 100 random characters.
                 The last three columns are of the larger tree.
 
                 | seconds | %,d znodes | %,d | ratio | longest write, s | failed writes | elections |
