@@ -69,8 +69,12 @@ final class Sources {
                 values.offer(setting.key(), entry.getValue(), origin);
                 continue;
             }
-            String near = Spelling.nearest(
-                    name, Settings.ALL.stream().map(Setting::variable).toList(), 2);
+            // Names such as GROVE_HOME and GROVE_NODE are as close to GROVE_ZONE as a misspelling is.
+            List<String> known = Settings.ALL.stream()
+                    .map(Setting::variable)
+                    .filter(variable -> !variable.equals(Settings.ZONE.variable()))
+                    .toList();
+            String near = Spelling.nearest(name, known, 2);
             if (near != null) {
                 values.problem(name + " is not a known variable; did you mean " + near + "? from: " + origin);
             }

@@ -440,6 +440,14 @@ class ConfigLoaderTest {
     }
 
     @Test
+    void variablesThatResembleTheZoneAreNoMisspellings() {
+        Map<String, String> environment = Map.of(
+                "GROVE_HOME", "/opt/grove", "GROVE_NODE", "a", "GROVE_ROLE", "b", "GROVE_ZONES", "c", "GROVE_TIK", "1");
+
+        assertThat(problems(with(), environment)).singleElement().asString().startsWith("GROVE_TIK ");
+    }
+
+    @Test
     void theTableOfTheDocumentationIsThatOfTheCode() throws IOException {
         RepositoryFiles.assertContains("docs/reference/configuration.md", SettingTables.markdown());
     }
