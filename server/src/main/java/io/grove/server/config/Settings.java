@@ -173,6 +173,13 @@ public final class Settings {
             600_000,
             "Time from its start for which a leader keeps the sessions of clients that have not returned after"
                     + " [an outage](../operate/membership.md#members-that-move)."));
+    public static final Setting<Long> SESSION_RUSH_GRACE = ROWS.add(duration(
+            "session.rush.grace",
+            "1m",
+            0,
+            600_000,
+            "Longest time for which the leader keeps silent sessions beyond their timeout while"
+                    + " [many clients attach at once](../develop/sessions.md#when-a-session-ends)."));
     public static final Setting<Integer> SESSION_EPHEMERALS_MAX = ROWS.add(count(
             "session.ephemerals.max",
             "0",

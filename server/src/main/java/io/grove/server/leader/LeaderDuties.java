@@ -45,7 +45,8 @@ public final class LeaderDuties {
             LogClock clock,
             Ticker ticker,
             GroveConfig config) {
-        expirer = new SessionExpirer(ticker, config.get(Settings.TICK), expiry -> {
+        long rushGraceMs = config.get(Settings.SESSION_RUSH_GRACE);
+        expirer = new SessionExpirer(ticker, config.get(Settings.TICK), rushGraceMs, expiry -> {
             // The expirer learns late that its term is over, and this member may lead again by then.
             if (isTermCurrent.getAsBoolean()) {
                 proposer.propose(expiry);

@@ -1,5 +1,7 @@
 package io.grove.server.leader;
 
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import io.grove.command.Command;
 import io.grove.command.Result;
 import io.grove.machine.Applied;
@@ -29,18 +31,22 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A new leader gives every session its full time. From one tick to the next no more than two are counted: while the
  * leader itself stood still (garbage collection, a suspended machine, a slow disk) it could not receive heartbeats, so
- * that time does not count against sessions.
+ * that time does not count against sessions. During a {@link Rush} it waits for overdue sessions, for a limited time.
  *
  * <p>Thread-safe; its lock is a leaf.
  */
 public final class SessionExpirer {
     private static final long NANOS_PER_MS = 1_000_000;
+    private static final Logger LOG = LoggerFactory.getLogger(SessionExpirer.class);
 
     private final Ticker ticker;
     private final long tickMs;
+    private final long rushGraceMs;
     private final EnsembleProposer proposer;
 
     private final Map<SessionId, Lease> leases = new LinkedHashMap<>();
+    private final Rush rush = new Rush();
+    private boolean isWaitingForRush;
     private boolean isLeading;
     private long term;
     private long lastStepNanos;
@@ -60,10 +66,12 @@ public final class SessionExpirer {
      * An expirer that does not lead.
      *
      * @param tickMs how often {@link #tick} is called
+     * @param rushGraceMs how much longer a session may be silent during a rush
      */
-    public SessionExpirer(Ticker ticker, long tickMs, EnsembleProposer proposer) {
+    public SessionExpirer(Ticker ticker, long tickMs, long rushGraceMs, EnsembleProposer proposer) {
         this.ticker = ticker;
         this.tickMs = tickMs;
+        this.rushGraceMs = rushGraceMs;
         this.proposer = proposer;
     }
 
@@ -74,8 +82,8 @@ public final class SessionExpirer {
 
     /** The same, and until its first heartbeat each of these sessions has at least the time of the grace. */
     synchronized void promote(long newTerm, Iterable<Session> sessions, long graceMs) {
+        demote();
         term = newTerm;
-        leases.clear();
         isLeading = true;
         countedMs = 0;
         countedSinceTickMs = 0;
@@ -91,6 +99,8 @@ public final class SessionExpirer {
     public synchronized void demote() {
         isLeading = false;
         leases.clear();
+        rush.clear();
+        isWaitingForRush = false;
     }
 
     /** Gives sessions their full time again. Returns nothing if this member does not lead. */
@@ -119,6 +129,9 @@ public final class SessionExpirer {
         }
         if (applied.result() instanceof Result.SessionAttached attached) {
             follow(applied.next().sessions().find(attached.sessionId()));
+            if (applied.envelope().command() instanceof Command.AttachSession) {
+                rush.attached(attached.sessionId(), countedMs);
+            }
         } else if (applied.envelope().command() instanceof Command.Linger linger
                 && applied.result() instanceof Result.Done) {
             follow(applied.next().sessions().find(linger.sessionId()));
@@ -162,14 +175,27 @@ public final class SessionExpirer {
         }
         countTime();
         countedSinceTickMs = 0;
+        long graceMs = graceMs();
         List<Command.CloseSession> overdue = new ArrayList<>();
         leases.forEach((id, lease) -> {
             // A proposal may get lost, so it is repeated until the session is gone.
-            if (countedMs > lease.deadlineMs && Repetition.isDue(lease.ticksOverdue++)) {
+            boolean isOverdue = lease.ticksOverdue > 0 || countedMs > lease.deadlineMs + graceMs;
+            if (isOverdue && Repetition.isDue(lease.ticksOverdue++)) {
                 overdue.add(new Command.CloseSession(id, Command.CloseReason.EXPIRED, lease.attachEpoch));
             }
         });
         return overdue;
+    }
+
+    private long graceMs() {
+        boolean wasWaiting = isWaitingForRush;
+        isWaitingForRush = rush.isOn(countedMs, leases.size()) && rushGraceMs > 0;
+        if (isWaitingForRush && !wasWaiting) {
+            LOG.info("event=expiry_delayed grace_ms={} reason=\"many clients are attaching\"", rushGraceMs);
+        } else if (wasWaiting && !isWaitingForRush) {
+            LOG.info("event=expiry_resumed");
+        }
+        return isWaitingForRush ? rushGraceMs : 0;
     }
 
     /** Number of sessions it looks after; 0 when not leading. */

@@ -2,6 +2,7 @@ package io.grove.server.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.Stream;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
 import io.grove.machine.Applied;
@@ -17,12 +18,13 @@ import org.junit.jupiter.api.Test;
 class SessionExpirerTest {
     private static final long TICK_MS = 100;
     private static final long TIMEOUT_MS = 1_000;
+    private static final long RUSH_GRACE_MS = 10_000;
     private static final long TERM = 7;
     private static final byte[] HASH = new byte[32];
 
     private final SimTime time = new SimTime();
     private final List<Command> proposed = new ArrayList<>();
-    private final SessionExpirer expirer = new SessionExpirer(time, TICK_MS, proposed::add);
+    private final SessionExpirer expirer = new SessionExpirer(time, TICK_MS, RUSH_GRACE_MS, proposed::add);
     private MachineState state = MachineState.EMPTY;
 
     @Test
@@ -237,8 +239,81 @@ class SessionExpirerTest {
         assertThat(proposed).last().isEqualTo(new Command.CloseSession(session, Command.CloseReason.EXPIRED, 3));
     }
 
+    @Test
+    void aSilentSessionIsKeptDuringARushAndMayReturn() {
+        List<SessionId> crowd = crowd(Rush.SESSIONS_MIN);
+        SessionId late = open();
+        SessionId ended = open();
+        expirer.promote(TERM, state.sessions());
+
+        attach(crowd);
+        ticks(49);
+        assertThat(expirer.touched(List.of(late))).contains(new SessionExpirer.Renewed(TERM, Set.of()));
+        ticks(1);
+        assertThat(proposed).isEmpty();
+
+        ticks(1);
+        assertThat(proposed).containsExactly(new Command.CloseSession(ended, Command.CloseReason.EXPIRED, 1));
+    }
+
+    @Test
+    void aRushThatLastsDelaysAnExpiryOnlyByTheGrace() {
+        List<SessionId> crowd = crowd(Rush.SESSIONS_MIN);
+        SessionId ended = open();
+        expirer.promote(TERM, state.sessions());
+
+        for (long ms = 0; ms < TIMEOUT_MS + RUSH_GRACE_MS; ms += 10 * TICK_MS) {
+            attach(crowd);
+            ticks(10);
+        }
+        assertThat(proposed).isEmpty();
+
+        ticks(1);
+        assertThat(proposed).containsExactly(new Command.CloseSession(ended, Command.CloseReason.EXPIRED, 1));
+    }
+
+    @Test
+    void neitherNewSessionsNorAFewThatKeepMovingAreARush() {
+        SessionId ended = open();
+        expirer.promote(TERM, state.sessions());
+        List<SessionId> few = crowd(2 * Rush.SESSIONS_MIN).subList(0, Rush.SESSIONS_MIN - 1);
+
+        attach(few);
+        attach(few);
+        ticks(11);
+
+        assertThat(proposed).containsExactly(new Command.CloseSession(ended, Command.CloseReason.EXPIRED, 1));
+    }
+
+    @Test
+    void aRushDoesNotHoldBackAnExpiryThatWasProposed() {
+        List<SessionId> crowd = crowd(Rush.SESSIONS_MIN);
+        SessionId ended = open();
+        expirer.promote(TERM, state.sessions());
+        ticks(11);
+
+        attach(crowd);
+        ticks(40);
+
+        assertThat(proposed).hasSizeGreaterThan(1);
+        assertThat(expirer.touched(List.of(ended))).contains(new SessionExpirer.Renewed(TERM, Set.of(ended)));
+    }
+
+    /** Sessions whose timeout is longer than any test. */
+    private List<SessionId> crowd(int count) {
+        return Stream.generate(() -> open(60_000)).limit(count).toList();
+    }
+
+    private void attach(List<SessionId> sessions) {
+        sessions.forEach(session -> apply(new Command.AttachSession(session, HASH)));
+    }
+
     private SessionId open() {
-        Applied applied = apply(new Command.OpenSession(TIMEOUT_MS, HASH, "test", false));
+        return open(TIMEOUT_MS);
+    }
+
+    private SessionId open(long timeoutMs) {
+        Applied applied = apply(new Command.OpenSession(timeoutMs, HASH, "test", false));
         return new SessionId(applied.next().zxid());
     }
 

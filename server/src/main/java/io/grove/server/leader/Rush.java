@@ -1,0 +1,42 @@
+package io.grove.server.leader;
+
+import io.grove.tree.SessionId;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Notices that clients attach in masses, as after the failure of a member with many sessions. Members then read the
+ * frames of all their clients late, so the silence of a session does not show that its client has ended. Not
+ * thread-safe.
+ */
+final class Rush {
+    static final long WINDOW_MS = 5_000;
+
+    /** Members take fewer in a moment. */
+    static final int SESSIONS_MIN = 500;
+
+    /** In a large ensemble, one part in this number may attach all the time, as when a proxy renews connections. */
+    private static final int PARTS = 100;
+
+    /** When each session was last attached, the earliest first. A session counts once, however often it moves. */
+    private final Map<SessionId, Long> attachedMs = new LinkedHashMap<>();
+
+    void attached(SessionId session, long nowMs) {
+        attachedMs.remove(session);
+        attachedMs.put(session, nowMs);
+    }
+
+    /** Whether enough of this number of sessions were attached within the window. */
+    boolean isOn(long nowMs, int sessions) {
+        Iterator<Long> times = attachedMs.values().iterator();
+        while (times.hasNext() && nowMs - times.next() > WINDOW_MS) {
+            times.remove();
+        }
+        return attachedMs.size() >= Math.max(SESSIONS_MIN, sessions / PARTS);
+    }
+
+    void clear() {
+        attachedMs.clear();
+    }
+}
