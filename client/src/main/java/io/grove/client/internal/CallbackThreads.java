@@ -1,5 +1,6 @@
 package io.grove.client.internal;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,6 +27,10 @@ final class CallbackThreads implements Executor {
     private final int few;
     private final ThreadPoolExecutor pool;
     private final Executor later = CompletableFuture.delayedExecutor(PATIENCE_MS, TimeUnit.MILLISECONDS, Runnable::run);
+
+    /** Callbacks that wait or run. */
+    private final AtomicInteger unfinished = new AtomicInteger();
+
     private final AtomicBoolean isWatched = new AtomicBoolean();
     private final Set<Thread> running = ConcurrentHashMap.newKeySet();
 
@@ -54,18 +59,31 @@ final class CallbackThreads implements Executor {
             task.run();
         } finally {
             running.remove(Thread.currentThread());
+            watch(); // For a callback that has counted on this thread.
         }
     }
 
     @Override
     public void execute(Runnable task) {
+        Runnable counted = () -> {
+            try {
+                task.run();
+            } finally {
+                unfinished.decrementAndGet();
+            }
+        };
+        unfinished.incrementAndGet();
         try {
-            pool.execute(task);
+            pool.execute(counted);
         } catch (OutOfMemoryError noThread) {
             // The system allows no further thread at the moment. A lost callback would be a future that stays open.
-            pool.getQueue().add(task);
+            pool.getQueue().add(counted);
+            watch();
         }
-        watch();
+        // Otherwise a free thread takes the task, and a check would only wake one more thread.
+        if (unfinished.get() > running.size()) {
+            watch();
+        }
     }
 
     private void watch() {
