@@ -62,8 +62,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "The voters of {{ $labels.job }} are not the pods of its StatefulSet"
-          description: "A member without a pod is still listed, or a pod has no vote."
+          summary: "The members of {{ $labels.job }} are not the pods of its StatefulSets"
+          description: "A member without a pod is still listed, a pod is no member, or that of a voter has no vote."
           runbook_url: docs/operate/runbook.md#grovereplicasmismatch
 
       - alert: GroveMemberNotReady

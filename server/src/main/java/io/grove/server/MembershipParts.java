@@ -1,5 +1,6 @@
 package io.grove.server;
 
+import java.util.List;
 import io.grove.ratis.RatisNode;
 import io.grove.ratis.folder.StartRefusedException;
 import io.grove.replication.Member;
@@ -114,13 +115,16 @@ final class MembershipParts implements AutoCloseable {
     void startWatches() {
         scheduler.repeat(new FolderTask(removal::tick), tickMs);
         watching.repeat(new FolderTask(belonging::tick), BelongingWatch.PERIOD_MS);
-        Stream.concat(voters.stream(), listeners.stream())
-                .forEach(watch -> scaling.repeat(watch::tick, ReplicasWatch.PERIOD_MS));
+        replicasWatches().forEach(watch -> scaling.repeat(watch::tick, ReplicasWatch.PERIOD_MS));
     }
 
-    /** See {@link ReplicasWatch#mismatches}. */
+    private List<ReplicasWatch> replicasWatches() {
+        return Stream.concat(voters.stream(), listeners.stream()).toList();
+    }
+
+    /** See {@link ReplicasWatch#mismatchesOf}. */
     double mismatches() {
-        return voters.map(ReplicasWatch::mismatches).orElse(Double.NaN);
+        return ReplicasWatch.mismatchesOf(replicasWatches());
     }
 
     /** Returns when no change of the StatefulSet's replicas needs this member any longer. */

@@ -90,8 +90,17 @@ public final class ReplicasWatch {
         return Replicas.setOf(member).equals(Optional.of(statefulSet));
     }
 
-    /** The number of members without a pod, and of pods without a vote; NaN while it is not known. */
-    public double mismatches() {
+    /** The sum of {@link #mismatches} of those that know theirs; NaN if none does. */
+    public static double mismatchesOf(List<ReplicasWatch> watches) {
+        return watches.stream()
+                .mapToDouble(ReplicasWatch::mismatches)
+                .filter(count -> !Double.isNaN(count))
+                .reduce(Double::sum)
+                .orElse(Double.NaN);
+    }
+
+    /** See {@link Replicas#mismatches}; NaN while it is not known. */
+    double mismatches() {
         Description now = own.get();
         return last.filter(replicas -> now.isAdmitted())
                 .map(replicas -> (double) replicas.mismatches(now.membership()))

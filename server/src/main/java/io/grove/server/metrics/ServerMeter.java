@@ -191,8 +191,8 @@ public enum ServerMeter {
     REPLICAS_MISMATCHED(
             "grove.replicas.mismatched",
             "",
-            "Members beyond the `replicas` of the StatefulSet, and its pods without a vote; `NaN` without an answer"
-                    + " from `kubernetes.api`."),
+            "Members beyond the `replicas` of their StatefulSet, pods of voters without a vote, and pods of listeners"
+                    + " that are no members; `NaN` without an answer from `kubernetes.api`."),
     /** The program. */
     BUILD("grove.build.info", Kind.GAUGE, "", "`version`, `commit`, `java`", "Always 1.");
 

@@ -140,6 +140,20 @@ class ReplicasTest {
     }
 
     @Test
+    void listenersWhosePodsNeverRunCountBesideTheVoters() {
+        Leader leader = new Leader("012");
+        ReplicasWatch voters = leader.watchOf(0, set -> 4);
+        ReplicasWatch listeners = leader.watchOf(0, "grove-listeners", set -> 2);
+        List<ReplicasWatch> both = List.of(voters, listeners);
+        assertThat(ReplicasWatch.mismatchesOf(both)).isNaN();
+
+        voters.tick();
+        assertThat(ReplicasWatch.mismatchesOf(both)).isEqualTo(1);
+        listeners.tick();
+        assertThat(ReplicasWatch.mismatchesOf(both)).isEqualTo(3);
+    }
+
+    @Test
     void aNewPodAsksToBeAddedOnlyWhileItIsWanted() {
         Leader leader = new Leader("012");
 
@@ -175,8 +189,12 @@ class ReplicasTest {
         }
 
         ReplicasWatch watchOf(int number, ReplicasWatch.Scale scale) {
+            return watchOf(number, "", scale);
+        }
+
+        ReplicasWatch watchOf(int number, String set, ReplicasWatch.Scale scale) {
             return new ReplicasWatch(
-                    pod(number), "", pods("0"), () -> of(number), this, scale, new SystemTicker(), SILENCE_MS_MAX);
+                    pod(number), set, pods("0"), () -> of(number), this, scale, new SystemTicker(), SILENCE_MS_MAX);
         }
 
         private Description of(int number) {
