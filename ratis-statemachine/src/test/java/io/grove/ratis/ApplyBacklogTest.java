@@ -30,9 +30,7 @@ class ApplyBacklogTest {
             TestMember slow = group.anyFollower();
             slow.witness = state -> applies.join();
             try {
-                for (int i = 0; i < ENTRIES; i++) {
-                    leader.node.propose(TestMember.setData(ENTRY_BYTES, 1)).get(20, TimeUnit.SECONDS);
-                }
+                fill(leader);
 
                 assertThat(slow.division().getRaftLog().getNextIndex()).isLessThan(ENTRIES * 3 / 4);
             } finally {
@@ -50,9 +48,7 @@ class ApplyBacklogTest {
             TestMember slow = group.anyFollower();
             slow.witness = state -> applies.join();
             try {
-                for (int i = 0; i < ENTRIES; i++) {
-                    leader.node.propose(TestMember.setData(ENTRY_BYTES, 1)).get(20, TimeUnit.SECONDS);
-                }
+                fill(leader);
                 group.kill(group.idOf(leader));
 
                 await().atMost(Duration.ofSeconds(30))
@@ -64,6 +60,12 @@ class ApplyBacklogTest {
             }
             group.awaitLeader().node.propose(TestMember.setData(1, 1)).get(20, TimeUnit.SECONDS);
             group.awaitEqual(ENTRIES + 1);
+        }
+    }
+
+    private static void fill(TestMember leader) throws Exception {
+        for (int i = 0; i < ENTRIES; i++) {
+            leader.node.propose(TestMember.setData(ENTRY_BYTES, 1)).get(20, TimeUnit.SECONDS);
         }
     }
 }
