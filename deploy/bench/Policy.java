@@ -50,7 +50,7 @@ import java.util.stream.Stream;
 /**
  * Measures what the access policy costs, with three members on loopback. Arguments: launcher, empty folder, and one of
  * "rates ROUNDS", "tenants ROUNDS outside|within" and "reconnect CLIENTS anonymous|secrets|tokens WARMUP".
- * docs/reference/performance.md has the method.
+ * docs/reference/measurements.md has the method.
  */
 public final class Policy {
     private static final int ROLES = 100;

@@ -76,7 +76,7 @@
 
   <profiles>
     <profile>
-      <!-- Failover beside ZooKeeper and etcd: docs/reference/performance.md. -->
+      <!-- Failover beside ZooKeeper and etcd: docs/reference/measurements.md. -->
       <id>failover</id>
       <properties>
         <failover.rounds>20</failover.rounds>
@@ -116,7 +116,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Sessions while leaders are killed: docs/reference/performance.md. -->
+      <!-- Sessions while leaders are killed: docs/reference/measurements.md. -->
       <id>sessions-under-kills</id>
       <properties>
         <kills.sessions>1000</kills.sessions>
@@ -154,7 +154,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Writes while snapshots of a large tree are written: docs/reference/performance.md. -->
+      <!-- Writes while snapshots of a large tree are written: docs/reference/measurements.md. -->
       <id>snapshot-delay</id>
       <properties>
         <delay.thousands>1000</delay.thousands>

@@ -1,6 +1,5 @@
 package io.grove.server;
 
-import java.util.List;
 import io.grove.ratis.RatisNode;
 import io.grove.ratis.folder.StartRefusedException;
 import io.grove.replication.Member;
@@ -20,6 +19,7 @@ import io.grove.server.time.Ticker;
 import io.grove.server.time.Workers;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;

@@ -18,6 +18,8 @@ enum ComparedWorkload {
     GET(8, 32, LoadClient::get),
     /** Reads of the newest. */
     GET_LINEARIZABLE(8, 32, LoadClient::getLinearizable),
+    /** One such read after the other, with the client at a follower. */
+    GET_LINEARIZABLE_1X1(1, 1, LoadClient::getLinearizable),
     /** Nine reads to one write. */
     MIXED(8, 32, (client, key) -> mixed(client, key, 90)),
     /** As many reads as writes. */
@@ -77,7 +79,7 @@ enum ComparedWorkload {
 
     /** The member of a client, counted from the leader: clients are spread over the members alike. */
     int placeOf(int client) {
-        return this == SET_1X1_FOLLOWER ? client + 1 : client;
+        return this == SET_1X1_FOLLOWER || this == GET_LINEARIZABLE_1X1 ? client + 1 : client;
     }
 
     /** Number of concurrent operations of each client. */

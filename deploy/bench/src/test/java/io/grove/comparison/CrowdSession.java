@@ -33,9 +33,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A session with an ephemeral and a watch on that. It speaks the protocol itself, because the Java client shares no
- * connection, and keeps that client's times: a heartbeat after a third of the timeout, as long for an attempt, the
- * member's limit for the answer to a heartbeat, and a random pause before the next member. Used on the loop of its
- * host; any thread may ask for its state.
+ * connection, and keeps that client's times: a heartbeat after a third of the timeout, as long for an attempt and
+ * twice that after three were too slow, the member's limit for the answer to a heartbeat, and a random pause before the
+ * next member. Used on the loop of its host; any thread may ask for its state.
  */
 final class CrowdSession {
     private static final long PAUSE_MS = 50;
@@ -50,6 +50,7 @@ final class CrowdSession {
     private @Nullable Attempt attempt;
     private int attempts;
     private int failures;
+    private int timeouts;
     private long zxid;
     private volatile @Nullable MemberAddress served;
     private volatile boolean isExpired;
@@ -142,7 +143,10 @@ final class CrowdSession {
             call.start(this, new Metadata());
             call.request(Integer.MAX_VALUE);
             call.sendMessage(first());
-            after(timeoutMs / 3, () -> end("not attached in time"));
+            after((timeouts < 3 ? 1 : 2) * timeoutMs / 3, () -> {
+                timeouts++;
+                end("not attached in time");
+            });
         }
 
         private void after(long delayMs, Runnable step) {
@@ -191,6 +195,7 @@ final class CrowdSession {
             } else if (item.getResponse().hasAddWatch()) {
                 zxid = item.getResponse().getZxid();
                 failures = 0;
+                timeouts = 0;
                 served = member;
                 begun.complete(null);
             }

@@ -30,8 +30,9 @@ final class ListenerCost implements Callable<Integer>, Measurement {
     @Option(names = "--counts", split = RunOptions.COMMA)
     private List<Integer> counts = List.of(0, 1, 2, 4, 0);
 
+    /** On busy processors, more listeners make entries larger, which hides their cost. */
     @Option(names = "--rate")
-    private int rate = 2_000;
+    private int rate = 200;
 
     /** The figures of the leader for each write of a turn. */
     private record Cost(

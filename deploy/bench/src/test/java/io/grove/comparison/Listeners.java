@@ -13,17 +13,19 @@ import java.util.List;
 
 /**
  * The listeners of an ensemble of Grove. Each has one idle client, because a member without clients learns of commits
- * later, which costs the leader less.
+ * later, which costs the leader less. So has the leader, or the first listener would also bring the first session.
  */
 final class Listeners implements AutoCloseable {
     private final GroveSystem system;
     private final List<Listener> running = new ArrayList<>();
+    private final LoadClient atLeader;
     private int started;
 
     private record Listener(String id, LoadClient client) {}
 
-    Listeners(GroveSystem system) {
+    Listeners(GroveSystem system) throws Exception {
         this.system = system;
+        this.atLeader = system.library().connect(system.address(system.leader()));
     }
 
     /** Adds or removes listeners until there is this number of them, and all members are ready. */
@@ -68,6 +70,7 @@ final class Listeners implements AutoCloseable {
     /** Closes their clients. The processes end with the ensemble. */
     @Override
     public void close() {
+        atLeader.close();
         running.forEach(listener -> listener.client().close());
     }
 }

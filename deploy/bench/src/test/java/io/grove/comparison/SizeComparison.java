@@ -42,7 +42,7 @@ final class SizeComparison implements Callable<Integer> {
     private int sessionsPerConnection = 10;
 
     @Option(names = "--session-timeout")
-    private int timeoutSeconds = 60;
+    private int timeoutSeconds = 30;
 
     private enum Part {
         ZNODES,

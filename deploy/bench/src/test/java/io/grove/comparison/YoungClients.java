@@ -10,7 +10,7 @@ import java.util.List;
  * before the measurement is the client's age.
  */
 record YoungClients(List<ComparedWorkload> workloads, Rounds rounds) implements Measurement {
-    static final Rounds ROUNDS = new Rounds(1, Duration.ofSeconds(10), Duration.ofSeconds(4));
+    static final Rounds ROUNDS = new Rounds(3, Duration.ofSeconds(10), Duration.ofSeconds(4));
 
     static final List<ComparedWorkload> WORKLOADS = List.of(
             ComparedWorkload.SET_1X1,

@@ -1,7 +1,5 @@
 package io.grove.server.leader;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import io.grove.command.Command;
 import io.grove.command.Result;
 import io.grove.machine.Applied;
@@ -18,6 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Decides, on the leader only, which sessions have had no heartbeat for their timeout, and proposes to close them. It

@@ -2,7 +2,6 @@ package io.grove.server.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.Stream;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
 import io.grove.machine.Applied;
@@ -13,6 +12,7 @@ import io.grove.tree.SessionId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class SessionExpirerTest {
