@@ -80,8 +80,9 @@ final class CallbackThreads implements Executor {
             pool.getQueue().add(counted);
             watch();
         }
-        // Otherwise a free thread takes the task, and a check would only wake one more thread.
-        if (unfinished.get() > running.size()) {
+        // Otherwise a free thread takes the task, and a check would only wake one more thread. But only a check
+        // ends the additional threads.
+        if (unfinished.get() > running.size() || pool.getCorePoolSize() > few) {
             watch();
         }
     }

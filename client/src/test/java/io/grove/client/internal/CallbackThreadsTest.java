@@ -2,6 +2,9 @@ package io.grove.client.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -11,10 +14,10 @@ class CallbackThreadsTest {
     private static final int MANY = 100;
     private static final long PATIENCE_SECONDS = 60;
 
-    private final AtomicInteger started = new AtomicInteger();
+    private final List<Thread> started = new CopyOnWriteArrayList<>();
     private final CallbackThreads threads = new CallbackThreads(2, task -> {
-        started.incrementAndGet();
         Thread thread = new Thread(task, "callback-test");
+        started.add(thread);
         thread.setDaemon(true);
         return thread;
     });
@@ -65,7 +68,37 @@ class CallbackThreadsTest {
         }
         assertThat(done.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
         // On a busy machine they may look as if they did nothing for a while.
-        assertThat(started).hasValueLessThan(6);
+        assertThat(started).hasSizeLessThan(6);
+    }
+
+    /** Lone callbacks go to the threads in turn, so that none of those is idle for long. */
+    @Test
+    void additionalThreadsEndThoughCallbacksContinue() throws InterruptedException {
+        CountDownLatch begun = new CountDownLatch(MANY);
+        CountDownLatch released = new CountDownLatch(1);
+        for (int i = 0; i < MANY; i++) {
+            threads.execute(() -> {
+                begun.countDown();
+                await(released);
+            });
+        }
+        assertThat(begun.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+        // The same timer runs the checks, so they end while the callbacks still block.
+        CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS, Runnable::run)
+                .execute(released::countDown);
+        await(released);
+
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+        while (aliveThreads() > 2 && System.nanoTime() - end < 0) {
+            CountDownLatch done = new CountDownLatch(1);
+            threads.execute(done::countDown);
+            await(done);
+        }
+        assertThat(aliveThreads()).isLessThanOrEqualTo(2);
+    }
+
+    private long aliveThreads() {
+        return started.stream().filter(Thread::isAlive).count();
     }
 
     /** As when the system has no further thread for this process. */
