@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -163,34 +164,12 @@ public record ClientConfig(
      * parent. Throws {@link IllegalArgumentException} for an invalid path.
      */
     public ClientConfig withRoot(String path) {
-        return new ClientConfig(
-                members,
-                sessionTimeout,
-                clientName,
-                requestTimeout,
-                limits,
-                tls,
-                identity,
-                tracing,
-                learnMembers,
-                new Root(path),
-                zone);
+        return changed(copy -> copy.root = new Root(path));
     }
 
     /** The same with other members to begin with. */
     public ClientConfig withMembers(List<MemberAddress> others) {
-        return new ClientConfig(
-                others,
-                sessionTimeout,
-                clientName,
-                requestTimeout,
-                limits,
-                tls,
-                identity,
-                tracing,
-                learnMembers,
-                root,
-                zone);
+        return changed(copy -> copy.members = others);
     }
 
     /**
@@ -198,8 +177,7 @@ public record ClientConfig(
      * client must use the configured addresses only, such as those of a proxy.
      */
     public ClientConfig withLearnMembers(boolean learn) {
-        return new ClientConfig(
-                members, sessionTimeout, clientName, requestTimeout, limits, tls, identity, tracing, learn, root, zone);
+        return changed(copy -> copy.learnMembers = learn);
     }
 
     /**
@@ -209,94 +187,37 @@ public record ClientConfig(
      * most 63 letters, digits, '.', '-' and '_'. Case does not matter.
      */
     public ClientConfig withZone(String name) {
-        return new ClientConfig(
-                members,
-                sessionTimeout,
-                clientName,
-                requestTimeout,
-                limits,
-                tls,
-                identity,
-                tracing,
-                learnMembers,
-                root,
-                name);
+        return changed(copy -> copy.zone = name);
     }
 
     /** The same with another requested session timeout. */
     public ClientConfig withSessionTimeout(Duration timeout) {
-        return new ClientConfig(
-                members, timeout, clientName, requestTimeout, limits, tls, identity, tracing, learnMembers, root, zone);
+        return changed(copy -> copy.sessionTimeout = timeout);
     }
 
     /** The same with another name. */
     public ClientConfig withClientName(String name) {
-        return new ClientConfig(
-                members,
-                sessionTimeout,
-                name,
-                requestTimeout,
-                limits,
-                tls,
-                identity,
-                tracing,
-                learnMembers,
-                root,
-                zone);
+        return changed(copy -> copy.clientName = name);
     }
 
     /** The same with another request timeout. */
     public ClientConfig withRequestTimeout(Duration timeout) {
-        return new ClientConfig(
-                members, sessionTimeout, clientName, timeout, limits, tls, identity, tracing, learnMembers, root, zone);
+        return changed(copy -> copy.requestTimeout = timeout);
     }
 
     /** The same with other limits. */
     public ClientConfig withLimits(ClientLimits other) {
-        return new ClientConfig(
-                members,
-                sessionTimeout,
-                clientName,
-                requestTimeout,
-                other,
-                tls,
-                identity,
-                tracing,
-                learnMembers,
-                root,
-                zone);
+        return changed(copy -> copy.limits = other);
     }
 
     /** The same with TLS connections. */
     public ClientConfig withTls(ClientTls how) {
-        return new ClientConfig(
-                members,
-                sessionTimeout,
-                clientName,
-                requestTimeout,
-                limits,
-                how,
-                identity,
-                tracing,
-                learnMembers,
-                root,
-                zone);
+        return changed(copy -> copy.tls = how);
     }
 
     /** The same with calls that are parts of the program's traces, in the client and in the members. */
     public ClientConfig withTracing(Tracing how) {
-        return new ClientConfig(
-                members,
-                sessionTimeout,
-                clientName,
-                requestTimeout,
-                limits,
-                tls,
-                identity,
-                how,
-                learnMembers,
-                root,
-                zone);
+        return changed(copy -> copy.tracing = how);
     }
 
     /** The same with these human-readable facts, which the ensemble shows. */
@@ -334,17 +255,56 @@ public record ClientConfig(
     }
 
     private ClientConfig with(ClientIdentity other) {
+        return changed(copy -> copy.identity = other);
+    }
+
+    private ClientConfig changed(Consumer<Copy> change) {
+        Copy copy = new Copy(this);
+        change.accept(copy);
         return new ClientConfig(
-                members,
-                sessionTimeout,
-                clientName,
-                requestTimeout,
-                limits,
-                tls,
-                other,
-                tracing,
-                learnMembers,
-                root,
-                zone);
+                copy.members,
+                copy.sessionTimeout,
+                copy.clientName,
+                copy.requestTimeout,
+                copy.limits,
+                copy.tls,
+                copy.identity,
+                copy.tracing,
+                copy.learnMembers,
+                copy.root,
+                copy.zone);
+    }
+
+    /** The components, of which one is to be changed. */
+    private static final class Copy {
+        List<MemberAddress> members;
+        Duration sessionTimeout;
+        String clientName;
+        Duration requestTimeout;
+        ClientLimits limits;
+
+        @Nullable ClientTls tls;
+
+        ClientIdentity identity;
+
+        @Nullable Tracing tracing;
+
+        boolean learnMembers;
+        Root root;
+        String zone;
+
+        Copy(ClientConfig of) {
+            members = of.members;
+            sessionTimeout = of.sessionTimeout;
+            clientName = of.clientName;
+            requestTimeout = of.requestTimeout;
+            limits = of.limits;
+            tls = of.tls;
+            identity = of.identity;
+            tracing = of.tracing;
+            learnMembers = of.learnMembers;
+            root = of.root;
+            zone = of.zone;
+        }
     }
 }
