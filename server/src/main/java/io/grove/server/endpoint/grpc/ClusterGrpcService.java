@@ -12,7 +12,6 @@ import io.grove.api.v1.GetLoadRequest;
 import io.grove.api.v1.GetLoadResponse;
 import io.grove.api.v1.GetStatusRequest;
 import io.grove.api.v1.GetStatusResponse;
-import io.grove.api.v1.HistoryReach;
 import io.grove.api.v1.KnownLevel;
 import io.grove.api.v1.ListAuditRecordsRequest;
 import io.grove.api.v1.ListAuditRecordsResponse;
@@ -25,31 +24,24 @@ import io.grove.api.v1.RemoveMemberResponse;
 import io.grove.api.v1.ReplaceMemberRequest;
 import io.grove.api.v1.ReplaceMemberResponse;
 import io.grove.api.v1.ResponseHeader;
-import io.grove.api.v1.Role;
 import io.grove.api.v1.TransferLeadershipRequest;
 import io.grove.api.v1.TransferLeadershipResponse;
 import io.grove.command.FeatureLevel;
 import io.grove.machine.MachineState;
 import io.grove.replication.MemberId;
 import io.grove.replication.Membership;
-import io.grove.replication.ReplicationStatus;
 import io.grove.server.audit.AuditPage;
 import io.grove.server.audit.AuditQuery;
-import io.grove.server.config.OpenPort;
 import io.grove.server.config.Settings;
-import io.grove.server.config.SourceCommit;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.grpc.mapping.AuditMapping;
 import io.grove.server.endpoint.grpc.mapping.ErrorMapping;
-import io.grove.server.endpoint.grpc.mapping.FieldMapping;
 import io.grove.server.endpoint.grpc.mapping.Headers;
 import io.grove.server.endpoint.grpc.mapping.MemberMapping;
 import io.grove.server.endpoint.grpc.mapping.RefusedException;
 import io.grove.server.members.ChangeOrder;
-import io.grove.server.members.Description;
 import io.grove.server.members.MemberChange;
 import io.grove.server.metrics.Load;
-import io.grove.server.pipeline.CoreCounts;
 import io.grove.server.read.Sight;
 import io.grove.server.read.Viewer;
 import io.grove.server.request.Operation;
@@ -59,9 +51,6 @@ import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
 import io.grove.tree.SystemPaths;
 import io.grpc.stub.StreamObserver;
-import java.lang.management.ManagementFactory;
-import java.time.Duration;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,7 +64,7 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
     private final EndpointServices services;
     private final MemberCallAnswers memberCalls;
     private final Headers headers;
-    private final String version;
+    private final MemberStatus own;
     private final BackupCalls backups;
     private final UnaryAnswers calls;
     private final AuditSearches searches;
@@ -88,8 +77,8 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
         this.services = services;
         this.memberCalls = new MemberCallAnswers(services.meters(), services.ticker());
         this.headers = headers;
-        this.version = version;
         this.zones = new Zones(services);
+        this.own = new MemberStatus(services, headers, version, zones);
         this.searches = new AuditSearches(services.audit().log());
     }
 
@@ -131,56 +120,8 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                 });
     }
 
-    /** What this member says of itself. */
     GetStatusResponse status() {
-        // Read once, so that digest and counts belong to the zxid of the header.
-        MachineState state = services.core().state();
-        ReplicationStatus log = services.log().status();
-        CoreCounts counts = services.core().counts();
-        GetStatusResponse.Builder status = GetStatusResponse.newBuilder()
-                .setHeader(headers.at(state.zxid()))
-                .setRole(role(log.role()))
-                .setLeader(leader())
-                .setDigest(HexFormat.of().toHexDigits(state.digest()))
-                .setCommittedIndex(log.committedIndex())
-                .setAppliedIndex(log.appliedIndex())
-                .setZnodes(state.tree().znodeCount())
-                .setStateBytes(state.footprint().bytes())
-                .setStateBytesMax(services.core().stateLimit().bytesMax())
-                .setSessions(state.sessions().clientCount())
-                .setConnections(counts.connections())
-                .setWatches(counts.watches())
-                .setProcessCpuTime(FieldMapping.duration(processCpuMs()))
-                .setUptime(FieldMapping.duration(
-                        ManagementFactory.getRuntimeMXBean().getUptime()))
-                .setVersion(version)
-                .setCommit(SourceCommit.NAME)
-                .setMoving(state.move().isRunning())
-                .setFeatureLevel(state.featureLevel())
-                .setKnownFeatureLevel(services.digests().ownFeatureLevel())
-                .setNotReady(services.notReadyReason().get())
-                .setHealth(HealthMapping.health(
-                        services.config(),
-                        services.meters().recent(),
-                        services.ticker().nanos()));
-        services.history()
-                .get()
-                .reach()
-                .ifPresent(reach -> status.setHistory(HistoryReach.newBuilder()
-                        .setZxid(reach.zxid())
-                        .setTimeMs(reach.timeMs())
-                        .setBytes(reach.bytes())));
-        Description members = services.members().describe();
-        for (OpenPort open : services.openPorts().get()) {
-            status.addOpenPorts(io.grove.api.v1.OpenPort.newBuilder()
-                    .setName(open.name())
-                    .setPort(open.port())
-                    .setProtection(open.protection().text()));
-        }
-        return status.setGroup(members.groupId().toString())
-                .setEnsemble(members.identity().affiliation().ensembleText())
-                .addAllMembers(MemberMapping.members(members.membership(), zones::of))
-                .build();
+        return own.current();
     }
 
     @Override
@@ -272,7 +213,7 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                         0),
                 members -> TransferLeadershipResponse.newBuilder()
                         .setHeader(header())
-                        .setLeader(leader())
+                        .setLeader(own.leader())
                         .build());
     }
 
@@ -392,28 +333,6 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
 
     private ResponseHeader header() {
         return headers.at(services.core().state().zxid());
-    }
-
-    private String leader() {
-        return services.log().leadership().leader().map(MemberId::value).orElse("");
-    }
-
-    private static long processCpuMs() {
-        return ProcessHandle.current()
-                .info()
-                .totalCpuDuration()
-                .orElse(Duration.ZERO)
-                .toMillis();
-    }
-
-    private static Role role(ReplicationStatus.Role role) {
-        return switch (role) {
-            case LEADER -> Role.ROLE_LEADER;
-            case FOLLOWER -> Role.ROLE_FOLLOWER;
-            case CANDIDATE -> Role.ROLE_CANDIDATE;
-            case LISTENER -> Role.ROLE_LISTENER;
-            case STARTING -> Role.ROLE_STARTING;
-        };
     }
 
     private long catchUpMs(boolean isPresent, com.google.protobuf.Duration timeout) {
