@@ -64,7 +64,7 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
     private final EndpointServices services;
     private final MemberCallAnswers memberCalls;
     private final Headers headers;
-    private final MemberStatus own;
+    private final OwnStatus own;
     private final BackupCalls backups;
     private final UnaryAnswers calls;
     private final AuditSearches searches;
@@ -78,7 +78,7 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
         this.memberCalls = new MemberCallAnswers(services.meters(), services.ticker());
         this.headers = headers;
         this.zones = new Zones(services);
-        this.own = new MemberStatus(services, headers, version, zones);
+        this.own = new OwnStatus(services, headers, version, zones);
         this.searches = new AuditSearches(services.audit().log());
     }
 

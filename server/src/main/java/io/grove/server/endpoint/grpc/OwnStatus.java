@@ -19,13 +19,13 @@ import java.time.Duration;
 import java.util.HexFormat;
 
 /** What this member says of itself. */
-final class MemberStatus {
+final class OwnStatus {
     private final EndpointServices services;
     private final Headers headers;
     private final String version;
     private final Zones zones;
 
-    MemberStatus(EndpointServices services, Headers headers, String version, Zones zones) {
+    OwnStatus(EndpointServices services, Headers headers, String version, Zones zones) {
         this.services = services;
         this.headers = headers;
         this.version = version;
