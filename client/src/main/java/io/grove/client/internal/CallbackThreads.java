@@ -9,7 +9,6 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Runs the callbacks of all clients in a process. As many threads as there are processors take turns, because waking
@@ -27,10 +26,6 @@ final class CallbackThreads implements Executor {
     private final int few;
     private final ThreadPoolExecutor pool;
     private final Executor later = CompletableFuture.delayedExecutor(PATIENCE_MS, TimeUnit.MILLISECONDS, Runnable::run);
-
-    /** Callbacks that wait or run. */
-    private final AtomicInteger unfinished = new AtomicInteger();
-
     private final AtomicBoolean isWatched = new AtomicBoolean();
     private final Set<Thread> running = ConcurrentHashMap.newKeySet();
 
@@ -59,32 +54,18 @@ final class CallbackThreads implements Executor {
             task.run();
         } finally {
             running.remove(Thread.currentThread());
-            watch(); // For a callback that has counted on this thread.
         }
     }
 
     @Override
     public void execute(Runnable task) {
-        Runnable counted = () -> {
-            try {
-                task.run();
-            } finally {
-                unfinished.decrementAndGet();
-            }
-        };
-        unfinished.incrementAndGet();
         try {
-            pool.execute(counted);
+            pool.execute(task);
         } catch (OutOfMemoryError noThread) {
             // The system allows no further thread at the moment. A lost callback would be a future that stays open.
-            pool.getQueue().add(counted);
-            watch();
+            pool.getQueue().add(task);
         }
-        // Otherwise a free thread takes the task, and a check would only wake one more thread. But only a check
-        // ends the additional threads.
-        if (unfinished.get() > running.size() || pool.getCorePoolSize() > few) {
-            watch();
-        }
+        watch();
     }
 
     private void watch() {
