@@ -15,7 +15,7 @@ final class Rush {
     static final long WINDOW_MS = 5_000;
     static final long STALL_MAX_MS = 15_000;
 
-    /** Members take fewer in a moment. */
+    /** Members attach fewer sessions than this so quickly that no heartbeat is late. */
     static final int SESSIONS_MIN = 500;
 
     /** In a large ensemble, one part in this number may attach all the time, as when a proxy renews connections. */
