@@ -1,5 +1,7 @@
 package io.grove.client.recipe;
 
+import io.grove.api.internal.lock.LockNote;
+import io.grove.api.internal.lock.QueueEntry;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
 import java.util.List;
@@ -14,8 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param note how many may hold the lock together with it
  */
 record Claim(Role role, Naming naming, LockNote note) {
-    static final String ELECTION = "an election";
-
     Claim {
         if (Objects.requireNonNull(naming, "naming") != Naming.GROVE && note.isPermit()) {
             throw new IllegalArgumentException(
@@ -57,7 +57,7 @@ record Claim(Role role, Naming naming, LockNote note) {
      * @param earlier contenders before this one, each once
      */
     Optional<QueueEntry> awaitedAmong(List<QueueEntry> earlier, String queue) {
-        String own = role == Role.CANDIDATE ? ELECTION : note.kind();
+        String own = role == Role.CANDIDATE ? QueueEntry.ELECTION : note.kind();
         for (QueueEntry other : earlier) {
             String kind = other.kind().orElse(own);
             if (!kind.equals(own)) {

@@ -1,12 +1,10 @@
 package io.grove.client.recipe;
 
+import io.grove.api.internal.lock.LockQueues;
 import io.grove.client.ScannedZnode;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * One that holds or waits for a lock, or leads or waits to lead, as its znode says. Each contender is judged by the
@@ -32,8 +30,6 @@ public record Contender(
         Instant since,
         boolean mayHold) {
 
-    private record Place(ScannedZnode znode, QueueEntry entry, LockNote note) {}
-
     /** A contender about which there is no doubt. */
     public Contender(
             String queue, String znode, String name, boolean isHolder, long fencingToken, long session, Instant since) {
@@ -47,37 +43,23 @@ public record Contender(
      * @param znodes with their data, so that names are known and contenders that share a lock
      */
     public static List<Contender> in(Iterable<ScannedZnode> znodes) {
-        Map<String, List<Place>> queues = new TreeMap<>();
-        for (ScannedZnode znode : znodes) {
-            if (znode.stat().ephemeralOwner() != 0) {
-                int slash = znode.path().lastIndexOf('/');
-                LockNote note = LockNote.of(znode.data());
-                QueueEntry.of(znode.path().substring(slash + 1), note)
-                        .ifPresent(entry -> queues.computeIfAbsent(
-                                        znode.path().substring(0, slash), queue -> new ArrayList<>())
-                                .add(new Place(znode, entry, note)));
-            }
-        }
+        LockQueues<ScannedZnode> queues = new LockQueues<>();
+        znodes.forEach(znode -> queues.add(znode, znode.path(), znode.stat().ephemeralOwner(), znode.data()));
         List<Contender> all = new ArrayList<>();
-        queues.forEach((queue, places) -> add(all, queue, places));
+        queues.forEach((queue, contenders) -> contenders.forEach(contender -> all.add(of(queue, contender))));
         return List.copyOf(all);
     }
 
-    private static void add(List<Contender> all, String queue, List<Place> places) {
-        places.sort(Comparator.comparing(Place::entry, QueueEntry.ORDER));
-        Standings standings = new Standings();
-        for (Place place : places) {
-            ScannedZnode znode = place.znode();
-            Standings.Standing standing = standings.next(place.entry(), place.note());
-            all.add(new Contender(
-                    queue.isEmpty() ? "/" : queue,
-                    znode.path(),
-                    place.note().name(),
-                    standing == Standings.Standing.HOLDS,
-                    znode.stat().czxid(),
-                    znode.stat().ephemeralOwner(),
-                    Instant.ofEpochMilli(znode.stat().ctimeMs()),
-                    standing == Standings.Standing.MAY_HOLD));
-        }
+    private static Contender of(String queue, LockQueues.Judged<ScannedZnode> contender) {
+        ScannedZnode znode = contender.znode();
+        return new Contender(
+                queue,
+                znode.path(),
+                contender.note().name(),
+                contender.standing() == LockQueues.Standing.HOLDS,
+                znode.stat().czxid(),
+                znode.stat().ephemeralOwner(),
+                Instant.ofEpochMilli(znode.stat().ctimeMs()),
+                contender.standing() == LockQueues.Standing.MAY_HOLD);
     }
 }

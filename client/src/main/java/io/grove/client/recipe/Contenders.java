@@ -1,5 +1,7 @@
 package io.grove.client.recipe;
 
+import io.grove.api.internal.lock.LockNote;
+import io.grove.api.internal.lock.QueueEntry;
 import io.grove.client.Children;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException.Reason;

@@ -1,5 +1,6 @@
 package io.grove.client.recipe;
 
+import io.grove.api.internal.lock.LockNote;
 import io.grove.client.GroveClient;
 import java.util.Objects;
 

@@ -1,5 +1,7 @@
 package io.grove.client.recipe;
 
+import io.grove.api.internal.lock.QueueEntry;
+
 /** What a contender wants, which decides the name of its znode. */
 enum Role {
     /** A lock, alone. */
@@ -19,11 +21,6 @@ enum Role {
         this.ofGrove = ofGrove;
         this.ofCurator = ofCurator;
         this.ofKazoo = ofKazoo;
-    }
-
-    /** Whether one of its namings has this prefix. */
-    boolean hasPrefix(String prefix) {
-        return prefix.equals(ofGrove) || prefix.equals(ofCurator) || prefix.equals(ofKazoo);
     }
 
     /** The name of the znode without its number. */

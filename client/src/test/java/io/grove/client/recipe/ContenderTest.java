@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.grove.api.internal.lock.QueueEntry;
 import io.grove.client.NodeKind;
 import io.grove.client.ScannedZnode;
 import io.grove.client.Stat;
@@ -92,15 +93,14 @@ class ContenderTest {
     }
 
     @Test
-    void aNoteIsReadAsItWasWritten() {
-        for (LockNote note : List.of(
-                LockNote.EXCLUSIVE,
-                LockNote.EXCLUSIVE.withName("two words"),
-                LockNote.EXCLUSIVE.withName("shared"),
-                new LockNote(LockNote.SHARED_BY_ALL, ""),
-                new LockNote(3, "slots=4 shared"))) {
-            assertThat(LockNote.of(note.data())).isEqualTo(note);
+    void everyNameThatARecipeWritesIsKnownAsOneOfGrove() {
+        for (Role role : Role.values()) {
+            for (Naming naming : Naming.values()) {
+                assertThat(QueueEntry.of(role.prefix(naming) + "0000000001", null))
+                        .as("%s with the naming %s", role, naming)
+                        .hasValueSatisfying(
+                                entry -> assertThat(entry.isNamedByGrove()).isTrue());
+            }
         }
-        assertThat(LockNote.of("sharedx".getBytes(UTF_8))).isEqualTo(LockNote.EXCLUSIVE.withName("sharedx"));
     }
 }

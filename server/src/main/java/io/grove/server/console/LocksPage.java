@@ -3,9 +3,9 @@ package io.grove.server.console;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
-import com.google.protobuf.ByteString;
-import io.grove.api.v1.ScannedNode;
-import io.grove.api.v1.Stat;
+import io.grove.api.internal.lock.LockQueues;
+import io.grove.api.internal.lock.LockQueues.Judged;
+import io.grove.api.internal.lock.LockQueues.Standing;
 import io.grove.machine.MachineState;
 import io.grove.server.http.HttpAnswer;
 import io.grove.server.pipeline.MemberCore;
@@ -17,19 +17,13 @@ import io.grove.session.Session;
 import io.grove.tree.SessionId;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
 /** {@code api/locks}: who holds the locks and leads at and below a path, and who waits, in their order. */
 final class LocksPage implements Page {
-    private static final Comparator<Contender> ORDER =
-            Comparator.<Contender>comparingInt(each -> each.number().length()).thenComparing(Contender::number);
-
     private final MemberCalls members;
     private final MemberCore core;
     private final Refusals refusals;
@@ -59,14 +53,13 @@ final class LocksPage implements Page {
 
     private JsonArray locks(ZnodePath top, Viewer viewer) {
         MachineState state = core.state();
-        Map<String, List<Contender>> byQueue = new TreeMap<>();
-        VisibleEphemerals.forEach(state, top, viewer, (path, znode) -> {
-            Contender found = Contender.of(scanned(path, znode)).orElse(null);
-            if (found != null) {
-                List<Contender> line = byQueue.computeIfAbsent(found.queue(), queue -> new ArrayList<>());
-                line.add(found);
-            }
-        });
+        LockQueues<Map.Entry<ZnodePath, Znode>> queues = new LockQueues<>();
+        VisibleEphemerals.forEach(
+                state,
+                top,
+                viewer,
+                (path, znode) -> queues.add(
+                        Map.entry(path, znode), path.value(), znode.owner().value(), znode.data()));
         // As for the list of sessions.
         Sight sight = Sight.of(state, viewer.caller());
         LongFunction<String> names = id -> {
@@ -74,32 +67,16 @@ final class LocksPage implements Page {
             return session != null && sight.sees(session) ? session.clientName() : "";
         };
         JsonArray locks = new JsonArray();
-        byQueue.forEach((queue, contenders) -> {
-            contenders.sort(ORDER);
-            locks.add(lock(queue, contenders, names));
-        });
+        queues.forEach((queue, contenders) -> locks.add(lock(queue, contenders, names)));
         return locks;
     }
 
-    private static ScannedNode scanned(ZnodePath path, Znode znode) {
-        byte[] data = znode.data();
-        Stat.Builder stat = Stat.newBuilder().setCzxid(znode.czxid()).setCtimeMs(znode.ctimeMs());
-        return ScannedNode.newBuilder()
-                .setPath(path.value())
-                .setData(data == null ? ByteString.EMPTY : ByteString.copyFrom(data))
-                .setStat(stat.setEphemeralOwner(znode.owner().value()))
-                .build();
-    }
-
-    private static JsonObject lock(String queue, List<Contender> contenders, LongFunction<String> names) {
+    private static JsonObject lock(
+            String queue, List<Judged<Map.Entry<ZnodePath, Znode>>> contenders, LongFunction<String> names) {
         JsonArray holders = new JsonArray();
         JsonArray waiting = new JsonArray();
-        LockLine line = new LockLine();
-        for (Contender contender : contenders) {
-            LockLine.State state = line.next(contender);
-            JsonObject json = json(contender, names);
-            json.addProperty("mayHold", state == LockLine.State.MAY_HOLD);
-            (state == LockLine.State.HOLDS ? holders : waiting).add(json);
+        for (var contender : contenders) {
+            (contender.standing() == Standing.HOLDS ? holders : waiting).add(json(contender, names));
         }
         JsonObject lock = new JsonObject();
         lock.addProperty("path", queue);
@@ -109,14 +86,16 @@ final class LocksPage implements Page {
         return lock;
     }
 
-    private static JsonObject json(Contender contender, LongFunction<String> names) {
+    private static JsonObject json(Judged<Map.Entry<ZnodePath, Znode>> contender, LongFunction<String> names) {
+        Znode znode = contender.znode().getValue();
         JsonObject json = new JsonObject();
-        json.addProperty("znode", contender.path());
-        json.addProperty("name", contender.name());
-        json.addProperty("session", Long.toString(contender.stat().getEphemeralOwner()));
-        json.addProperty("client", names.apply(contender.stat().getEphemeralOwner()));
-        json.addProperty("since", Long.toString(contender.stat().getCtimeMs()));
-        json.addProperty("token", Long.toString(contender.stat().getCzxid()));
+        json.addProperty("znode", contender.znode().getKey().value());
+        json.addProperty("name", contender.note().name());
+        json.addProperty("session", Long.toString(znode.owner().value()));
+        json.addProperty("client", names.apply(znode.owner().value()));
+        json.addProperty("since", Long.toString(znode.ctimeMs()));
+        json.addProperty("token", Long.toString(znode.czxid()));
+        json.addProperty("mayHold", contender.standing() == Standing.MAY_HOLD);
         return json;
     }
 }

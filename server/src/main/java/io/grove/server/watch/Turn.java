@@ -2,6 +2,7 @@ package io.grove.server.watch;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.grove.api.internal.lock.QueueEntry;
 import io.grove.collection.PersistentSortedMap;
 import io.grove.machine.MachineState;
 import io.grove.tree.SessionId;
@@ -18,7 +19,7 @@ import java.util.Map;
  * <p>Names are sorted as text, which is the order of numbers with ten digits. Longer numbers, which begin after
  * 10,000,000,000 znodes, are behind all others, and have no turns.
  *
- * <p>The contenders of a lock or election ({@link ContenderName}) form one queue whatever their prefixes. Such a znode
+ * <p>The contenders of a lock or election ({@link QueueEntry}) form one queue whatever their prefixes. Such a znode
  * has a turn only among its own kind; in a mixed queue its client reads the children and decides.
  *
  * @param queue their parent
@@ -116,7 +117,8 @@ public record Turn(ZnodePath queue, String prefix, int places) {
     }
 
     private static boolean isContender(String name, Znode znode) {
-        return !znode.owner().equals(SessionId.NONE) && ContenderName.of(name) != null;
+        return !znode.owner().equals(SessionId.NONE)
+                && QueueEntry.of(name, null).isPresent();
     }
 
     /** The first word of the data of a semaphore's contender, such as {@code slots=3}; empty for other znodes. */
@@ -131,7 +133,7 @@ public record Turn(ZnodePath queue, String prefix, int places) {
     }
 
     private boolean isQueued(String name) {
-        return name.length() == prefix.length() + ContenderName.DIGITS && name.startsWith(prefix);
+        return name.length() == prefix.length() + QueueEntry.DIGITS && name.startsWith(prefix);
     }
 
     /** The names that continue the prefix with a digit begin here. */

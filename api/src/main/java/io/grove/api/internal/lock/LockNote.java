@@ -1,4 +1,4 @@
-package io.grove.client.recipe;
+package io.grove.api.internal.lock;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -11,38 +11,38 @@ import org.jspecify.annotations.Nullable;
  * @param holders how many may hold the lock at the same time; {@link #SHARED_BY_ALL} for readers
  * @param name a name for people, may be empty
  */
-record LockNote(int holders, String name) {
-    static final int SHARED_BY_ALL = Integer.MAX_VALUE;
-    static final LockNote EXCLUSIVE = new LockNote(1, "");
+public record LockNote(int holders, String name) {
+    public static final int SHARED_BY_ALL = Integer.MAX_VALUE;
+    public static final LockNote EXCLUSIVE = new LockNote(1, "");
 
     private static final String EXCLUSIVE_WORD = "exclusive";
     private static final String SHARED_WORD = "shared";
     private static final String SLOTS_WORD = "slots=";
 
-    boolean isShared() {
+    public boolean isShared() {
         return holders == SHARED_BY_ALL;
     }
 
-    boolean isPermit() {
+    public boolean isPermit() {
         return holders > 1 && !isShared();
     }
 
-    LockNote withName(String other) {
+    public LockNote withName(String other) {
         return new LockNote(holders, other);
     }
 
     /** The recipe of a contender with this note, as messages name it. Readers and writers use one lock. */
-    String kind() {
+    public String kind() {
         return isPermit() ? "a semaphore with " + holders + " slots" : "a lock";
     }
 
-    byte[] data() {
+    public byte[] data() {
         String word = holders == 1 ? EXCLUSIVE_WORD : isShared() ? SHARED_WORD : SLOTS_WORD + holders;
         return (name.isEmpty() ? word : word + " " + name).getBytes(UTF_8);
     }
 
     /** Data of another form counts as the name of an exclusive contender, so that no two hold the lock by mistake. */
-    static LockNote of(byte @Nullable [] data) {
+    public static LockNote of(byte @Nullable [] data) {
         String text = data == null ? "" : new String(data, UTF_8);
         int space = text.indexOf(' ');
         String word = space < 0 ? text : text.substring(0, space);

@@ -1,21 +1,27 @@
-package io.grove.server.console;
+package io.grove.api.internal.lock;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
-import io.grove.api.v1.ScannedNode;
-import io.grove.api.v1.Stat;
-import java.util.Arrays;
+import io.grove.api.internal.lock.LockQueues.Judged;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ContenderTest {
-    private static ScannedNode ephemeral(String path, String data) {
-        return ScannedNode.newBuilder()
-                .setPath(path)
-                .setStat(Stat.newBuilder().setEphemeralOwner(7))
-                .setData(ByteString.copyFromUtf8(data))
-                .build();
+class LockQueuesTest {
+    private final LockQueues<String> queues = new LockQueues<>();
+
+    private void addEphemeral(String path, String data) {
+        queues.add(path, path, 7, data.getBytes(UTF_8));
+    }
+
+    private Map<String, List<Judged<String>>> judged() {
+        Map<String, List<Judged<String>>> judged = new TreeMap<>();
+        queues.forEach(judged::put);
+        return judged;
     }
 
     @ParameterizedTest
@@ -27,20 +33,21 @@ class ContenderTest {
         "/a/0123abcd__rlock__0000000004,               /a,   0000000004"
     })
     void knowsTheZnodesOfAllClients(String path, String queue, String number) {
-        Contender contender = Contender.of(ephemeral(path, "")).orElseThrow();
+        addEphemeral(path, "");
 
-        assertThat(contender.queue()).isEqualTo(queue);
-        assertThat(contender.number()).isEqualTo(number);
+        assertThat(judged()).containsOnlyKeys(queue);
+        assertThat(QueueEntry.of(path.substring(path.lastIndexOf('/') + 1), null)
+                        .map(QueueEntry::number))
+                .hasValue(number);
     }
 
     @ParameterizedTest
     @CsvSource({"/a/worker-0000000001", "/a/lock-1", "/lock-0000000001/x", "/a/lock0000000001"})
     void othersAreNone(String path) {
-        assertThat(Contender.of(ephemeral(path, ""))).isEmpty();
-        assertThat(Contender.of(
-                        ScannedNode.newBuilder().setPath("/a/lock-0000000001").build()))
-                .as("a persistent one")
-                .isEmpty();
+        addEphemeral(path, "");
+        queues.add("a persistent one", "/a/lock-0000000001", 0, null);
+
+        assertThat(judged()).isEmpty();
     }
 
     @ParameterizedTest
@@ -53,11 +60,9 @@ class ContenderTest {
         "host-7,             1,          host-7"
     })
     void readsTheNote(String data, int places, String name) {
-        Contender contender =
-                Contender.of(ephemeral("/a/lock-0000000001", data)).orElseThrow();
+        addEphemeral("/a/lock-0000000001", data);
 
-        assertThat(contender.places()).isEqualTo(places);
-        assertThat(contender.name()).isEqualTo(name);
+        assertThat(judged().get("/a")).extracting(Judged::note).containsExactly(new LockNote(places, name));
     }
 
     @ParameterizedTest
@@ -72,12 +77,27 @@ class ContenderTest {
         "candidate-:shared candidate-:shared,                  HOLDS WAITS"
     })
     void eachIsJudgedByTheRuleOfItsLibrary(String queue, String states) {
-        LockLine line = new LockLine();
+        int number = 0;
+        for (String contender : queue.split(" ", -1)) {
+            String[] parts = contender.split(":", -1);
+            addEphemeral("/a/" + parts[0] + "000000000" + number++, parts[1]);
+        }
 
-        assertThat(Arrays.stream(queue.split(" "))
-                        .map(each -> each.split(":", -1))
-                        .map(parts -> Contender.of(ephemeral("/a/" + parts[0] + "0000000001", parts[1])))
-                        .map(contender -> line.next(contender.orElseThrow()).name()))
+        assertThat(judged().get("/a"))
+                .extracting(each -> each.standing().name())
                 .containsExactly(states.split(" "));
+    }
+
+    @Test
+    void aNoteIsReadAsItWasWritten() {
+        for (LockNote note : List.of(
+                LockNote.EXCLUSIVE,
+                LockNote.EXCLUSIVE.withName("two words"),
+                LockNote.EXCLUSIVE.withName("shared"),
+                new LockNote(LockNote.SHARED_BY_ALL, ""),
+                new LockNote(3, "slots=4 shared"))) {
+            assertThat(LockNote.of(note.data())).isEqualTo(note);
+        }
+        assertThat(LockNote.of("sharedx".getBytes(UTF_8))).isEqualTo(LockNote.EXCLUSIVE.withName("sharedx"));
     }
 }

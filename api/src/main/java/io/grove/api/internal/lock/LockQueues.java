@@ -1,0 +1,118 @@
+package io.grove.api.internal.lock;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sorts znodes into the queues of their locks and elections, and says which contenders hold them. Not thread-safe.
+ *
+ * @param <T> the caller's type of a znode
+ */
+public final class LockQueues<T> {
+    private final Map<String, List<Queued<T>>> queues = new TreeMap<>();
+
+    /** Where a contender stands. */
+    public enum Standing {
+        HOLDS,
+        /** It waits, unless its client is of an earlier release, which the znode does not show. */
+        MAY_HOLD,
+        WAITS
+    }
+
+    /** A contender: its znode, the data of that znode, and where it stands. */
+    public record Judged<T>(T znode, LockNote note, Standing standing) {}
+
+    private record Queued<T>(T znode, LockNote note, QueueEntry entry) {}
+
+    /** Adds a znode, or ignores it if it is not a contender. */
+    public void add(T znode, String path, long ephemeralOwner, byte @Nullable [] data) {
+        if (ephemeralOwner != 0) {
+            int slash = path.lastIndexOf('/');
+            String queue = slash == 0 ? "/" : path.substring(0, slash);
+            LockNote note = LockNote.of(data);
+            QueueEntry.of(path.substring(slash + 1), note)
+                    .ifPresent(entry -> queues.computeIfAbsent(queue, key -> new ArrayList<>())
+                            .add(new Queued<>(znode, note, entry)));
+        }
+    }
+
+    /** Passes on the path of each queue with its contenders, both in their order. */
+    public void forEach(BiConsumer<String, List<Judged<T>>> action) {
+        queues.forEach((path, queue) -> {
+            queue.sort(Comparator.comparing(Queued::entry, QueueEntry.ORDER));
+            Standings standings = new Standings();
+            List<Judged<T>> judged = new ArrayList<>();
+            for (Queued<T> each : queue) {
+                judged.add(new Judged<>(each.znode(), each.note(), standings.next(each.entry(), each.note())));
+            }
+            action.accept(path, judged);
+        });
+    }
+
+    /** Contenders that came so far. */
+    private static final class Tally {
+        private int count;
+        private boolean hasWriter;
+
+        void add(QueueEntry entry) {
+            count++;
+            hasWriter |= !entry.isReader();
+        }
+
+        boolean admits(QueueEntry entry, int slots) {
+            return entry.isReader() ? !hasWriter : count < slots;
+        }
+    }
+
+    /** Judges the contenders of one queue in their order, each by the rule of the library that has named it. */
+    private static final class Standings {
+        private final Tally all = new Tally();
+        private final Map<String, Tally> byGrovePrefix = new HashMap<>();
+        private final Map<String, Tally> byFamily = new HashMap<>();
+        private final Set<String> kinds = new HashSet<>();
+
+        /** The standing of the next contender. */
+        Standing next(QueueEntry entry, LockNote note) {
+            Tally family = byFamily.computeIfAbsent(family(entry.marker()), key -> new Tally());
+            Standing standing;
+            if (entry.kind().isPresent()) {
+                standing = ofGrove(entry, entry.prefix().equals(QueueEntry.LOCK) ? note.holders() : 1);
+            } else {
+                standing = (entry.isNamedByGrove() ? all : family).admits(entry, 1) ? Standing.HOLDS : Standing.WAITS;
+            }
+            all.add(entry);
+            family.add(entry);
+            return standing;
+        }
+
+        /** Earlier releases see only the own prefix. Only they stay in a queue behind another kind. */
+        private Standing ofGrove(QueueEntry entry, int slots) {
+            Tally same = byGrovePrefix.computeIfAbsent(entry.prefix(), key -> new Tally());
+            kinds.add(entry.kind().orElseThrow());
+            boolean isAdmitted = same.admits(entry, slots);
+            boolean waitsForForeign = entry.isReader() ? all.hasWriter : all.count > same.count;
+            same.add(entry);
+            if (!isAdmitted) {
+                return Standing.WAITS;
+            }
+            return waitsForForeign && kinds.size() == 1 ? Standing.MAY_HOLD : Standing.HOLDS;
+        }
+
+        /** A recipe of Curator or kazoo sees the markers of one family. */
+        private static String family(String marker) {
+            return switch (marker) {
+                case "__READ__" -> "__WRIT__";
+                case "__rlock__" -> "__lock__";
+                default -> marker;
+            };
+        }
+    }
+}
