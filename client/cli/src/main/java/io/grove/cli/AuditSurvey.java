@@ -1,6 +1,7 @@
 package io.grove.cli;
 
 import io.grove.Grove;
+import io.grove.api.internal.audit.AuditDuplicates;
 import io.grove.client.AuditOptions;
 import io.grove.client.AuditPage;
 import io.grove.client.AuditRecord;
@@ -11,7 +12,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -100,17 +100,13 @@ final class AuditSurvey implements AutoCloseable {
                 && members.stream().allMatch(member -> member.failure().isEmpty());
     }
 
-    /**
-     * The newest of these records in their order. What the ensemble has done by itself, every member has recorded; it
-     * is kept once.
-     */
+    /** The newest of these records in their order, without duplicates. */
     static List<AuditRecord> merged(List<AuditRecord> records, int limit) {
-        Set<List<Object>> seen = new HashSet<>();
+        AuditDuplicates duplicates = new AuditDuplicates();
         List<AuditRecord> merged = records.stream()
                 .sorted(Comparator.comparingLong(AuditRecord::zxid).thenComparing(AuditRecord::time))
-                .filter(record -> !record.client().isService()
-                        || record.operation().equals("records_lost")
-                        || seen.add(List.of(record.zxid(), record.operation(), record.paths())))
+                .filter(record -> duplicates.keeps(
+                        record.client().isService(), record.zxid(), record.operation(), record.paths()))
                 .toList();
         return merged.subList(Math.max(0, merged.size() - limit), merged.size());
     }

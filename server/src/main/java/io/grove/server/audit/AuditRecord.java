@@ -1,5 +1,6 @@
 package io.grove.server.audit;
 
+import io.grove.api.internal.audit.AuditDuplicates;
 import io.grove.tree.Caller;
 import io.grove.tree.Identity;
 import io.grove.tree.SessionId;
@@ -44,7 +45,7 @@ public record AuditRecord(
     public static final String ADMIN_PAGE = "admin_page";
 
     /** Records that could not be written. */
-    public static final String RECORDS_LOST = "records_lost";
+    public static final String RECORDS_LOST = AuditDuplicates.RECORDS_LOST;
 
     /** Copies the lists. */
     public AuditRecord {

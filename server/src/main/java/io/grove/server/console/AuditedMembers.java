@@ -1,13 +1,12 @@
 package io.grove.server.console;
 
+import io.grove.api.internal.audit.AuditDuplicates;
 import io.grove.api.v1.AuditRecord;
 import io.grove.api.v1.ListAuditRecordsRequest;
 import io.grove.api.v1.ListAuditRecordsResponse;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -15,9 +14,6 @@ import java.util.function.Function;
 final class AuditedMembers {
     /** A page may be empty although older ones have records; so a rare record in long files may not be found. */
     private static final int PAGES_MAX = 50;
-
-    /** The names of operations that are records about the records. */
-    private static final String RECORDS_LOST = "records_lost";
 
     private AuditedMembers() {}
 
@@ -48,16 +44,15 @@ final class AuditedMembers {
         });
     }
 
-    /** In their order. What the ensemble has done by itself, every member has recorded; it is kept once. */
+    /** The newest first, without duplicates. */
     static List<AuditRecord> merged(List<AuditRecord> records) {
-        Set<List<Object>> seen = new HashSet<>();
+        AuditDuplicates duplicates = new AuditDuplicates();
         return records.stream()
                 .sorted(Comparator.comparingLong(AuditRecord::getZxid)
                         .thenComparingLong(AuditRecord::getTimeMs)
                         .reversed())
-                .filter(record -> !record.getByService()
-                        || record.getOperation().equals(RECORDS_LOST)
-                        || seen.add(List.of(record.getZxid(), record.getOperation(), record.getPathsList())))
+                .filter(record -> duplicates.keeps(
+                        record.getByService(), record.getZxid(), record.getOperation(), record.getPathsList()))
                 .toList();
     }
 }

@@ -3,6 +3,7 @@ package io.grove.server.console;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.grove.access.Access;
+import io.grove.api.internal.undelete.UndeleteRules;
 import io.grove.command.FeatureLevel;
 import io.grove.machine.MachineState;
 import io.grove.server.past.KeptState;
@@ -105,11 +106,12 @@ final class Undeletion {
         Deque<JsonObject> parentsFirst = new ArrayDeque<>();
         for (Creation creation : childrenFirst) {
             long count = children.getOrDefault(creation.path(), 0L);
-            if (creation.kind() != NodeKind.CONTAINER || creation.nextSequence() == 0 || count > 0) {
+            if (count > 0
+                    || !UndeleteRules.needsChild(creation.kind() == NodeKind.CONTAINER, creation.nextSequence())) {
                 children.merge(creation.path().parent(), 1L, Long::sum);
                 if (continuesNumbers) {
-                    // Each child that returns takes a number.
-                    creation.request().addProperty("firstSequence", Long.toString(creation.nextSequence() - count));
+                    long first = UndeleteRules.firstSequence(creation.nextSequence(), count);
+                    creation.request().addProperty("firstSequence", Long.toString(first));
                 }
                 parentsFirst.push(operation(creation.request()));
             }
@@ -187,8 +189,7 @@ final class Undeletion {
             return Obstacle.TOO_LARGE;
         }
         Znode last = lastOf(path, znode);
-        // A version never stands for two values.
-        long version = last.version() == znode.version() ? znode.version() : last.version() + 1;
+        long version = UndeleteRules.firstVersion(znode.version(), last.version(), last.version() == znode.version());
         if (Math.max(version, last.createCount()) > FirstNumbers.MAX) {
             return Obstacle.NUMBERS;
         }

@@ -1,5 +1,6 @@
 package io.grove.cli.subtree;
 
+import io.grove.api.internal.undelete.UndeleteRules;
 import io.grove.client.BlockingGrove;
 import io.grove.client.BlockingReader;
 import io.grove.client.CreateOptions;
@@ -70,10 +71,10 @@ record Counters(Map<String, Long> skips) {
             if (!(operation instanceof Operation.Create create)) {
                 return operation;
             }
-            long first = wanted.getOrDefault(create.path(), 0L) - children.getOrDefault(create.path(), 0L);
+            long first = UndeleteRules.firstSequence(
+                    wanted.getOrDefault(create.path(), 0L), children.getOrDefault(create.path(), 0L));
             CreateOptions options = isAllowed
-                    ? create.options()
-                            .continuing(create.options().firstVersion(), Math.min(Math.max(0, first), FIRST_NUMBER_MAX))
+                    ? create.options().continuing(create.options().firstVersion(), Math.min(first, FIRST_NUMBER_MAX))
                     : create.options().continuing(0, 0);
             return options.equals(create.options()) ? create : Operation.create(create.path(), create.data(), options);
         });

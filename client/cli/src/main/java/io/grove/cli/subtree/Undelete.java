@@ -1,5 +1,6 @@
 package io.grove.cli.subtree;
 
+import io.grove.api.internal.undelete.UndeleteRules;
 import io.grove.cli.subtree.Change.Kind;
 import io.grove.cli.subtree.Recovery.Branch;
 import io.grove.cli.subtree.Recovery.Listed;
@@ -109,15 +110,16 @@ public final class Undelete {
         }
     }
 
-    /** The old znodes that have a restored child, or need none. The ensemble deletes a used container without one. */
+    /** The old znodes that have a restored child, or need none. */
     private Set<String> filled() {
         List<Listed> childrenFirst = new ArrayList<>(past.then().znodes().values());
         Collections.reverse(childrenFirst);
         Set<String> filled = new HashSet<>();
         for (Listed old : childrenFirst) {
             String path = old.znode().path();
-            boolean needsChild = old.znode().stat().kind() == NodeKind.CONTAINER && nextSequence(old) > 0;
-            if (!isEphemeral(old) && (!needsChild || filled.contains(path))) {
+            boolean isContainer = old.znode().stat().kind() == NodeKind.CONTAINER;
+            if (!isEphemeral(old)
+                    && (!UndeleteRules.needsChild(isContainer, nextSequence(old)) || filled.contains(path))) {
                 filled.add(path);
                 filled.add(Subtree.parent(path));
             }
@@ -166,15 +168,14 @@ public final class Undelete {
         }
     }
 
-    /** A version that clients have cached stays valid if the data is the same, and fails their condition otherwise. */
     private long version(Listed old) {
         Used used = past.used().get(old.znode().path());
-        if (used == null || used.version() < old.znode().stat().version()) {
+        if (used == null) {
             return old.znode().stat().version();
         }
         boolean isSame =
                 used.isDataKnown() && Arrays.equals(used.data(), old.znode().data());
-        return isSame ? used.version() : used.version() + 1;
+        return UndeleteRules.firstVersion(old.znode().stat().version(), used.version(), isSame);
     }
 
     /** SEQUENCE_NEVER_REUSED: also the numbers that were given out after the restored state are used. */
