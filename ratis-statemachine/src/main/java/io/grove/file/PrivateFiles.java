@@ -20,7 +20,12 @@ public final class PrivateFiles {
 
     /** Creates an empty file, whose name must not exist. Returns the file. */
     public static Path createFile(Path file) throws IOException {
-        return Files.createFile(file, permissions(file, "rw-------", "rw-r-----"));
+        return Files.createFile(file, fileAttributes(file));
+    }
+
+    /** The attributes with which this file has to be created. */
+    public static FileAttribute<?>[] fileAttributes(Path file) throws IOException {
+        return permissions(file, "rw-------", "rw-r-----");
     }
 
     /** Creates an empty file, unless the name exists. Returns the file. */

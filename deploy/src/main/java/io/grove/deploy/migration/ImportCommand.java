@@ -4,6 +4,7 @@ import io.grove.cli.GroveCli;
 import io.grove.cli.JsonLine;
 import io.grove.cli.Output;
 import io.grove.cli.OutputOptions;
+import io.grove.cli.file.PartFile;
 import io.grove.cli.file.UserPath;
 import io.grove.file.PrivateFiles;
 import io.grove.machine.MachineState;
@@ -19,13 +20,9 @@ import java.io.OutputStream;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -235,20 +232,15 @@ public final class ImportCommand implements Callable<Integer> {
 
     /** The file gets its name when it is complete and on the disk, so that no reader sees half of it. */
     private void write(MachineState state) throws IOException {
-        Path part = file.resolveSibling(file.getFileName() + ".part");
         Path parent = file.toAbsolutePath().getParent();
         if (parent != null && !Files.isDirectory(parent)) {
             throw new IOException("there is no folder " + parent);
         }
-        try (FileChannel channel = FileChannel.open(
-                        PrivateFiles.ensureFile(part), StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
-                OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_BYTES)) {
+        try (PartFile part = new PartFile(file, PrivateFiles.fileAttributes(file))) {
+            OutputStream out = new BufferedOutputStream(part.out(), BUFFER_BYTES);
             SnapshotWriter.write(state, out);
             out.flush();
-            channel.force(true);
-            Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(part);
+            part.moveTo(file);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.grove.deploy.past;
 
 import io.grove.cli.file.OwnerOnly;
+import io.grove.cli.file.PartFile;
 import io.grove.cli.past.PastBackups.Plan;
 import io.grove.codec.FormatException;
 import io.grove.machine.MachineState;
@@ -116,7 +117,7 @@ final class ChainWriter implements Replay.Listener, AutoCloseable {
             return;
         }
         if (pending == null) {
-            PartFile file = new PartFile(folder, "commands");
+            PartFile file = new PartFile(folder.resolve("commands"), OwnerOnly.file());
             try {
                 pending = new Pending(file, new CommandFile(file.out(), ensemble, written), written);
             } catch (IOException e) {
@@ -179,7 +180,7 @@ final class ChainWriter implements Replay.Listener, AutoCloseable {
     private void backUp(Mark mark, MachineState state, long commandBytesThen) {
         long begin = System.nanoTime();
         String name = FollowedFiles.name(mark);
-        try (PartFile file = new PartFile(folder, "full")) {
+        try (PartFile file = new PartFile(folder.resolve("full"), OwnerOnly.file())) {
             SnapshotWriter.write(state, Optional.of(ensemble), file.out());
             base = new Base(mark, file.complete(name), commandBytesThen);
             backupFault = null;

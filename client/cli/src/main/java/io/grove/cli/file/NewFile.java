@@ -3,12 +3,9 @@ package io.grove.cli.file;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.util.Optional;
 
@@ -39,24 +36,10 @@ public record NewFile(Path path) {
      */
     public <T> T write(Content<T> content, FileAttribute<?>... attributes) {
         Path whole = path.toAbsolutePath();
-        Path partial = whole.resolveSibling(whole.getFileName() + ".part");
-        try {
-            try {
-                T written;
-                Files.deleteIfExists(partial);
-                Files.createFile(partial, attributes);
-                try (FileOutputStream out = new FileOutputStream(partial.toFile())) {
-                    written = content.writeTo(out);
-                    out.getFD().sync();
-                }
-                Files.move(partial, whole, StandardCopyOption.ATOMIC_MOVE);
-                try (FileChannel folder = FileChannel.open(whole.resolveSibling("."), StandardOpenOption.READ)) {
-                    folder.force(true);
-                }
-                return written;
-            } finally {
-                Files.deleteIfExists(partial);
-            }
+        try (PartFile part = new PartFile(whole, attributes)) {
+            T written = content.writeTo(part.out());
+            part.moveTo(whole);
+            return written;
         } catch (AccessDeniedException e) {
             throw new UncheckedIOException(path + " could not be written: permission denied", e);
         } catch (IOException e) {

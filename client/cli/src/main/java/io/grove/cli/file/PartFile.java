@@ -1,0 +1,70 @@
+package io.grove.cli.file;
+
+import java.io.Closeable;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+
+/** A file that gets its name when it is complete and on disk. Closing it before that deletes it. */
+public final class PartFile implements Closeable {
+    public static final String SUFFIX = ".part";
+
+    private final Path path;
+    private final FileOutputStream out;
+
+    /**
+     * Creates the file {@code stem.part}, and replaces one that an earlier attempt has left.
+     *
+     * @param attributes the file has them from the beginning, such as permissions that keep its content secret
+     */
+    public PartFile(Path stem, FileAttribute<?>... attributes) throws IOException {
+        path = stem.resolveSibling(stem.getFileName() + SUFFIX);
+        Files.deleteIfExists(path);
+        Files.createFile(path, attributes);
+        out = new FileOutputStream(path.toFile());
+    }
+
+    /** Has no buffer. */
+    public FileOutputStream out() {
+        return out;
+    }
+
+    /** Gives the file its name, which no other file may have. Returns its size. */
+    public long complete(String name) throws IOException {
+        out.getFD().sync(); // Syncing can take long, so it comes before the check.
+        Path whole = path.resolveSibling(name);
+        if (Files.exists(whole, LinkOption.NOFOLLOW_LINKS)) {
+            throw new IOException(whole + " exists, and is never overwritten");
+        }
+        long bytes = Files.size(path);
+        rename(whole);
+        return bytes;
+    }
+
+    /** Gives the file a path in the same directory, and atomically replaces a file that has this path. */
+    public void moveTo(Path whole) throws IOException {
+        out.getFD().sync();
+        rename(whole);
+    }
+
+    private void rename(Path whole) throws IOException {
+        out.close();
+        Files.move(path, whole, StandardCopyOption.ATOMIC_MOVE);
+        try (FileChannel directory = FileChannel.open(path.resolveSibling("."), StandardOpenOption.READ)) {
+            directory.force(true);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (out) {
+            Files.deleteIfExists(path);
+        }
+    }
+}
