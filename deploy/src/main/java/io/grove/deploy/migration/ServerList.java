@@ -8,13 +8,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Translates the servers of a ZooKeeper and their ports to members on the same hosts. */
 final class ServerList {
-    private static final Pattern SERVER = Pattern.compile(
-            "(\\[[^]]++]|[^:|;\\[]++):\\d++:\\d++([^;]*+)(?:;\\s*+(?:(\\[[^]]++]|[^:;]++):)?(\\d*+)(;.*+)?)?");
     private static final Set<String> ANY_ADDRESS = Set.of("0.0.0.0", "::", "[::]", "[0:0:0:0:0:0:0:0]");
     private static final int FIRST_PORT = 4101;
     private static final int PORTS_OF_MEMBER = 100;
@@ -38,8 +34,7 @@ final class ServerList {
 
     private void translate(String myId) {
         List<Server> servers = new ArrayList<>();
-        zoo.takeAll("server\\.\\d{1,18}")
-                .forEach((name, value) -> parse(name, value).ifPresent(servers::add));
+        zoo.takeAll(ServerLine.KEY).forEach((name, value) -> parse(name, value).ifPresent(servers::add));
         servers.sort(Comparator.comparing(Server::number));
         List<Server> founders = founders(servers);
         Server self = self(myId, servers, founders);
@@ -109,26 +104,23 @@ final class ServerList {
     }
 
     private Optional<Server> parse(String name, String value) {
-        Matcher server = SERVER.matcher(value);
-        if (!server.matches()) {
+        ServerLine line = ServerLine.parse(value).orElse(null);
+        if (line == null) {
             advice.decide(name + " is not HOST:PORT:PORT, and is left out of members");
             return Optional.empty();
         }
-        if (server.group(2).contains("|")) {
+        if (line.options().contains("|")) {
             advice.decide(name + " has several addresses; a member has one, here the first");
         }
-        if (server.group(5) != null) {
+        if (line.hasSecurePort()) {
             advice.decide(name + " names a secure port for clients; give it as zookeeper.secure.port");
         }
-        if (ANY_ADDRESS.contains(server.group(1))) {
+        if (ANY_ADDRESS.contains(line.host())) {
             advice.decide(name + " names no host; put the name by which the others reach it into members");
         }
-        return Optional.of(new Server(
-                Long.parseLong(name.substring(name.indexOf('.') + 1)),
-                server.group(1),
-                !server.group(2).toLowerCase(Locale.ROOT).contains("observer"),
-                server.group(3) == null ? "" : server.group(3),
-                server.group(4) == null ? "" : server.group(4)));
+        boolean votes = !line.options().toLowerCase(Locale.ROOT).contains("observer");
+        return Optional.of(
+                new Server(ServerLine.number(name), line.host(), votes, line.clientHost(), line.clientPort()));
     }
 
     /** An ensemble begins with 1, 3 or 5 voters. */

@@ -7,11 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,12 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param isMajority whether a commit needs more than half of them; not so with groups, weights or an oracle
  */
 record Voters(SortedMap<Long, Server> servers, boolean isMajority) {
-    private static final String HOST = "(\\[[^]]+]|[^:|;\\[]+)";
     /** Of several addresses, the first one counts. */
-    private static final Pattern LINE = Pattern.compile(
-            HOST + ":(\\d{1,5}):(\\d{1,5})(?:\\|[^;]*?)?(?::(participant|observer))?(?:;(?:" + HOST
-                    + ":)?(\\d{1,5})?(?:;.*)?)?",
-            Pattern.CASE_INSENSITIVE);
+    private static final Pattern OPTIONS = Pattern.compile("(?is)(\\|.*)?(:participant|:observer)?");
 
     private static final int PORT_MAX = 65_535;
 
@@ -74,25 +69,28 @@ record Voters(SortedMap<Long, Server> servers, boolean isMajority) {
     }
 
     private static @Nullable Server voter(Path file, String key, String value) throws IOException {
-        Matcher line = LINE.matcher(value.replaceAll("\\s", ""));
-        if (!key.matches("server\\.\\d{1,18}")
-                || !line.matches()
-                || Stream.of(line.group(2), line.group(3), line.group(6)).anyMatch(port -> port(port) > PORT_MAX)) {
+        ServerLine line = ServerLine.parse(value.replaceAll("\\s", "")).orElse(null);
+        if (!key.matches(ServerLine.KEY)
+                || line == null
+                || !OPTIONS.matcher(line.options()).matches()
+                || !line.clientHost().matches(ServerLine.HOST + "?")
+                || Stream.of(line.quorumPort(), line.electionPort(), line.clientPort())
+                        .anyMatch(port -> port.length() > 5 || port(port) > PORT_MAX)) {
             throw new IOException(file + ": " + key + " is not of the form server.NUMBER=HOST:PORT:PORT");
         }
-        return "observer".equalsIgnoreCase(line.group(4))
+        return line.options().toLowerCase(Locale.ROOT).endsWith(":observer")
                 ? null
                 : new Server(
-                        Long.parseLong(key.substring("server.".length())),
-                        line.group(1),
-                        port(line.group(2)),
-                        port(line.group(3)),
-                        Objects.requireNonNullElse(line.group(5), ""),
-                        port(line.group(6)));
+                        ServerLine.number(key),
+                        line.host(),
+                        port(line.quorumPort()),
+                        port(line.electionPort()),
+                        line.clientHost(),
+                        port(line.clientPort()));
     }
 
-    private static int port(@Nullable String digits) {
-        return digits == null ? 0 : Integer.parseInt(digits);
+    private static int port(String digits) {
+        return digits.isEmpty() ? 0 : Integer.parseInt(digits);
     }
 
     /**

@@ -4,8 +4,8 @@ import io.grove.access.Transit;
 import io.grove.client.ClientConfig;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
-import io.grove.client.internal.BlockingStream;
 import io.grove.client.internal.InternalCalls;
+import io.grove.client.internal.StreamedBytes;
 import io.grove.codec.MoveCodec;
 import io.grove.command.Command;
 import io.grove.machine.MachineState;
@@ -16,12 +16,10 @@ import io.grove.move.v1.MoveTenantRequest;
 import io.grove.move.v1.MoveTenantResponse;
 import io.grove.snapshot.SnapshotReader;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** The calls for the move of a tenant, at any member that answers. Failures are thrown as {@link GroveException}. */
 public final class TenantCalls implements AutoCloseable {
@@ -68,13 +66,15 @@ public final class TenantCalls implements AutoCloseable {
         BackupTenantRequest request =
                 BackupTenantRequest.newBuilder().setTenant(tenant).build();
         try (var stream = calls.stream(MoveServiceGrpc.getBackupTenantMethod(), request)) {
-            Parts parts = new Parts(stream);
-            BackupTenantResponse first = Objects.requireNonNull(parts.next());
+            var parts = new StreamedBytes<>(stream, BackupTenantResponse::getData);
+            BackupTenantResponse first = parts.header().orElseThrow();
             if (!first.getRefusal().isEmpty()) {
                 throw new GroveException(Reason.BAD_ARGUMENTS, first.getRefusal());
             }
             first.getOmissionsList().forEach(omissions);
             return SnapshotReader.read(parts);
+        } catch (InterruptedIOException e) {
+            throw new GroveException(Reason.CLOSED, "interrupted");
         } catch (IOException e) {
             throw new GroveException(Reason.INTERNAL, "the backup of " + tenant + " can't be read: " + e.getMessage());
         }
@@ -83,45 +83,5 @@ public final class TenantCalls implements AutoCloseable {
     @Override
     public void close() {
         calls.close();
-    }
-
-    /** The bytes of the answers. */
-    private static final class Parts extends InputStream {
-        private final BlockingStream<BackupTenantRequest, BackupTenantResponse> stream;
-        private InputStream part = nullInputStream();
-
-        Parts(BlockingStream<BackupTenantRequest, BackupTenantResponse> stream) {
-            this.stream = stream;
-        }
-
-        private @Nullable BackupTenantResponse next() {
-            try {
-                return stream.next();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new GroveException(Reason.CLOSED, "interrupted");
-            }
-        }
-
-        @Override
-        public int read() throws IOException {
-            return hasMore() ? part.read() : -1;
-        }
-
-        @Override
-        public int read(byte[] bytes, int offset, int length) throws IOException {
-            return length == 0 ? 0 : hasMore() ? part.read(bytes, offset, length) : -1;
-        }
-
-        private boolean hasMore() throws IOException {
-            while (part.available() == 0) {
-                BackupTenantResponse next = next();
-                if (next == null) {
-                    return false;
-                }
-                part = next.getData().newInput();
-            }
-            return true;
-        }
     }
 }

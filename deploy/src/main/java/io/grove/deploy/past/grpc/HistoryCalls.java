@@ -5,6 +5,7 @@ import io.grove.client.GroveException;
 import io.grove.client.MemberAddress;
 import io.grove.client.internal.BlockingStream;
 import io.grove.client.internal.InternalCalls;
+import io.grove.client.internal.StreamedBytes;
 import io.grove.history.v1.HistoryServiceGrpc;
 import io.grove.history.v1.PurgeHistoryRequest;
 import io.grove.history.v1.ReadHistoryRequest;
@@ -13,8 +14,6 @@ import io.grove.replay.Mark;
 import io.grove.replay.Moment;
 import io.grove.tree.ZnodePath;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InterruptedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -57,14 +56,12 @@ public final class HistoryCalls implements AutoCloseable {
     }
 
     /** The bytes of a history, and who sends them. */
-    public static final class Answer extends InputStream {
-        private final BlockingStream<ReadHistoryRequest, ReadHistoryResponse> parts;
+    public static final class Answer extends StreamedBytes<ReadHistoryResponse> {
         private final ReadHistoryResponse first;
-        private InputStream part = InputStream.nullInputStream();
 
         private Answer(BlockingStream<ReadHistoryRequest, ReadHistoryResponse> parts) throws IOException {
-            this.parts = parts;
-            this.first = next(parts).orElse(ReadHistoryResponse.getDefaultInstance());
+            super(parts, ReadHistoryResponse::getData);
+            this.first = header().orElse(ReadHistoryResponse.getDefaultInstance());
         }
 
         /** The id of the member's ensemble, if that has one. */
@@ -82,42 +79,6 @@ public final class HistoryCalls implements AutoCloseable {
         /** Whether the member has heard from a leader recently. */
         public boolean isInContact() {
             return first.getOrigin().getInContact();
-        }
-
-        @Override
-        public int read() throws IOException {
-            return hasMore() ? part.read() : -1;
-        }
-
-        @Override
-        public int read(byte[] bytes, int offset, int length) throws IOException {
-            return length == 0 ? 0 : hasMore() ? part.read(bytes, offset, length) : -1;
-        }
-
-        private boolean hasMore() throws IOException {
-            while (part.available() == 0) {
-                Optional<ReadHistoryResponse> next = next(parts);
-                if (next.isEmpty()) {
-                    return false;
-                }
-                part = next.get().getData().newInput();
-            }
-            return true;
-        }
-
-        private static Optional<ReadHistoryResponse> next(BlockingStream<ReadHistoryRequest, ReadHistoryResponse> parts)
-                throws IOException {
-            try {
-                return Optional.ofNullable(parts.next());
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new InterruptedIOException("interrupted");
-            }
-        }
-
-        @Override
-        public void close() {
-            parts.close();
         }
     }
 }

@@ -1,0 +1,63 @@
+package io.grove.client.internal;
+
+import com.google.protobuf.ByteString;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The bytes of a call whose first answer is a header, and whose other answers carry data. Not thread-safe. */
+public class StreamedBytes<A> extends InputStream {
+    private final BlockingStream<?, A> answers;
+    private final Function<A, ByteString> data;
+    private final Optional<A> header;
+    private InputStream part = nullInputStream();
+
+    /** Waits for the header. */
+    public StreamedBytes(BlockingStream<?, A> answers, Function<A, ByteString> data) throws InterruptedIOException {
+        this.answers = answers;
+        this.data = data;
+        this.header = next(answers);
+    }
+
+    /** Empty if the call has ended without an answer. */
+    public Optional<A> header() {
+        return header;
+    }
+
+    @Override
+    public int read() throws IOException {
+        return hasMore() ? part.read() : -1;
+    }
+
+    @Override
+    public int read(byte[] bytes, int offset, int length) throws IOException {
+        return length == 0 ? 0 : hasMore() ? part.read(bytes, offset, length) : -1;
+    }
+
+    private boolean hasMore() throws IOException {
+        while (part.available() == 0) {
+            Optional<A> next = next(answers);
+            if (next.isEmpty()) {
+                return false;
+            }
+            part = data.apply(next.get()).newInput();
+        }
+        return true;
+    }
+
+    private static <A> Optional<A> next(BlockingStream<?, A> answers) throws InterruptedIOException {
+        try {
+            return Optional.ofNullable(answers.next());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted");
+        }
+    }
+
+    @Override
+    public void close() {
+        answers.close();
+    }
+}
