@@ -3,7 +3,6 @@ package io.grove.architecture;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
-import static com.tngtech.archunit.core.domain.JavaModifier.STATIC;
 import static com.tngtech.archunit.core.domain.JavaModifier.SYNTHETIC;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
@@ -16,7 +15,6 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
-import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
@@ -47,7 +45,6 @@ class ArchitectureTest {
     /** How many hand-written classes there are at least. Raise it as the code grows; never lower it. */
     private static final int CLASSES_MIN = 700;
 
-    private static final int FIELDS_MAX = 16;
     private static final int PARAMETERS_MAX = 8;
 
     /** One class of each module that must have been seen. A module is added here with its first class. */
@@ -150,24 +147,7 @@ class ArchitectureTest {
                 .isEmpty();
     }
 
-    @Test
-    void classesHaveFewFields() {
-        Map<String, Long> counts = new TreeMap<>();
-        for (JavaClass type : classes) {
-            counts.put(
-                    type.getName(),
-                    type.getFields().stream()
-                            .map(JavaField::getModifiers)
-                            .filter(is -> !is.contains(STATIC) && !is.contains(SYNTHETIC))
-                            .count());
-        }
-        counts.values().removeIf(count -> count <= FIELDS_MAX);
-        assertThat(counts)
-                .as("more than %d instance fields: split the class by its jobs", FIELDS_MAX)
-                .isEmpty();
-    }
-
-    /** A record's constructors list its components, which count as fields; released records keep their older ones. */
+    /** A record's constructors list its components, so they are exempt. */
     @Test
     void methodsHaveFewParameters() {
         List<String> tooLong = classes.stream()

@@ -18,11 +18,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * What was once released stays: {@code released.txt} lists the public Java API, commands, flags, settings, metrics and
- * HTTP routes. {@code -Dreleased.rewrite=true} adds what is new; nothing may leave the list. The clients in other
- * languages have lists of their own, which their stages check with {@code .ci/released}.
+ * HTTP routes of all releases, and changes only at a release. {@code unreleased.txt} lists what was added since, which
+ * may be removed again; {@code -Dreleased.rewrite=true} updates it. The clients in other languages have lists of their
+ * own, which their stages check with {@code .ci/released}.
  */
 class ReleasedSurfaceTest {
-    private static final Path LIST = TidyTest.ROOT.resolve("deploy/system-tests/src/test/resources/released.txt");
+    private static final Path RELEASED = TidyTest.ROOT.resolve("deploy/system-tests/src/test/resources/released.txt");
+    private static final Path UNRELEASED = RELEASED.resolveSibling("unreleased.txt");
 
     private static final List<String> UNKNOWN_ROUTES = List.of(
             "route admin GET /none",
@@ -37,9 +39,10 @@ class ReleasedSurfaceTest {
 
     @BeforeAll
     static void survey(@TempDir Path folder) throws Exception {
-        released = read();
+        released = lines(RELEASED);
         offered = offered();
-        List<String> asked = Stream.of(released.stream(), Routes.ofCalls(), UNKNOWN_ROUTES.stream())
+        List<String> asked = Stream.of(
+                        released.stream(), lines(UNRELEASED).stream(), Routes.ofCalls(), UNKNOWN_ROUTES.stream())
                 .flatMap(lines -> lines.filter(line -> line.startsWith(Routes.ROUTE)))
                 .distinct()
                 .toList();
@@ -71,14 +74,15 @@ class ReleasedSurfaceTest {
     }
 
     @Test
-    void whatIsNewIsOnTheList() throws IOException {
+    void theUnreleasedListHoldsExactlyWhatIsNew() throws IOException {
         SortedSet<String> added = added();
         added.removeIf(this::hasToBeImplemented);
         if (Boolean.getBoolean("released.rewrite")) {
-            added.addAll(released);
-            Files.write(LIST, added);
+            Files.write(UNRELEASED, added);
         } else {
-            assertThat(added).as("run with -Dreleased.rewrite=true to add them").isEmpty();
+            assertThat(lines(UNRELEASED))
+                    .as("run with -Dreleased.rewrite=true to update unreleased.txt")
+                    .containsExactlyElementsOf(added);
         }
     }
 
@@ -108,8 +112,8 @@ class ReleasedSurfaceTest {
         return read(TidyTest.ROOT.resolve("docs").resolve(name));
     }
 
-    private static SortedSet<String> read() {
-        return new TreeSet<>(read(LIST).lines().toList());
+    private static SortedSet<String> lines(Path list) {
+        return new TreeSet<>(read(list).lines().toList());
     }
 
     private static String read(Path file) {

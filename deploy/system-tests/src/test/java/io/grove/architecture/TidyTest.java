@@ -56,7 +56,7 @@ class TidyTest {
     private static final Pattern PUBLIC_TYPE =
             Pattern.compile("(?m)^public\\s+(?:[a-z-]+\\s+)*(?:class|interface|record|enum|@interface)\\s+(\\w+)");
 
-    /** Main code has limits on fields and parameters instead, in {@link ArchitectureTest}. */
+    /** Main code has a limit on parameters instead, in {@link ArchitectureTest}. */
     @Test
     void testFilesAreShort() {
         report(
