@@ -43,14 +43,14 @@ final class RatisProperties {
     /** The settings of the transport. */
     static TransportSettings transport(RatisSettings settings, Runnable appendReceived, Recognition recognition) {
         return new TransportSettings(
-                        settings.listenHost(),
-                        settings.selfMember().raftPort(),
-                        settings.timing().requestTimeoutMs(),
-                        2 * entryBytesMax(settings.storage().log()) + (8 << 20),
-                        appendReceived,
-                        recognition)
-                .with(settings.security())
-                .with(settings.route());
+                settings.listenHost(),
+                settings.selfMember().raftPort(),
+                settings.timing().requestTimeoutMs(),
+                2 * entryBytesMax(settings.storage().log()) + (8 << 20),
+                appendReceived,
+                settings.security(),
+                recognition,
+                settings.route());
     }
 
     private static void elections(RaftProperties properties, RatisSettings.Timing timing, boolean isAlone) {

@@ -73,8 +73,7 @@ final class RunningLog implements LocalLog {
         AppendsReceived appends = new AppendsReceived();
         TransportSettings transport = RatisProperties.transport(
                         settings, appends::received, collaborators.recognition())
-                .with(guard.standing()::admission)
-                .with(majority);
+                .with(guard.standing()::admission, majority);
         RatisStateMachine machine = new RatisStateMachine(
                 snapshots, collaborators.applied(), collaborators.failStop(), this::checkLeadership, level);
         server = new RatisServer(settings, guard, collaborators.transport(), transport, machine, meters);

@@ -38,7 +38,7 @@ public final class HistoryReader {
         while (true) {
             switch (in.readUnsignedByte()) {
                 case 'S' -> begin(sink, mark());
-                case 'E' -> sink.entry(in.readLong(), ByteBuffer.wrap(block()));
+                case 'E' -> sink.entry(in.readLong(), ByteBuffer.wrap(block(in)));
                 case 'M' -> {
                     if (!sink.mark(mark())) {
                         return false;
@@ -46,7 +46,7 @@ public final class HistoryReader {
                 }
                 case 'G' ->
                     throw new HistoryException(
-                            new String(block(), StandardCharsets.UTF_8), in.readBoolean() ? mark() : null);
+                            new String(block(in), StandardCharsets.UTF_8), in.readBoolean() ? mark() : null);
                 case 'Z' -> {
                     return true;
                 }
@@ -72,7 +72,8 @@ public final class HistoryReader {
         return new Mark(in.readLong(), in.readLong(), in.readLong(), in.readLong());
     }
 
-    private byte[] block() throws IOException {
+    /** Reads a length and as many bytes. */
+    public static byte[] block(DataInputStream in) throws IOException {
         int length = in.readInt();
         if (length < 0 || length > BLOCK_BYTES_MAX) {
             throw new FormatException("the history has a block of " + length + " bytes");
@@ -106,7 +107,7 @@ public final class HistoryReader {
 
         private boolean hasMore() throws IOException {
             if (!isEnded && !block.hasRemaining()) {
-                block = ByteBuffer.wrap(block());
+                block = ByteBuffer.wrap(block(in));
                 isEnded = !block.hasRemaining();
             }
             return !isEnded;

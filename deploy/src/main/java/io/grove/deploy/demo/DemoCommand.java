@@ -6,6 +6,7 @@ import io.grove.cli.OutputFormat;
 import io.grove.cli.OutputOptions;
 import io.grove.client.GroveException;
 import io.grove.deploy.ensemble.EnsembleException;
+import io.grove.deploy.ensemble.Folders;
 import io.grove.deploy.ensemble.Launcher;
 import io.grove.deploy.time.Deadline;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
@@ -83,7 +83,7 @@ public final class DemoCommand implements Callable<Integer> {
         } else {
             conclude(story, summary, narrator);
             if (data == null) {
-                delete(folder);
+                Folders.delete(folder);
             }
         }
         if (isForPrograms) {
@@ -128,15 +128,5 @@ public final class DemoCommand implements Callable<Integer> {
         story.printf(
                 "  equal digests %s on all three members at zxid %s%n", summary.value("digest"), summary.value("zxid"));
         story.println("  worker in Python: " + summary.value("python"));
-    }
-
-    private static void delete(Path folder) {
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
-        } catch (IOException e) {
-            System.err.println("grove: could not delete " + folder + ": " + e.getMessage());
-        }
     }
 }

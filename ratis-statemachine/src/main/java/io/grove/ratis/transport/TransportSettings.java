@@ -33,29 +33,31 @@ public record TransportSettings(
         PeerRoute route) {
     private static final String KEY = "grove.transport";
 
-    /** For a member in plain text, without an admission number. */
+    /** For a member without an admission number. */
     public TransportSettings(
             String host,
             int port,
             int requestTimeoutMs,
             int messageBytesMax,
             Runnable appendReceived,
-            Recognition recognition) {
+            PeerTls security,
+            Recognition recognition,
+            PeerRoute route) {
         this(
                 host,
                 port,
                 requestTimeoutMs,
                 messageBytesMax,
                 appendReceived,
-                PeerTls.OFF,
+                security,
                 () -> Admissions.UNKNOWN,
                 recognition,
                 new Majority(),
-                PeerRoute.NONE);
+                route);
     }
 
-    /** These settings with an admission number. */
-    public TransportSettings with(LongSupplier newAdmission) {
+    /** These settings with an admission number, and another receiver of the followers' answers. */
+    public TransportSettings with(LongSupplier newAdmission, Majority newMajority) {
         return new TransportSettings(
                 host,
                 port,
@@ -65,53 +67,8 @@ public record TransportSettings(
                 security,
                 newAdmission,
                 recognition,
-                majority,
-                route);
-    }
-
-    /** These settings with other connections. */
-    public TransportSettings with(PeerTls newSecurity) {
-        return new TransportSettings(
-                host,
-                port,
-                requestTimeoutMs,
-                messageBytesMax,
-                appendReceived,
-                newSecurity,
-                admission,
-                recognition,
-                majority,
-                route);
-    }
-
-    /** These settings with another receiver of the followers' answers. */
-    public TransportSettings with(Majority newMajority) {
-        return new TransportSettings(
-                host,
-                port,
-                requestTimeoutMs,
-                messageBytesMax,
-                appendReceived,
-                security,
-                admission,
-                recognition,
                 newMajority,
                 route);
-    }
-
-    /** These settings with another route. */
-    public TransportSettings with(PeerRoute newRoute) {
-        return new TransportSettings(
-                host,
-                port,
-                requestTimeoutMs,
-                messageBytesMax,
-                appendReceived,
-                security,
-                admission,
-                recognition,
-                majority,
-                newRoute);
     }
 
     /** The parameters for {@link SocketRpcType}. */

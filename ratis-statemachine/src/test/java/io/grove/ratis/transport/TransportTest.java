@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grove.replication.FixedSelf;
 import io.grove.replication.MemberStream;
+import io.grove.replication.PeerRoute;
 import io.grove.replication.PeerTls;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -52,8 +53,15 @@ class TransportTest {
     final CallServer start(PeerTls security) throws IOException {
         CallServer started = new CallServer(
                 this::answer,
-                new TransportSettings("127.0.0.1", 0, TIMEOUT_MS, BYTES_MAX, () -> {}, FixedSelf.anyOf("n1"))
-                        .with(security));
+                new TransportSettings(
+                        "127.0.0.1",
+                        0,
+                        TIMEOUT_MS,
+                        BYTES_MAX,
+                        () -> {},
+                        security,
+                        FixedSelf.anyOf("n1"),
+                        PeerRoute.NONE));
         started.start();
         return started;
     }

@@ -14,6 +14,7 @@ import io.grove.machine.Applied;
 import io.grove.machine.Footprint;
 import io.grove.machine.MachineState;
 import io.grove.replay.HistoryException;
+import io.grove.replay.HistoryReader;
 import io.grove.replay.Mark;
 import io.grove.replay.Replay;
 import io.grove.session.SessionTable;
@@ -36,8 +37,6 @@ import java.util.List;
 
 /** Feeds a replay with what a {@link SubtreeWriter} has written. Znodes above the tenant are empty stand-ins. */
 public final class SubtreeReader {
-    private static final int BLOCK_BYTES_MAX = 32 << 20;
-
     private final DataInputStream in;
     private final Replay replay;
     private final List<Change> events = new ArrayList<>();
@@ -173,7 +172,7 @@ public final class SubtreeReader {
     }
 
     private <T extends SnapshotItem> T item(Class<T> kind) throws IOException {
-        SnapshotItem item = SnapshotCodec.decode(block());
+        SnapshotItem item = SnapshotCodec.decode(HistoryReader.block(in));
         if (!kind.isInstance(item)) {
             throw new FormatException("the history has an item of another kind than it announces");
         }
@@ -181,18 +180,6 @@ public final class SubtreeReader {
     }
 
     private String text() throws IOException {
-        return new String(block(), StandardCharsets.UTF_8);
-    }
-
-    private byte[] block() throws IOException {
-        int length = in.readInt();
-        if (length < 0 || length > BLOCK_BYTES_MAX) {
-            throw new FormatException("the history has a block of " + length + " bytes");
-        }
-        byte[] block = in.readNBytes(length);
-        if (block.length < length) {
-            throw new EOFException();
-        }
-        return block;
+        return new String(HistoryReader.block(in), StandardCharsets.UTF_8);
     }
 }

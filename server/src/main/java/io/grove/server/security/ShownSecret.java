@@ -5,9 +5,6 @@ import io.grove.access.Secret;
 import io.grove.tree.Caller;
 import io.grove.tree.Identity;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +29,7 @@ public record ShownSecret(String user, String hash) {
         String user = text.substring(0, Math.max(0, colon));
         return new ShownSecret(
                 Identity.isName(user) && !user.contains(Secret.PREFIX) ? user : "",
-                hash(text.substring(colon + 1).strip()));
+                Sha256.hex(text.substring(colon + 1).strip()));
     }
 
     /** The identities that it proves under a policy; null if it proves none. */
@@ -44,14 +41,5 @@ public record ShownSecret(String user, String hash) {
             }
         }
         return null;
-    }
-
-    private static String hash(String secret) {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(secret.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
     }
 }

@@ -1,7 +1,7 @@
 package io.grove.server.session;
 
+import io.grove.server.security.Sha256;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /** The log and the snapshots contain only the SHA-256 of session secrets. */
 public final class SecretHash {
@@ -9,11 +9,7 @@ public final class SecretHash {
 
     /** The hash of a secret, 32 bytes. */
     public static byte[] of(byte[] secret) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(secret);
-        } catch (NoSuchAlgorithmException absent) {
-            throw new IllegalStateException("every Java platform has SHA-256", absent);
-        }
+        return Sha256.of(secret);
     }
 
     /** Whether a secret has this hash; takes the same time for every wrong one. */

@@ -3,6 +3,7 @@ package io.grove.server.token;
 import com.nimbusds.jose.util.JSONObjectUtils;
 import io.grove.file.PrivateFiles;
 import io.grove.ratis.folder.DurableFiles;
+import io.grove.server.security.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -34,7 +35,7 @@ final class KeptKeys {
     }
 
     private String origin() {
-        return Documents.sha256(issuer.source().origin());
+        return Sha256.hex(issuer.source().origin());
     }
 
     /** Null if there are none, or if they are damaged or from another source. */

@@ -1,6 +1,7 @@
 package io.grove.server.token;
 
 import io.grove.server.kubernetes.KubernetesApi;
+import io.grove.server.security.Sha256;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -46,7 +47,7 @@ final class KubernetesKeys implements KeySource {
 
     @Override
     public @Nullable KeySet open() throws IOException {
-        authorities = Documents.sha256(Documents.read(account.resolve("ca.crt")));
+        authorities = Sha256.hex(Documents.read(account.resolve("ca.crt")));
         return null;
     }
 

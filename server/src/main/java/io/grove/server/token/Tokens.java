@@ -4,6 +4,7 @@ import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
 import io.grove.server.config.TokenSettings;
 import io.grove.server.kubernetes.KubernetesApi;
+import io.grove.server.security.Sha256;
 import io.grove.server.security.TokenVerdict;
 import io.grove.server.security.TokenVerdict.Outcome;
 import io.grove.server.security.TokenVerifier;
@@ -135,7 +136,7 @@ public final class Tokens implements TokenVerifier, AutoCloseable {
         if (issuers.isEmpty()) {
             return NONE.verify(owner, token);
         }
-        String hash = Documents.sha256(token);
+        String hash = Sha256.hex(token);
         TokenVerdict known = accepted.find(hash, ticker.wallMillis());
         if (known != null) {
             return CompletableFuture.completedFuture(known);

@@ -4,7 +4,6 @@ import io.grove.api.v1.ExistsRequest;
 import io.grove.api.v1.GetRequest;
 import io.grove.api.v1.ListChildrenRequest;
 import io.grove.command.Command;
-import io.grove.tree.ChildFilter;
 
 /** Converts reads within a commit. Fields without a meaning there are refused instead of ignored. */
 final class CommitReads {
@@ -36,16 +35,8 @@ final class CommitReads {
             case CHILD_ORDER_DESCENDING -> true;
             case UNRECOGNIZED -> throw RefusedException.badArguments("order is not one that this member knows");
         };
-        return new Command.ReadChildren(FieldMapping.path(request.getPath()), filter(request), isDescending);
-    }
-
-    private static ChildFilter filter(ListChildrenRequest request) {
-        return switch (request.getFilter()) {
-            case CHILD_FILTER_UNSPECIFIED, CHILD_FILTER_ALL -> ChildFilter.ALL;
-            case CHILD_FILTER_PERSISTENT -> ChildFilter.PERSISTENT;
-            case CHILD_FILTER_EPHEMERAL -> ChildFilter.EPHEMERAL;
-            case UNRECOGNIZED -> throw RefusedException.badArguments("filter is not one that this member knows");
-        };
+        return new Command.ReadChildren(
+                FieldMapping.path(request.getPath()), QueryMapping.filter(request.getFilter()), isDescending);
     }
 
     private static void checkPlain(boolean hasReadOptions, long watchId) {

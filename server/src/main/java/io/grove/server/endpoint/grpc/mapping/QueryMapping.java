@@ -45,7 +45,7 @@ final class QueryMapping {
                 filter(request.getFilter()), order(request.getOrder()), request.getAfter(), request.getBefore());
     }
 
-    private static ChildFilter filter(io.grove.api.v1.ChildFilter filter) {
+    static ChildFilter filter(io.grove.api.v1.ChildFilter filter) {
         return switch (filter) {
             case CHILD_FILTER_UNSPECIFIED, CHILD_FILTER_ALL -> ChildFilter.ALL;
             case CHILD_FILTER_PERSISTENT -> ChildFilter.PERSISTENT;
