@@ -16,11 +16,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * This program replays the commands of each release with the results that the release had. A golden is the log of one
- * of its members under random writes, with the digests of its snapshots, in gzip.
+ * of its members under random writes, with the digests of its snapshots, in gzip. That of 1adb67d1 was written
+ * by its state machine alone. It has every kind of command, at both feature levels, with closed paths and tenants.
  */
 class HistoryGoldenTest {
     @ParameterizedTest
-    @ValueSource(strings = {"fccaf37", "123f377d"})
+    @ValueSource(strings = {"fccaf37", "123f377d", "1adb67d1"})
     void theLogOfAReleaseLeadsToItsDigests(String release) throws IOException {
         List<Mark> proven = new ArrayList<>();
 
