@@ -26,48 +26,43 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** Converts commands to log messages and back. CodecIsTotalTest shows that no command is missing. */
+/** Converts commands to log messages and back. */
 final class CommandCodec {
     private CommandCodec() {}
 
-    static void encode(Command command, EnvelopeEntry.Builder entry) {
-        if (command instanceof Operation operation) {
-            entry.setOperation(OperationCodec.encode(operation));
-        } else if (command instanceof Multi multi) {
-            entry.setMulti(multi(multi));
-        } else if (command instanceof OpenSession open) {
-            entry.setOpenSession(SessionCodec.encode(open));
-        } else if (command instanceof AttachSession attach) {
-            entry.setAttachSession(SessionCodec.encode(attach));
-        } else if (command instanceof CloseSession close) {
-            entry.setCloseSession(SessionCodec.encode(close));
-        } else if (command instanceof Linger linger) {
-            entry.setLinger(SessionCodec.encode(linger));
-        } else if (command instanceof Command.JoinTenant join) {
-            entry.setJoinTenant(SessionCodec.encode(join));
-        } else if (command instanceof SetAcl setAcl) {
-            entry.setSetAcl(setAcl(setAcl));
-        } else if (command instanceof SetQuota setQuota) {
-            entry.setSetQuota(SetQuotaEntry.newBuilder()
-                    .setPath(setQuota.path().value())
-                    .setQuota(AccessCodec.encode(setQuota.quota())));
-        } else if (command instanceof Reap reap) {
-            entry.setReap(ReapEntry.newBuilder().setPath(reap.path().value()).setExpectedPzxid(reap.expectedPzxid()));
-        } else if (command instanceof PublishConfig config) {
-            entry.setPublishConfig(PublishConfigEntry.newBuilder().setData(Strict.bytes(config.data())));
-        } else if (command instanceof RaiseFeatureLevel raise) {
-            entry.setRaiseFeatureLevel(RaiseFeatureLevelEntry.newBuilder().setLevel(raise.level()));
-        } else if (command instanceof Command.ChangeAccess change) {
-            entry.setChangeAccess(PolicyCodec.encode(change));
-        } else if (command instanceof Command.Move move) {
-            entry.setMove(MoveCodec.encode(move));
-        } else if (command instanceof Command.MoveTenant move) {
-            entry.setMoveTenant(MoveCodec.encode(move));
-        } else if (command instanceof Barrier) {
-            entry.setBarrier(BarrierEntry.getDefaultInstance());
-        } else {
-            throw new IllegalStateException("no log message for " + command.getClass());
-        }
+    static EnvelopeEntry.Builder encode(Command command, EnvelopeEntry.Builder entry) {
+        return switch (command.kind()) {
+            case CREATE, DELETE, DELETE_TREE, SET_DATA, ADD ->
+                entry.setOperation(OperationCodec.encode((Operation) command));
+            case CHECK, CHECK_NOT_EXISTS, READ_STAT, READ_DATA, READ_CHILDREN ->
+                entry.setOperation(OperationCodec.encode((Operation) command));
+            case MULTI -> entry.setMulti(multi((Multi) command));
+            case OPEN_SESSION -> entry.setOpenSession(SessionCodec.encode((OpenSession) command));
+            case ATTACH_SESSION -> entry.setAttachSession(SessionCodec.encode((AttachSession) command));
+            case CLOSE_SESSION -> entry.setCloseSession(SessionCodec.encode((CloseSession) command));
+            case LINGER -> entry.setLinger(SessionCodec.encode((Linger) command));
+            case JOIN_TENANT -> entry.setJoinTenant(SessionCodec.encode((Command.JoinTenant) command));
+            case SET_ACL -> entry.setSetAcl(setAcl((SetAcl) command));
+            case SET_QUOTA -> {
+                SetQuota set = (SetQuota) command;
+                yield entry.setSetQuota(
+                        SetQuotaEntry.newBuilder().setPath(set.target()).setQuota(AccessCodec.encode(set.quota())));
+            }
+            case REAP ->
+                entry.setReap(ReapEntry.newBuilder()
+                        .setPath(command.target())
+                        .setExpectedPzxid(((Reap) command).expectedPzxid()));
+            case PUBLISH_CONFIG ->
+                entry.setPublishConfig(
+                        PublishConfigEntry.newBuilder().setData(Strict.bytes(((PublishConfig) command).data())));
+            case RAISE_FEATURE_LEVEL ->
+                entry.setRaiseFeatureLevel(
+                        RaiseFeatureLevelEntry.newBuilder().setLevel(((RaiseFeatureLevel) command).level()));
+            case CHANGE_ACCESS -> entry.setChangeAccess(PolicyCodec.encode((Command.ChangeAccess) command));
+            case MOVE -> entry.setMove(MoveCodec.encode((Command.Move) command));
+            case MOVE_TENANT -> entry.setMoveTenant(MoveCodec.encode((Command.MoveTenant) command));
+            case BARRIER -> entry.setBarrier(BarrierEntry.getDefaultInstance());
+        };
     }
 
     static Command decode(EnvelopeEntry entry) throws FormatException {

@@ -25,6 +25,7 @@ import io.grove.log.v1.ReadEntry;
 import io.grove.log.v1.SetDataEntry;
 import io.grove.tree.ChildFilter;
 import io.grove.tree.ZnodePath;
+import java.util.Objects;
 import java.util.OptionalLong;
 
 /** Converts operations on znodes to log messages and back, alone or in a multi. */
@@ -33,31 +34,23 @@ final class OperationCodec {
 
     static OperationEntry encode(Operation operation) {
         OperationEntry.Builder entry = OperationEntry.newBuilder();
-        if (operation instanceof Create create) {
-            entry.setCreate(CreateCodec.encode(create));
-        } else if (operation instanceof Delete delete) {
-            entry.setDelete(entry(delete));
-        } else if (operation instanceof DeleteTree delete) {
-            entry.setDeleteTree(entry(delete));
-        } else if (operation instanceof SetData set) {
-            entry.setSetData(entry(set));
-        } else if (operation instanceof Add add) {
-            entry.setAdd(AddEntry.newBuilder().setPath(add.path().value()).setDelta(add.delta()));
-        } else if (operation instanceof Check check) {
-            entry.setCheck(entry(check));
-        } else if (operation instanceof CheckNotExists check) {
-            entry.setCheckNotExists(
-                    CheckNotExistsEntry.newBuilder().setPath(check.path().value()));
-        } else if (operation instanceof ReadStat read) {
-            entry.setReadStat(read(read.path()));
-        } else if (operation instanceof ReadData read) {
-            entry.setReadData(read(read.path()));
-        } else if (operation instanceof ReadChildren read) {
-            entry.setReadChildren(entry(read));
-        } else {
-            throw new IllegalStateException("no log message for " + operation.getClass());
-        }
-        return entry.build();
+        OperationEntry.Builder filled = switch (operation.kind()) {
+            case CREATE -> entry.setCreate(CreateCodec.encode((Create) operation));
+            case DELETE -> entry.setDelete(entry((Delete) operation));
+            case DELETE_TREE -> entry.setDeleteTree(entry((DeleteTree) operation));
+            case SET_DATA -> entry.setSetData(entry((SetData) operation));
+            case ADD ->
+                entry.setAdd(AddEntry.newBuilder().setPath(operation.target()).setDelta(((Add) operation).delta()));
+            case CHECK -> entry.setCheck(entry((Check) operation));
+            case CHECK_NOT_EXISTS ->
+                entry.setCheckNotExists(CheckNotExistsEntry.newBuilder().setPath(operation.target()));
+            case READ_STAT -> entry.setReadStat(read(((ReadStat) operation).path()));
+            case READ_DATA -> entry.setReadData(read(((ReadData) operation).path()));
+            case READ_CHILDREN -> entry.setReadChildren(entry((ReadChildren) operation));
+            case SET_ACL, SET_QUOTA, MULTI, OPEN_SESSION, ATTACH_SESSION, CLOSE_SESSION, LINGER, JOIN_TENANT -> null;
+            case REAP, PUBLISH_CONFIG, RAISE_FEATURE_LEVEL, CHANGE_ACCESS, MOVE, MOVE_TENANT, BARRIER -> null;
+        };
+        return Objects.requireNonNull(filled, "not an operation of a multi").build();
     }
 
     static Operation decode(OperationEntry entry) throws FormatException {

@@ -22,14 +22,23 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface Command {
 
+    /** The constant of this record, which no other record returns. */
+    CommandKind kind();
+
     /** The path that it is about, as it was sent; empty for a command that names none. */
     default String target() {
         return "";
     }
 
     /** Estimated size in the log, in bytes; never below the true one, so that entries stay within the log's limit. */
-    default long encodedBytesMax() {
-        return EncodedBytes.ofText(target());
+    long encodedBytesMax();
+
+    /** A command whose fields, except for its target, have a fixed size. */
+    sealed interface FixedSize extends Command {
+        @Override
+        default long encodedBytesMax() {
+            return EncodedBytes.ofText(target());
+        }
     }
 
     /** A command that names an existing znode, or one that could exist. */
@@ -100,6 +109,11 @@ public sealed interface Command {
         public Create(String path, byte @Nullable [] data, CreateMode mode, SessionId owner) {
             this(path, data, mode, owner, 0, Acl.OPEN, IfExists.FAIL, CreateParents.NO);
         }
+
+        @Override
+        public CommandKind kind() {
+            return CommandKind.CREATE;
+        }
     }
 
     /** What a create command does when the znode exists. */
@@ -128,7 +142,12 @@ public sealed interface Command {
      * @param path the znode
      * @param expected the condition on the znode
      */
-    record Delete(ZnodePath path, Expected expected) implements Operation, OfPath {}
+    record Delete(ZnodePath path, Expected expected) implements Operation, OfPath, FixedSize {
+        @Override
+        public CommandKind kind() {
+            return CommandKind.DELETE;
+        }
+    }
 
     /**
      * Deletes a znode and all its descendants.
@@ -137,7 +156,12 @@ public sealed interface Command {
      * @param expected the condition on that znode
      * @param limit the command is refused if it would delete more znodes than this
      */
-    record DeleteTree(ZnodePath path, Expected expected, int limit) implements Operation, OfPath {}
+    record DeleteTree(ZnodePath path, Expected expected, int limit) implements Operation, OfPath, FixedSize {
+        @Override
+        public CommandKind kind() {
+            return CommandKind.DELETE_TREE;
+        }
+    }
 
     /**
      * Sets the data of a znode.
@@ -151,6 +175,11 @@ public sealed interface Command {
         public long encodedBytesMax() {
             return EncodedBytes.ofText(path.value()) + EncodedBytes.ofData(data);
         }
+
+        @Override
+        public CommandKind kind() {
+            return CommandKind.SET_DATA;
+        }
     }
 
     /**
@@ -159,9 +188,14 @@ public sealed interface Command {
      * @param path the znode
      * @param delta the number to add
      */
-    record Add(ZnodePath path, long delta) implements Operation, OfPath {
+    record Add(ZnodePath path, long delta) implements Operation, OfPath, FixedSize {
         /** The length of the longest sum as text. */
         public static final int SUM_BYTES_MAX = 20;
+
+        @Override
+        public CommandKind kind() {
+            return CommandKind.ADD;
+        }
     }
 
     /**
@@ -170,28 +204,48 @@ public sealed interface Command {
      * @param path the znode
      * @param expected the condition on the znode
      */
-    record Check(ZnodePath path, Expected expected) implements Operation, OfPath {}
+    record Check(ZnodePath path, Expected expected) implements Operation, OfPath, FixedSize {
+        @Override
+        public CommandKind kind() {
+            return CommandKind.CHECK;
+        }
+    }
 
     /**
      * A condition: the znode does not exist. Only within a {@link Multi}.
      *
      * @param path the znode
      */
-    record CheckNotExists(ZnodePath path) implements Operation, OfPath {}
+    record CheckNotExists(ZnodePath path) implements Operation, OfPath, FixedSize {
+        @Override
+        public CommandKind kind() {
+            return CommandKind.CHECK_NOT_EXISTS;
+        }
+    }
 
     /**
      * Reads whether a znode exists. Only within a {@link Multi}.
      *
      * @param path the znode
      */
-    record ReadStat(ZnodePath path) implements Operation, OfPath {}
+    record ReadStat(ZnodePath path) implements Operation, OfPath, FixedSize {
+        @Override
+        public CommandKind kind() {
+            return CommandKind.READ_STAT;
+        }
+    }
 
     /**
      * Reads a znode. Only within a {@link Multi}.
      *
      * @param path the znode
      */
-    record ReadData(ZnodePath path) implements Operation, OfPath {}
+    record ReadData(ZnodePath path) implements Operation, OfPath, FixedSize {
+        @Override
+        public CommandKind kind() {
+            return CommandKind.READ_DATA;
+        }
+    }
 
     /**
      * Reads the names of children. Only within a {@link Multi}.
@@ -200,7 +254,13 @@ public sealed interface Command {
      * @param filter selects the children
      * @param isDescending whether to list them in reverse order
      */
-    record ReadChildren(ZnodePath path, ChildFilter filter, boolean isDescending) implements Operation, OfPath {}
+    record ReadChildren(ZnodePath path, ChildFilter filter, boolean isDescending)
+            implements Operation, OfPath, FixedSize {
+        @Override
+        public CommandKind kind() {
+            return CommandKind.READ_CHILDREN;
+        }
+    }
 
     /**
      * Sets an access control list.
@@ -214,6 +274,11 @@ public sealed interface Command {
         public long encodedBytesMax() {
             return EncodedBytes.ofText(path.value()) + EncodedBytes.of(acl);
         }
+
+        @Override
+        public CommandKind kind() {
+            return CommandKind.SET_ACL;
+        }
     }
 
     /**
@@ -222,7 +287,12 @@ public sealed interface Command {
      * @param path top of the part of the tree that it limits
      * @param quota the limits; {@link Quota#NONE} removes the quota
      */
-    record SetQuota(ZnodePath path, Quota quota) implements OfClient, OfPath {}
+    record SetQuota(ZnodePath path, Quota quota) implements OfClient, OfPath, FixedSize {
+        @Override
+        public CommandKind kind() {
+            return CommandKind.SET_QUOTA;
+        }
+    }
 
     /**
      * Several operations, all or none, at one zxid; each sees the effects of those before it.
@@ -239,6 +309,11 @@ public sealed interface Command {
         /** Copies the list. */
         public Multi {
             operations = List.copyOf(operations);
+        }
+
+        @Override
+        public CommandKind kind() {
+            return CommandKind.MULTI;
         }
     }
 
@@ -279,6 +354,11 @@ public sealed interface Command {
         public OpenSession(long timeoutMs, byte[] secretHash, String clientName, boolean internal) {
             this(timeoutMs, secretHash, clientName, Collections.emptySortedMap(), 0, internal);
         }
+
+        @Override
+        public CommandKind kind() {
+            return CommandKind.OPEN_SESSION;
+        }
     }
 
     /**
@@ -292,6 +372,11 @@ public sealed interface Command {
         public long encodedBytesMax() {
             return EncodedBytes.FIELDS + EncodedBytes.ofData(secretHash);
         }
+
+        @Override
+        public CommandKind kind() {
+            return CommandKind.ATTACH_SESSION;
+        }
     }
 
     /**
@@ -302,7 +387,12 @@ public sealed interface Command {
      * @param expectedEpoch with {@link CloseReason#EXPIRED} the session is closed only if it still has this epoch;
      *     ignored otherwise
      */
-    record CloseSession(SessionId sessionId, CloseReason reason, long expectedEpoch) implements Command {}
+    record CloseSession(SessionId sessionId, CloseReason reason, long expectedEpoch) implements FixedSize {
+        @Override
+        public CommandKind kind() {
+            return CommandKind.CLOSE_SESSION;
+        }
+    }
 
     /**
      * Keeps a session for a while without heartbeats, because its client will return: until the client attaches again,
@@ -312,7 +402,12 @@ public sealed interface Command {
      * @param lingerMs the timeout in milliseconds, already within the configured limit
      * @param expectedEpoch the epoch under which the sender is attached
      */
-    record Linger(SessionId sessionId, long lingerMs, long expectedEpoch) implements Command {}
+    record Linger(SessionId sessionId, long lingerMs, long expectedEpoch) implements FixedSize {
+        @Override
+        public CommandKind kind() {
+            return CommandKind.LINGER;
+        }
+    }
 
     /**
      * Gives a session to a tenant, unless it has one. Refused if the tenant has as many sessions as it may.
@@ -325,6 +420,11 @@ public sealed interface Command {
         public long encodedBytesMax() {
             return EncodedBytes.ofText(tenant);
         }
+
+        @Override
+        public CommandKind kind() {
+            return CommandKind.JOIN_TENANT;
+        }
     }
 
     /**
@@ -334,7 +434,12 @@ public sealed interface Command {
      * @param path the znode
      * @param expectedPzxid its pzxid when the leader found it
      */
-    record Reap(ZnodePath path, long expectedPzxid) implements OfPath {}
+    record Reap(ZnodePath path, long expectedPzxid) implements OfPath, FixedSize {
+        @Override
+        public CommandKind kind() {
+            return CommandKind.REAP;
+        }
+    }
 
     /**
      * Writes the member list to its znode, if that has another one.
@@ -346,6 +451,11 @@ public sealed interface Command {
         public long encodedBytesMax() {
             return EncodedBytes.FIELDS + EncodedBytes.ofData(data);
         }
+
+        @Override
+        public CommandKind kind() {
+            return CommandKind.PUBLISH_CONFIG;
+        }
     }
 
     /**
@@ -353,7 +463,12 @@ public sealed interface Command {
      *
      * @param level the level, from 1
      */
-    record RaiseFeatureLevel(int level) implements Command {}
+    record RaiseFeatureLevel(int level) implements FixedSize {
+        @Override
+        public CommandKind kind() {
+            return CommandKind.RAISE_FEATURE_LEVEL;
+        }
+    }
 
     /**
      * Changes the access policy: all edits or none.
@@ -371,6 +486,11 @@ public sealed interface Command {
         public long encodedBytesMax() {
             return EncodedBytes.FIELDS
                     + edits.stream().mapToLong(EncodedBytes::of).sum();
+        }
+
+        @Override
+        public CommandKind kind() {
+            return CommandKind.CHANGE_ACCESS;
         }
     }
 
@@ -392,6 +512,11 @@ public sealed interface Command {
         public long encodedBytesMax() {
             return EncodedBytes.FIELDS
                     + edits.stream().mapToLong(MoveEdit::encodedBytesMax).sum();
+        }
+
+        @Override
+        public CommandKind kind() {
+            return CommandKind.MOVE;
         }
     }
 
@@ -433,10 +558,20 @@ public sealed interface Command {
                     + policy.stream().mapToLong(EncodedBytes::of).sum()
                     + edits.stream().mapToLong(MoveEdit::encodedBytesMax).sum();
         }
+
+        @Override
+        public CommandKind kind() {
+            return CommandKind.MOVE_TENANT;
+        }
     }
 
     /** Changes only the zxid. Linearizable reads wait until it is applied locally. */
-    record Barrier() implements Command {}
+    record Barrier() implements FixedSize {
+        @Override
+        public CommandKind kind() {
+            return CommandKind.BARRIER;
+        }
+    }
 
     /** Why a session is closed. */
     enum CloseReason {

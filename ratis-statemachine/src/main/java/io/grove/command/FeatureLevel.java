@@ -19,12 +19,6 @@ public final class FeatureLevel {
     /** The highest level that this program knows. */
     public static final int KNOWN = ACCESS;
 
-    /** The message for a creation with first numbers at the first level. */
-    public static final String NO_FIRST_NUMBERS = notReached("a first version or sequence number", ACCESS);
-
-    /** The message for an addition at the first level. */
-    public static final String NO_ADDITIONS = notReached("adding to a number", ACCESS);
-
     private FeatureLevel() {}
 
     /** The message for a program that knows levels up to {@code known} and finds a higher one. */

@@ -32,7 +32,7 @@ public final class StateFull {
     /** The substitute for a write. */
     public static CommandEnvelope insteadOf(CommandEnvelope write, long bytesMax) {
         String target = write.command().target();
-        String refused = write.command().getClass().getSimpleName() + " "
+        String refused = write.command().kind().recordName() + " "
                 + target.substring(0, Math.min(target.length(), TARGET_CHARS_MAX));
         return write.with(
                 new Command.Create(PREFIX + bytesMax, refused.getBytes(UTF_8), CreateMode.PERSISTENT, SessionId.NONE));

@@ -3,11 +3,15 @@ package io.grove.machine;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.grove.access.Access;
+import io.grove.access.Denial;
 import io.grove.command.Command;
 import io.grove.command.ErrorCode;
 import io.grove.command.Expected;
+import io.grove.command.Feature;
 import io.grove.command.FeatureLevel;
 import io.grove.command.Result;
+import io.grove.tree.Caller;
 import io.grove.tree.Permission;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
@@ -18,21 +22,34 @@ import org.jspecify.annotations.Nullable;
  * Adds to the number in a znode. The checks are, in this order: feature level, znode, READ and WRITE on it, number,
  * sum, quota. The sum shows the data, so WRITE alone is not enough.
  */
-final class AddHandler {
+final class AddHandler implements Handler<Command.Add> {
+    private static final Feature ADDITIONS = new Feature("adding to a number", FeatureLevel.ACCESS);
+
     /** Longer data is refused unread, so that the work does not depend on the size of a znode. */
     private static final int TEXT_BYTES_MAX = 64;
 
     private static final String BYTE_ORDER_MARK = "\uFEFF";
     private static final String WHITE_SPACE = " \t\n\013\f\r";
 
-    private AddHandler() {}
+    @Override
+    public Feature feature(Command.Add add) {
+        return ADDITIONS;
+    }
 
-    static Result apply(Draft draft, Command.Add add) {
+    @Override
+    public @Nullable Denial denial(Access access, Command.Add add) {
+        Denial ofReading = access.ungranted(Permission.READ, add.path());
+        return ofReading != null ? ofReading : access.ungranted(Permission.WRITE, add.path());
+    }
+
+    @Override
+    public long growthMax(Command.Add add, Caller caller) {
+        return HeapBytes.ofData(new byte[Command.Add.SUM_BYTES_MAX]);
+    }
+
+    @Override
+    public Result apply(Draft draft, Command.Add add) {
         ZnodePath path = add.path();
-        if (!draft.hasAccessLevel()) {
-            return Refusal.of(ErrorCode.BAD_ARGUMENTS, FeatureLevel.NO_ADDITIONS)
-                    .at(draft, path);
-        }
         Znode znode = draft.find(path);
         if (znode == null) {
             return Refusal.noNode(path).at(draft, path);
@@ -54,7 +71,7 @@ final class AddHandler {
             return refused(draft, path, "the number in " + path + " plus " + add.delta() + " does not fit in 64 bits");
         }
         byte[] text = Long.toString(sum).getBytes(US_ASCII);
-        Result result = SetDataHandler.apply(draft, new Command.SetData(path, text, Expected.ANY));
+        Result result = new SetDataHandler().apply(draft, new Command.SetData(path, text, Expected.ANY));
         return result instanceof Result.DataSet set ? new Result.Added(sum, set.stat()) : result;
     }
 

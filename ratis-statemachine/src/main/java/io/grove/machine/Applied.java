@@ -5,7 +5,9 @@ import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
 import io.grove.command.Explanation;
 import io.grove.command.Result;
+import io.grove.tree.ZnodePath;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The outcome of applying one command.
@@ -37,6 +39,17 @@ public record Applied(
         return envelope.command() instanceof Command.Move
                 && result instanceof Result.Accepted
                 && writeZxid == next.zxid();
+    }
+
+    /** The znode that the command changes without an event if it succeeds; null if none. See also {@link #isMove}. */
+    public @Nullable ZnodePath changedWithoutEvent() {
+        return switch (envelope.command().kind()) {
+            case SET_ACL -> ((Command.SetAcl) envelope.command()).path();
+            case CREATE, DELETE, DELETE_TREE, SET_DATA, ADD, SET_QUOTA, MULTI -> null;
+            case CHECK, CHECK_NOT_EXISTS, READ_STAT, READ_DATA, READ_CHILDREN -> null;
+            case OPEN_SESSION, ATTACH_SESSION, CLOSE_SESSION, LINGER, JOIN_TENANT -> null;
+            case REAP, PUBLISH_CONFIG, RAISE_FEATURE_LEVEL, CHANGE_ACCESS, MOVE, MOVE_TENANT, BARRIER -> null;
+        };
     }
 
     /** Without an explanation and released memory. */

@@ -1,15 +1,34 @@
 package io.grove.machine;
 
+import io.grove.access.Access;
+import io.grove.access.Denial;
 import io.grove.command.Command;
 import io.grove.command.ErrorCode;
+import io.grove.command.Feature;
 import io.grove.command.Result;
 import io.grove.session.Session;
+import io.grove.tree.Caller;
+import org.jspecify.annotations.Nullable;
 
 /** Attaches to an open session under its next epoch, which fences every older connection. */
-final class AttachSessionHandler {
-    private AttachSessionHandler() {}
+final class AttachSessionHandler implements Handler<Command.AttachSession> {
+    @Override
+    public Feature feature(Command.AttachSession attach) {
+        return Feature.BASIC;
+    }
 
-    static Result apply(Draft draft, Command.AttachSession attach) {
+    @Override
+    public @Nullable Denial denial(Access access, Command.AttachSession attach) {
+        return null;
+    }
+
+    @Override
+    public long growthMax(Command.AttachSession attach, Caller caller) {
+        return 0;
+    }
+
+    @Override
+    public Result apply(Draft draft, Command.AttachSession attach) {
         Session session = draft.sessions().find(attach.sessionId());
         if (session == null) {
             return Result.Failure.of(ErrorCode.SESSION_EXPIRED, "");

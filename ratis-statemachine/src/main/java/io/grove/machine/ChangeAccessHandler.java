@@ -1,30 +1,47 @@
 package io.grove.machine;
 
+import io.grove.access.Access;
 import io.grove.access.AccessTable;
+import io.grove.access.Denial;
 import io.grove.access.EditRefusedException;
 import io.grove.command.Command;
 import io.grove.command.ErrorCode;
 import io.grove.command.Explanation;
+import io.grove.command.Feature;
 import io.grove.command.FeatureLevel;
 import io.grove.command.Result;
+import io.grove.tree.Caller;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Changes the policy. The checks are, in this order: feature level, caller, version, edits, size, roots of tenants,
  * safeguards.
  */
-final class ChangeAccessHandler {
-    private ChangeAccessHandler() {}
+final class ChangeAccessHandler implements Handler<Command.ChangeAccess> {
+    static final Feature POLICY = new Feature("the policy", FeatureLevel.ACCESS);
 
-    static Result apply(Draft draft, Command.ChangeAccess change) {
+    @Override
+    public Feature feature(Command.ChangeAccess change) {
+        return POLICY;
+    }
+
+    @Override
+    public @Nullable Denial denial(Access access, Command.ChangeAccess change) {
+        return null; // Only administrators and the owners of tenants pass apply.
+    }
+
+    @Override
+    public long growthMax(Command.ChangeAccess change, Caller caller) {
+        return 0; // The policy has a size limit of its own.
+    }
+
+    @Override
+    public Result apply(Draft draft, Command.ChangeAccess change) {
         Refusal refusal = refusalOfChange(draft, change);
         return refusal == null ? new Result.Accepted() : refusal.at(draft, "");
     }
 
     private static @Nullable Refusal refusalOfChange(Draft draft, Command.ChangeAccess change) {
-        if (!draft.hasAccessLevel()) {
-            return Refusal.of(ErrorCode.BAD_ARGUMENTS, FeatureLevel.notReached("the policy", FeatureLevel.ACCESS));
-        }
         boolean isAdministrator = draft.access().isAdministrator(draft.tree());
         Refusal refusal = isAdministrator ? null : OwnerChanges.refusalOfEdits(draft, change.edits());
         if (refusal != null) {

@@ -10,7 +10,7 @@ import io.grove.tree.Znode;
 final class CheckHandler {
     private CheckHandler() {}
 
-    static Result apply(Draft draft, Command.Check check) {
+    static Result exists(Draft draft, Command.Check check) {
         Znode znode = draft.find(check.path());
         if (znode == null) {
             return Refusal.noNode(check.path()).at(draft, check.path());
@@ -23,7 +23,7 @@ final class CheckHandler {
                 : Refusal.badVersion(check.path(), znode, check.expected()).at(draft, check.path());
     }
 
-    static Result apply(Draft draft, Command.CheckNotExists check) {
+    static Result notExists(Draft draft, Command.CheckNotExists check) {
         Znode znode = draft.find(check.path());
         if (znode == null) {
             return new Result.Checked();

@@ -1,11 +1,14 @@
 package io.grove.machine;
 
+import io.grove.access.Access;
 import io.grove.access.Denial;
 import io.grove.access.Duty;
 import io.grove.command.Command;
 import io.grove.command.ErrorCode;
+import io.grove.command.Feature;
 import io.grove.command.Result;
 import io.grove.session.Session;
+import io.grove.tree.Caller;
 import io.grove.tree.ZnodePath;
 import org.jspecify.annotations.Nullable;
 
@@ -13,10 +16,24 @@ import org.jspecify.annotations.Nullable;
  * Closes a session and deletes its ephemerals at the same zxid, in the order of their paths. An expiry that comes too
  * late, because the client has attached again since the leader proposed it, is refused with SESSION_MOVED.
  */
-final class CloseSessionHandler {
-    private CloseSessionHandler() {}
+final class CloseSessionHandler implements Handler<Command.CloseSession> {
+    @Override
+    public Feature feature(Command.CloseSession close) {
+        return Feature.BASIC;
+    }
 
-    static Result apply(Draft draft, Command.CloseSession close) {
+    @Override
+    public @Nullable Denial denial(Access access, Command.CloseSession close) {
+        return null;
+    }
+
+    @Override
+    public long growthMax(Command.CloseSession close, Caller caller) {
+        return 0;
+    }
+
+    @Override
+    public Result apply(Draft draft, Command.CloseSession close) {
         Session session = draft.sessions().find(close.sessionId());
         ErrorCode refusal = refusal(draft, close, session);
         if (session == null || refusal != null) {

@@ -1,16 +1,19 @@
 package io.grove.machine;
 
+import io.grove.access.Access;
 import io.grove.access.Denial;
 import io.grove.command.Command;
 import io.grove.command.Command.CreateParents;
 import io.grove.command.Command.IfExists;
 import io.grove.command.ErrorCode;
+import io.grove.command.Feature;
 import io.grove.command.FeatureLevel;
 import io.grove.command.Result;
 import io.grove.command.Result.CreateOutcome;
 import io.grove.session.Session;
 import io.grove.tree.Acl;
 import io.grove.tree.AclSchemes;
+import io.grove.tree.Caller;
 import io.grove.tree.FirstNumbers;
 import io.grove.tree.NodeKind;
 import io.grove.tree.Permission;
@@ -24,186 +27,55 @@ import org.jspecify.annotations.Nullable;
  * Creates a znode, and its missing ancestors if requested, as if one after the other. The checks are, in this order:
  * grant, arguments, owner, path, access control list, parent, CREATE on the parent, name, existing znode, quota.
  */
-final class CreateHandler {
+final class CreateHandler implements Handler<Command.Create> {
+    private static final Feature FIRST_NUMBERS = new Feature("a first version or sequence number", FeatureLevel.ACCESS);
     private static final int NUMBER_DIGITS_MIN = 10;
 
-    private final Draft draft;
-    private final Command.Create create;
-    private final SessionId owner;
-
-    private CreateHandler(Draft draft, Command.Create create) {
-        this.draft = draft;
-        this.create = create;
-        this.owner = create.mode().isEphemeral() ? create.owner() : SessionId.NONE;
+    @Override
+    public Feature feature(Command.Create create) {
+        return create.first().isNone() ? Feature.BASIC : FIRST_NUMBERS;
     }
 
-    static Result apply(Draft draft, Command.Create create) {
-        return new CreateHandler(draft, create).apply();
-    }
-
-    private Result apply() {
-        Refusal contradiction = contradiction();
-        if (contradiction != null) {
-            return failure(contradiction);
-        }
-        if (create.mode().isEphemeral() && draft.sessions().find(owner) == null) {
-            return failure(Refusal.of(ErrorCode.SESSION_EXPIRED));
-        }
-        int slash = create.path().lastIndexOf('/');
-        if (slash < 0 || create.path().indexOf('\0') >= 0) {
-            return failure(noPath());
-        }
-        Acl acl = AclSchemes.stored(create.acl(), draft.access().caller(), draft.hasAccessLevel());
-        if (acl == null) {
-            return failure(Refusal.invalidAcl(create.acl(), draft));
-        }
-        ZnodePath parent =
-                slash == 0 ? ZnodePath.ROOT : validOrNull(create.path().substring(0, slash));
-        if (parent == null) {
-            return failure(create.parents() == CreateParents.NO ? Refusal.of(ErrorCode.NO_NODE) : noPath());
-        }
-        Znode existing = draft.find(parent);
-        if (existing != null) {
-            return applyBelow(parent, existing, acl);
-        }
-        Refusal refusal = refusalOfAncestors(parent, acl);
-        return refusal == null ? applyBelow(parent, draft.existing(parent), acl) : failure(refusal);
-    }
-
-    private @Nullable Refusal contradiction() {
-        boolean isTtlWrong = create.mode().hasTtl() ? !Ttl.isValid(create.ttlMs()) : create.ttlMs() != 0;
-        if (isTtlWrong) {
-            return Refusal.of(
-                    ErrorCode.BAD_ARGUMENTS,
-                    "a znode of the kind " + create.mode() + " can't have a time to live of " + create.ttlMs() + " ms");
-        }
-        if (!create.first().isNone() && !draft.hasAccessLevel()) {
-            return Refusal.of(ErrorCode.BAD_ARGUMENTS, FeatureLevel.NO_FIRST_NUMBERS);
-        }
-        if (create.mode().isEphemeral() && create.first().sequence() > 0) {
-            return Refusal.of(ErrorCode.BAD_ARGUMENTS, "an ephemeral has no children, and so no first sequence number");
-        }
-        return create.mode().isSequential() && create.ifExists() != IfExists.FAIL
-                ? Refusal.of(ErrorCode.BAD_ARGUMENTS, "a sequential znode is always new: it can't exist before")
-                : null;
-    }
-
-    /** Creates the missing ancestors, including the parent. Returns the reason if that is refused, otherwise null. */
-    private @Nullable Refusal refusalOfAncestors(ZnodePath parent, Acl acl) {
-        if (create.parents() == CreateParents.NO) {
-            return Refusal.noNode(parent);
-        }
-        NodeKind kind = create.parents() == CreateParents.CONTAINER ? NodeKind.CONTAINER : NodeKind.PERSISTENT;
-        String text = parent.value();
-        for (int end = text.indexOf('/', 1); ; end = text.indexOf('/', end + 1)) {
-            ZnodePath ancestor = end < 0 ? parent : new ZnodePath(text.substring(0, end));
-            if (draft.find(ancestor) == null) {
-                Znode above = draft.existing(ancestor.parent());
-                Refusal refusal = draft.isListed(Permission.CREATE, above)
-                        ? refusalOfNew(ancestor, above, null)
-                        : Refusal.noAuth(Permission.CREATE, ancestor.parent());
-                if (refusal != null) {
-                    return refusal;
-                }
-                if (draft.isOneParentTooMany(ancestor)) {
-                    return Refusal.of(ErrorCode.TOO_LARGE, "too many missing parents, or too deep ones: " + ancestor);
-                }
-                draft.create(ancestor, above, kind, SessionId.NONE, 0, acl, null, FirstNumbers.NONE);
-            }
-            if (end < 0) {
-                return null;
-            }
-        }
-    }
-
-    private Result applyBelow(ZnodePath parentPath, Znode parent, Acl acl) {
-        if (!draft.isListed(Permission.CREATE, parent)) {
-            return failure(Refusal.noAuth(Permission.CREATE, parentPath));
-        }
-        ZnodePath path = validOrNull(
-                create.mode().isSequential() ? create.path() + number(parent.createCount()) : create.path());
-        if (path == null) {
-            return failure(noPath());
-        }
-        Znode existing = path.isRoot() ? parent : parent.child(path.name());
-        if (existing != null) {
-            return applyTo(path, existing);
-        }
-        Refusal refusal = refusalOfNew(path, parent, create.data());
-        if (refusal == null) {
-            refusal = refusalOfEphemeral();
-        }
-        if (refusal != null) {
-            return failure(refusal);
-        }
-        Znode znode = draft.create(
-                path, parent, create.mode().kind(), owner, create.ttlMs(), acl, create.data(), create.first());
-        return new Result.Created(path.value(), znode.stat(), CreateOutcome.CREATED);
-    }
-
-    private @Nullable Refusal refusalOfNew(ZnodePath path, Znode parent, byte @Nullable [] data) {
-        // Missing ancestors and numbered names are not known before.
-        Denial denial = draft.access().ungranted(Permission.CREATE, path);
-        if (denial != null) {
-            return Refusal.of(denial);
-        }
-        if (parent.kind() == NodeKind.EPHEMERAL) {
-            return Refusal.of(
-                    ErrorCode.NO_CHILDREN_FOR_EPHEMERALS, path.parent() + " is ephemeral and can have no children");
-        }
-        return QuotaCheck.refusalOfNew(draft, path, data);
-    }
-
-    /** The reason why the session may own no further ephemeral (EPHEMERALS_ARE_LIMITED); null if it may. */
-    private @Nullable Refusal refusalOfEphemeral() {
-        Session session = create.mode().isEphemeral() ? draft.sessions().find(owner) : null;
-        long limit = session == null ? 0 : session.ephemeralsMax();
-        if (limit == 0 || draft.sessions().ephemeralCount(owner) < limit) {
+    /** A name that is malformed, or still lacks its number, needs the grant at its parent. */
+    @Override
+    public @Nullable Denial denial(Access access, Command.Create create) {
+        if (!access.canRefuse()) {
             return null;
         }
-        long owned = draft.sessions().ephemeralCount(owner);
-        return Refusal.limited(
-                ErrorCode.QUOTA_EXCEEDED,
-                "the session owns " + owned + " ephemerals, and may own " + limit,
-                owned,
-                limit);
-    }
-
-    /** The result when the znode to create exists. */
-    private Result applyTo(ZnodePath path, Znode existing) {
-        switch (create.ifExists()) {
-            case KEEP -> {
-                return draft.isListed(Permission.READ, existing)
-                        ? new Result.Created(path.value(), existing.stat(), CreateOutcome.KEPT)
-                        : failure(Refusal.noAuth(Permission.READ, path));
-            }
-            case SET_DATA -> {
-                if (!draft.isListed(Permission.WRITE, existing)) {
-                    return failure(Refusal.noAuth(Permission.WRITE, path));
-                }
-                Refusal refusal = QuotaCheck.refusalOfData(draft, path, existing, create.data());
-                if (refusal != null) {
-                    return failure(refusal);
-                }
-                Znode znode = draft.setData(path, create.data());
-                return new Result.Created(path.value(), znode.stat(), CreateOutcome.DATA_SET);
-            }
-            case FAIL -> {
-                return failure(Refusal.of(ErrorCode.NODE_EXISTS));
-            }
+        ZnodePath path = create.mode().isSequential() ? null : validOrNull(create.path());
+        int slash = create.path().lastIndexOf('/');
+        if (path == null && slash >= 0) {
+            path = slash == 0 ? ZnodePath.ROOT : validOrNull(create.path().substring(0, slash));
         }
-        throw new IllegalStateException("no way to deal with " + create.ifExists());
+        if (path == null) {
+            return null;
+        }
+        Denial denial = access.ungranted(Permission.CREATE, path);
+        if (denial != null) {
+            return denial;
+        }
+        return switch (create.ifExists()) {
+            case FAIL -> null;
+            case KEEP -> access.unprobed(path);
+            case SET_DATA -> access.ungranted(Permission.WRITE, path);
+        };
     }
 
-    private Result failure(Refusal refusal) {
-        return refusal.at(draft, create.path());
+    @Override
+    public long growthMax(Command.Create create, Caller caller) {
+        return HeapBytes.createdMax(create, caller);
     }
 
-    private Refusal noPath() {
-        return Refusal.of(ErrorCode.BAD_ARGUMENTS, "'" + create.path() + "' is not the path of a znode");
+    @Override
+    public Result apply(Draft draft, Command.Create create) {
+        return new Creation(draft, create).apply();
     }
 
-    static @Nullable ZnodePath validOrNull(String path) {
+    static boolean hasWrongTtl(Command.Create create) {
+        return create.mode().hasTtl() ? !Ttl.isValid(create.ttlMs()) : create.ttlMs() != 0;
+    }
+
+    private static @Nullable ZnodePath validOrNull(String path) {
         try {
             return new ZnodePath(path);
         } catch (IllegalArgumentException invalid) {
@@ -211,9 +83,182 @@ final class CreateHandler {
         }
     }
 
-    /** At least ten digits, so that names sort by number up to 9,999,999,999. */
-    private static String number(long createCount) {
-        String digits = Long.toString(createCount);
-        return "0".repeat(Math.max(0, NUMBER_DIGITS_MIN - digits.length())) + digits;
+    private static final class Creation {
+        private final Draft draft;
+        private final Command.Create create;
+        private final SessionId owner;
+
+        Creation(Draft draft, Command.Create create) {
+            this.draft = draft;
+            this.create = create;
+            this.owner = create.mode().isEphemeral() ? create.owner() : SessionId.NONE;
+        }
+
+        Result apply() {
+            Refusal contradiction = contradiction();
+            if (contradiction != null) {
+                return failure(contradiction);
+            }
+            if (create.mode().isEphemeral() && draft.sessions().find(owner) == null) {
+                return failure(Refusal.of(ErrorCode.SESSION_EXPIRED));
+            }
+            int slash = create.path().lastIndexOf('/');
+            if (slash < 0 || create.path().indexOf('\0') >= 0) {
+                return failure(noPath());
+            }
+            Acl acl = AclSchemes.stored(create.acl(), draft.access().caller(), draft.hasAccessLevel());
+            if (acl == null) {
+                return failure(Refusal.invalidAcl(create.acl(), draft));
+            }
+            ZnodePath parent =
+                    slash == 0 ? ZnodePath.ROOT : validOrNull(create.path().substring(0, slash));
+            if (parent == null) {
+                return failure(create.parents() == CreateParents.NO ? Refusal.of(ErrorCode.NO_NODE) : noPath());
+            }
+            Znode existing = draft.find(parent);
+            if (existing != null) {
+                return applyBelow(parent, existing, acl);
+            }
+            Refusal refusal = refusalOfAncestors(parent, acl);
+            return refusal == null ? applyBelow(parent, draft.existing(parent), acl) : failure(refusal);
+        }
+
+        private @Nullable Refusal contradiction() {
+            if (hasWrongTtl(create)) {
+                return Refusal.of(
+                        ErrorCode.BAD_ARGUMENTS,
+                        "a znode of the kind " + create.mode() + " can't have a time to live of " + create.ttlMs()
+                                + " ms");
+            }
+            if (create.mode().isEphemeral() && create.first().sequence() > 0) {
+                return Refusal.of(
+                        ErrorCode.BAD_ARGUMENTS, "an ephemeral has no children, and so no first sequence number");
+            }
+            return create.mode().isSequential() && create.ifExists() != IfExists.FAIL
+                    ? Refusal.of(ErrorCode.BAD_ARGUMENTS, "a sequential znode is always new: it can't exist before")
+                    : null;
+        }
+
+        /** Creates the missing ancestors, including the parent. Returns the reason if that is refused, otherwise null. */
+        private @Nullable Refusal refusalOfAncestors(ZnodePath parent, Acl acl) {
+            if (create.parents() == CreateParents.NO) {
+                return Refusal.noNode(parent);
+            }
+            NodeKind kind = create.parents() == CreateParents.CONTAINER ? NodeKind.CONTAINER : NodeKind.PERSISTENT;
+            String text = parent.value();
+            for (int end = text.indexOf('/', 1); ; end = text.indexOf('/', end + 1)) {
+                ZnodePath ancestor = end < 0 ? parent : new ZnodePath(text.substring(0, end));
+                if (draft.find(ancestor) == null) {
+                    Znode above = draft.existing(ancestor.parent());
+                    Refusal refusal = draft.isListed(Permission.CREATE, above)
+                            ? refusalOfNew(ancestor, above, null)
+                            : Refusal.noAuth(Permission.CREATE, ancestor.parent());
+                    if (refusal != null) {
+                        return refusal;
+                    }
+                    if (draft.isOneParentTooMany(ancestor)) {
+                        return Refusal.of(
+                                ErrorCode.TOO_LARGE, "too many missing parents, or too deep ones: " + ancestor);
+                    }
+                    draft.create(ancestor, above, kind, SessionId.NONE, 0, acl, null, FirstNumbers.NONE);
+                }
+                if (end < 0) {
+                    return null;
+                }
+            }
+        }
+
+        private Result applyBelow(ZnodePath parentPath, Znode parent, Acl acl) {
+            if (!draft.isListed(Permission.CREATE, parent)) {
+                return failure(Refusal.noAuth(Permission.CREATE, parentPath));
+            }
+            ZnodePath path = validOrNull(
+                    create.mode().isSequential() ? create.path() + number(parent.createCount()) : create.path());
+            if (path == null) {
+                return failure(noPath());
+            }
+            Znode existing = path.isRoot() ? parent : parent.child(path.name());
+            if (existing != null) {
+                return applyTo(path, existing);
+            }
+            Refusal refusal = refusalOfNew(path, parent, create.data());
+            if (refusal == null) {
+                refusal = refusalOfEphemeral();
+            }
+            if (refusal != null) {
+                return failure(refusal);
+            }
+            Znode znode = draft.create(
+                    path, parent, create.mode().kind(), owner, create.ttlMs(), acl, create.data(), create.first());
+            return new Result.Created(path.value(), znode.stat(), CreateOutcome.CREATED);
+        }
+
+        private @Nullable Refusal refusalOfNew(ZnodePath path, Znode parent, byte @Nullable [] data) {
+            // Missing ancestors and numbered names are not known before.
+            Denial denial = draft.access().ungranted(Permission.CREATE, path);
+            if (denial != null) {
+                return Refusal.of(denial);
+            }
+            if (parent.kind() == NodeKind.EPHEMERAL) {
+                return Refusal.of(
+                        ErrorCode.NO_CHILDREN_FOR_EPHEMERALS, path.parent() + " is ephemeral and can have no children");
+            }
+            return QuotaCheck.refusalOfNew(draft, path, data);
+        }
+
+        /** The reason why the session may own no further ephemeral (EPHEMERALS_ARE_LIMITED); null if it may. */
+        private @Nullable Refusal refusalOfEphemeral() {
+            Session session = create.mode().isEphemeral() ? draft.sessions().find(owner) : null;
+            long limit = session == null ? 0 : session.ephemeralsMax();
+            if (limit == 0 || draft.sessions().ephemeralCount(owner) < limit) {
+                return null;
+            }
+            long owned = draft.sessions().ephemeralCount(owner);
+            return Refusal.limited(
+                    ErrorCode.QUOTA_EXCEEDED,
+                    "the session owns " + owned + " ephemerals, and may own " + limit,
+                    owned,
+                    limit);
+        }
+
+        /** The result when the znode to create exists. */
+        private Result applyTo(ZnodePath path, Znode existing) {
+            switch (create.ifExists()) {
+                case KEEP -> {
+                    return draft.isListed(Permission.READ, existing)
+                            ? new Result.Created(path.value(), existing.stat(), CreateOutcome.KEPT)
+                            : failure(Refusal.noAuth(Permission.READ, path));
+                }
+                case SET_DATA -> {
+                    if (!draft.isListed(Permission.WRITE, existing)) {
+                        return failure(Refusal.noAuth(Permission.WRITE, path));
+                    }
+                    Refusal refusal = QuotaCheck.refusalOfData(draft, path, existing, create.data());
+                    if (refusal != null) {
+                        return failure(refusal);
+                    }
+                    Znode znode = draft.setData(path, create.data());
+                    return new Result.Created(path.value(), znode.stat(), CreateOutcome.DATA_SET);
+                }
+                case FAIL -> {
+                    return failure(Refusal.of(ErrorCode.NODE_EXISTS));
+                }
+            }
+            throw new IllegalStateException("no way to deal with " + create.ifExists());
+        }
+
+        private Result failure(Refusal refusal) {
+            return refusal.at(draft, create.path());
+        }
+
+        private Refusal noPath() {
+            return Refusal.of(ErrorCode.BAD_ARGUMENTS, "'" + create.path() + "' is not the path of a znode");
+        }
+
+        /** At least ten digits, so that names sort by number up to 9,999,999,999. */
+        private static String number(long createCount) {
+            String digits = Long.toString(createCount);
+            return "0".repeat(Math.max(0, NUMBER_DIGITS_MIN - digits.length())) + digits;
+        }
     }
 }

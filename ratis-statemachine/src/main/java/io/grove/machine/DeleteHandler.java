@@ -1,9 +1,13 @@
 package io.grove.machine;
 
+import io.grove.access.Access;
+import io.grove.access.Denial;
 import io.grove.command.Command;
 import io.grove.command.ErrorCode;
 import io.grove.command.Expected;
+import io.grove.command.Feature;
 import io.grove.command.Result;
+import io.grove.tree.Caller;
 import io.grove.tree.Permission;
 import io.grove.tree.SystemPaths;
 import io.grove.tree.Znode;
@@ -14,10 +18,24 @@ import org.jspecify.annotations.Nullable;
  * Deletes a znode without children. The checks are, in this order: system znode, parent, DELETE on the parent, znode,
  * version, children.
  */
-final class DeleteHandler {
-    private DeleteHandler() {}
+final class DeleteHandler implements Handler<Command.Delete> {
+    @Override
+    public Feature feature(Command.Delete delete) {
+        return Feature.BASIC;
+    }
 
-    static Result apply(Draft draft, Command.Delete delete) {
+    @Override
+    public @Nullable Denial denial(Access access, Command.Delete delete) {
+        return access.ungranted(Permission.DELETE, delete.path());
+    }
+
+    @Override
+    public long growthMax(Command.Delete delete, Caller caller) {
+        return 0;
+    }
+
+    @Override
+    public Result apply(Draft draft, Command.Delete delete) {
         Refusal refusal = refusal(draft, delete.path(), delete.expected());
         if (refusal != null) {
             return refusal.at(draft, delete.path());

@@ -1,23 +1,42 @@
 package io.grove.machine;
 
+import io.grove.access.Access;
+import io.grove.access.Denial;
 import io.grove.command.Command;
 import io.grove.command.ErrorCode;
+import io.grove.command.Feature;
 import io.grove.command.Result;
+import io.grove.tree.Caller;
 import io.grove.tree.Permission;
 import io.grove.tree.TreeWalk;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Deletes a znode and all its descendants, children before their parents, as if one after the other, and all or none.
  * Each of these znodes has to allow DELETE, so that no caller deletes a part of the tree that another one protects.
  */
-final class DeleteTreeHandler {
-    private DeleteTreeHandler() {}
+final class DeleteTreeHandler implements Handler<Command.DeleteTree> {
+    @Override
+    public Feature feature(Command.DeleteTree delete) {
+        return Feature.BASIC;
+    }
 
-    static Result apply(Draft draft, Command.DeleteTree delete) {
+    @Override
+    public @Nullable Denial denial(Access access, Command.DeleteTree delete) {
+        return access.ungrantedInTree(Permission.DELETE, delete.path());
+    }
+
+    @Override
+    public long growthMax(Command.DeleteTree delete, Caller caller) {
+        return 0;
+    }
+
+    @Override
+    public Result apply(Draft draft, Command.DeleteTree delete) {
         ZnodePath top = delete.path();
         Refusal refusal = DeleteHandler.refusal(draft, top, delete.expected());
         if (refusal != null) {

@@ -1,109 +1,124 @@
 package io.grove.machine;
 
+import io.grove.access.Access;
 import io.grove.access.Denial;
 import io.grove.command.Command;
+import io.grove.command.CommandKind;
 import io.grove.command.ErrorCode;
+import io.grove.command.Feature;
 import io.grove.command.Result;
+import io.grove.tree.Caller;
+import io.grove.tree.Permission;
+import io.grove.tree.ZnodePath;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
-/** Passes each command to its handler. A test shows that every kind of command has one. */
-final class Dispatch {
+/** The table of handlers, one for each kind of command. The server asks it for a command's grant and feature. */
+public final class Dispatch {
+    private static final Map<CommandKind, Handler<?>> HANDLERS = new EnumMap<>(CommandKind.class);
+
+    static {
+        for (CommandKind kind : CommandKind.values()) {
+            HANDLERS.put(kind, newHandler(kind));
+        }
+    }
+
     private Dispatch() {}
 
+    private static Handler<?> newHandler(CommandKind kind) {
+        return switch (kind) {
+            case CREATE -> new CreateHandler();
+            case DELETE -> new DeleteHandler();
+            case DELETE_TREE -> new DeleteTreeHandler();
+            case SET_DATA -> new SetDataHandler();
+            case ADD -> new AddHandler();
+            case SET_ACL -> new SetAclHandler();
+            case SET_QUOTA -> new SetQuotaHandler();
+            case MULTI -> new MultiHandler();
+            case CHECK -> new ReadHandler<>(Feature.BASIC, Access::unprobed, CheckHandler::exists);
+            case CHECK_NOT_EXISTS -> new ReadHandler<>(Feature.BASIC, Access::unprobed, CheckHandler::notExists);
+            case READ_STAT -> new ReadHandler<Command.ReadStat>(Feature.BASIC, Access::unprobed, ReadHandler::stat);
+            case READ_DATA -> new ReadHandler<Command.ReadData>(Feature.BASIC, Dispatch::unreadable, ReadHandler::data);
+            case READ_CHILDREN ->
+                new ReadHandler<Command.ReadChildren>(Feature.BASIC, Dispatch::unreadable, ReadHandler::children);
+            case OPEN_SESSION -> new OpenSessionHandler();
+            case ATTACH_SESSION -> new AttachSessionHandler();
+            case CLOSE_SESSION -> new CloseSessionHandler();
+            case LINGER -> new LingerHandler();
+            case JOIN_TENANT -> new TenantHandler();
+            case REAP -> new ReapHandler();
+            case PUBLISH_CONFIG -> new PublishConfigHandler();
+            case RAISE_FEATURE_LEVEL -> new RaiseFeatureLevelHandler();
+            case CHANGE_ACCESS -> new ChangeAccessHandler();
+            case MOVE -> new MoveHandler();
+            case MOVE_TENANT -> new TenantMoveHandler();
+            case BARRIER -> new BarrierHandler();
+        };
+    }
+
+    private static @Nullable Denial unreadable(Access access, ZnodePath path) {
+        return access.ungranted(Permission.READ, path);
+    }
+
+    @SuppressWarnings("unchecked") // DispatchTest shows that each handler accepts the commands of its kind.
+    private static Handler<Command> handler(CommandKind kind) {
+        return (Handler<Command>) Objects.requireNonNull(HANDLERS.get(kind));
+    }
+
+    /** The feature that a command needs. Members that lack its level cannot read the command from the log. */
+    public static Feature feature(Command command) {
+        return handler(command.kind()).feature(command);
+    }
+
+    /** Why the policy rejects a command, or the first operation of a multi that it rejects; null if it does not. */
+    public static @Nullable Denial denial(Access access, Command command) {
+        return handler(command.kind()).denial(access, command);
+    }
+
+    static long growthMax(Command command, Caller caller) {
+        return handler(command.kind()).growthMax(command, caller);
+    }
+
+    /** Applies the command of an envelope. A multi has no checks of its own: it checks each operation in turn. */
     static Result apply(Draft draft, Command command) {
-        if (command instanceof Command.Operation operation) {
-            return isOnlyWithinMulti(operation)
-                    ? Result.Failure.of(ErrorCode.BAD_ARGUMENTS, "")
-                    : applyOperation(draft, operation);
-        }
-        if (command instanceof Command.Multi multi) {
-            return MultiHandler.apply(draft, multi);
-        }
-        if (command instanceof Command.Barrier) {
-            return new Result.Done();
-        }
-        if (command instanceof Command.OpenSession open) {
-            return OpenSessionHandler.apply(draft, open);
-        }
-        if (command instanceof Command.AttachSession attach) {
-            return AttachSessionHandler.apply(draft, attach);
-        }
-        if (command instanceof Command.CloseSession close) {
-            return CloseSessionHandler.apply(draft, close);
-        }
-        if (command instanceof Command.Linger linger) {
-            return LingerHandler.apply(draft, linger);
-        }
-        if (command instanceof Command.JoinTenant join) {
-            return TenantHandler.apply(draft, join);
-        }
-        if (command instanceof Command.SetAcl setAcl) {
-            return TenantHandler.withinLimits(draft, setAcl, () -> SetAclHandler.apply(draft, setAcl));
-        }
-        if (command instanceof Command.SetQuota setQuota) {
-            return SetQuotaHandler.apply(draft, setQuota);
-        }
-        if (command instanceof Command.Reap reap) {
-            return ReapHandler.apply(draft, reap);
-        }
-        if (command instanceof Command.RaiseFeatureLevel raise) {
-            return RaiseFeatureLevelHandler.apply(draft, raise);
-        }
-        if (command instanceof Command.ChangeAccess change) {
-            return ChangeAccessHandler.apply(draft, change);
-        }
-        if (command instanceof Command.MoveTenant move) {
-            return TenantMoveHandler.apply(draft, move);
-        }
-        if (command instanceof Command.PublishConfig config) {
-            return PublishConfigHandler.apply(draft, config);
-        }
-        throw new IllegalStateException("no handler for " + command.getClass());
+        return switch (command.kind()) {
+            case MULTI -> handler(CommandKind.MULTI).apply(draft, command);
+            case CHECK, CHECK_NOT_EXISTS, READ_STAT, READ_DATA, READ_CHILDREN ->
+                Result.Failure.of(ErrorCode.BAD_ARGUMENTS, "");
+            case REAP, PUBLISH_CONFIG, RAISE_FEATURE_LEVEL, BARRIER -> checkAndApply(draft, command);
+            case CHANGE_ACCESS, MOVE, MOVE_TENANT -> checkAndApply(draft, command);
+            case CREATE, DELETE, DELETE_TREE, SET_DATA, ADD, SET_ACL, SET_QUOTA -> checkAndApply(draft, command);
+            case OPEN_SESSION, ATTACH_SESSION, CLOSE_SESSION, LINGER, JOIN_TENANT -> checkAndApply(draft, command);
+        };
     }
 
-    private static boolean isOnlyWithinMulti(Command.Operation operation) {
-        return !(operation instanceof Command.Create
-                || operation instanceof Command.Delete
-                || operation instanceof Command.DeleteTree
-                || operation instanceof Command.Add
-                || operation instanceof Command.SetData);
-    }
-
-    /** Applies an operation that is allowed in a multi. */
-    static Result applyOperation(Draft draft, Command.Operation operation) {
-        Denial denial = GrantCheck.denial(draft.access(), operation);
+    /** The order is: grant, feature level, the handler's checks, and the tenant's limits if they apply. */
+    static Result checkAndApply(Draft draft, Command command) {
+        CommandKind kind = command.kind();
+        Handler<Command> handler = handler(kind);
+        Denial denial = handler.denial(draft.access(), command);
         if (denial != null) {
-            return Refusal.of(denial).at(draft, operation.target());
+            return Refusal.of(denial).at(draft, command.target());
         }
-        if (operation instanceof Command.Create create) {
-            return TenantHandler.withinLimits(draft, create, () -> CreateHandler.apply(draft, create));
+        Feature feature = handler.feature(command);
+        if (!draft.has(feature) && !skipsLevelCheck(command)) {
+            return Refusal.of(ErrorCode.BAD_ARGUMENTS, feature.notReached()).at(draft, command.target());
         }
-        if (operation instanceof Command.Delete delete) {
-            return DeleteHandler.apply(draft, delete);
-        }
-        if (operation instanceof Command.SetData setData) {
-            return TenantHandler.withinLimits(draft, setData, () -> SetDataHandler.apply(draft, setData));
-        }
-        if (operation instanceof Command.Add add) {
-            return TenantHandler.withinLimits(draft, add, () -> AddHandler.apply(draft, add));
-        }
-        if (operation instanceof Command.Check check) {
-            return CheckHandler.apply(draft, check);
-        }
-        if (operation instanceof Command.CheckNotExists check) {
-            return CheckHandler.apply(draft, check);
-        }
-        if (operation instanceof Command.DeleteTree deleteTree) {
-            return DeleteTreeHandler.apply(draft, deleteTree);
-        }
-        if (operation instanceof Command.ReadStat read) {
-            return ReadHandler.apply(draft, read);
-        }
-        if (operation instanceof Command.ReadData read) {
-            return ReadHandler.apply(draft, read);
-        }
-        if (operation instanceof Command.ReadChildren read) {
-            return ReadHandler.apply(draft, read);
-        }
-        throw new IllegalStateException("no handler for " + operation.getClass());
+        boolean isLimited = switch (kind) {
+            case CREATE, SET_DATA, ADD, SET_ACL -> true;
+            case DELETE, DELETE_TREE, SET_QUOTA, MULTI -> false;
+            case CHECK, CHECK_NOT_EXISTS, READ_STAT, READ_DATA, READ_CHILDREN -> false;
+            case OPEN_SESSION, ATTACH_SESSION, CLOSE_SESSION, LINGER, JOIN_TENANT -> false;
+            case REAP, PUBLISH_CONFIG, RAISE_FEATURE_LEVEL, CHANGE_ACCESS, MOVE, MOVE_TENANT, BARRIER -> false;
+        };
+        return isLimited ? TenantHandler.withinLimits(draft, command, handler) : handler.apply(draft, command);
+    }
+
+    /** Released behaviour, which the history replays: a join has no check, and a wrong TTL is reported first. */
+    private static boolean skipsLevelCheck(Command command) {
+        return command instanceof Command.JoinTenant
+                || (command instanceof Command.Create create && CreateHandler.hasWrongTtl(create));
     }
 }

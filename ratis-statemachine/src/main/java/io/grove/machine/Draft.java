@@ -4,6 +4,7 @@ import io.grove.access.Access;
 import io.grove.access.AccessTable;
 import io.grove.command.Change;
 import io.grove.command.Explanation;
+import io.grove.command.Feature;
 import io.grove.command.FeatureLevel;
 import io.grove.command.Result;
 import io.grove.session.RecordedWrite;
@@ -115,6 +116,10 @@ final class Draft {
         return policy;
     }
 
+    boolean has(Feature feature) {
+        return featureLevel >= feature.level();
+    }
+
     /** Whether the feature level allows the policy and its schemes. */
     boolean hasAccessLevel() {
         return featureLevel >= FeatureLevel.ACCESS;
@@ -178,7 +183,8 @@ final class Draft {
         }
     }
 
-    @Nullable Znode find(ZnodePath path) {
+    @Nullable
+    Znode find(ZnodePath path) {
         return tree.find(path);
     }
 

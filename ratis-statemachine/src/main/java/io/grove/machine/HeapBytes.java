@@ -14,6 +14,7 @@ import io.grove.tree.NodeKind;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
 import io.grove.tree.ZnodeTree;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -157,40 +158,11 @@ public final class HeapBytes {
 
     /** The same without the result of the command, which its session soon forgets. */
     public static long contentMax(CommandEnvelope envelope) {
-        return contentMax(envelope.command(), envelope.caller());
+        return Dispatch.growthMax(envelope.command(), envelope.caller());
     }
 
-    private static long contentMax(Command command, Caller caller) {
-        if (command instanceof Command.SetData set) {
-            return ofData(set.data());
-        }
-        if (command instanceof Command.Add) {
-            return ofData(new byte[Command.Add.SUM_BYTES_MAX]);
-        }
-        if (command instanceof Command.Create create) {
-            return createdMax(create, caller);
-        }
-        if (command instanceof Command.Multi multi) {
-            return multi.operations().stream()
-                    .mapToLong(operation -> contentMax(operation, caller))
-                    .sum();
-        }
-        if (command instanceof Command.SetAcl set) {
-            return aclMax(set.acl(), caller);
-        }
-        if (command instanceof Command.SetQuota set) {
-            return ofQuota(set.path());
-        }
-        if (command instanceof Command.OpenSession open) {
-            return ofSession(open);
-        }
-        if (command instanceof Command.Move move) {
-            return move.edits().stream().mapToLong(HeapBytes::editMax).sum();
-        }
-        if (command instanceof Command.MoveTenant move) {
-            return move.edits().stream().mapToLong(HeapBytes::editMax).sum();
-        }
-        return command instanceof Command.PublishConfig config ? ofData(config.data()) : 0;
+    static long editsMax(List<MoveEdit> edits) {
+        return edits.stream().mapToLong(HeapBytes::editMax).sum();
     }
 
     private static long editMax(MoveEdit edit) {
@@ -203,7 +175,7 @@ public final class HeapBytes {
         return edit instanceof MoveEdit.PutQuota put ? ofQuota(put.path()) : 0;
     }
 
-    private static long createdMax(Command.Create create, Caller caller) {
+    static long createdMax(Command.Create create, Caller caller) {
         long znodes = create.parents() == Command.CreateParents.NO
                 ? 1
                 : create.path().chars().filter(next -> next == '/').count();
@@ -212,7 +184,7 @@ public final class HeapBytes {
     }
 
     /** Each entry {@code auth} becomes one for each identity of the caller. */
-    private static long aclMax(Acl acl, Caller caller) {
+    static long aclMax(Acl acl, Caller caller) {
         if (acl.isOpen()) {
             return 0;
         }
@@ -230,11 +202,20 @@ public final class HeapBytes {
         if (command instanceof Command.Multi multi) {
             long bytes =
                     multi.operations().stream().mapToLong(HeapBytes::resultMax).sum();
-            boolean reads = multi.operations().stream()
-                    .anyMatch(next -> next instanceof Command.ReadData || next instanceof Command.ReadChildren);
-            return bytes + (reads ? READS_MAX : 0);
+            return bytes + (multi.operations().stream().anyMatch(HeapBytes::returnsContent) ? READS_MAX : 0);
         }
         return RESULT + STAT + LIST + pathMax(command);
+    }
+
+    /** Whether the result has more than a Stat and a path. */
+    private static boolean returnsContent(Command.Operation operation) {
+        return switch (operation.kind()) {
+            case READ_DATA, READ_CHILDREN -> true;
+            case CREATE, DELETE, DELETE_TREE, SET_DATA, ADD, SET_ACL, SET_QUOTA, MULTI -> false;
+            case CHECK, CHECK_NOT_EXISTS, READ_STAT -> false;
+            case OPEN_SESSION, ATTACH_SESSION, CLOSE_SESSION, LINGER, JOIN_TENANT -> false;
+            case REAP, PUBLISH_CONFIG, RAISE_FEATURE_LEVEL, CHANGE_ACCESS, MOVE, MOVE_TENANT, BARRIER -> false;
+        };
     }
 
     private static long pathMax(Command command) {

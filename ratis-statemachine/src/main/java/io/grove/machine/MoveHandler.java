@@ -1,12 +1,17 @@
 package io.grove.machine;
 
+import io.grove.access.Access;
+import io.grove.access.Denial;
 import io.grove.command.Command;
 import io.grove.command.ErrorCode;
+import io.grove.command.Feature;
 import io.grove.command.FeatureLevel;
 import io.grove.command.MoveProgress;
+import io.grove.command.Result;
 import io.grove.command.StateFull;
 import io.grove.session.Session;
 import io.grove.session.SessionTable;
+import io.grove.tree.Caller;
 import io.grove.tree.QuotaTable;
 import io.grove.tree.SystemPaths;
 import io.grove.tree.Znode;
@@ -19,14 +24,34 @@ import org.jspecify.annotations.Nullable;
  * unlike other commands: it may raise zxid and time by more than the log does, and it has no events. So it does not
  * work on a {@link Draft}; it gives the state on which the draft of the command begins.
  */
-final class MoveHandler {
+final class MoveHandler implements Handler<Command.Move> {
+    static final Feature MOVES = new Feature("a move", FeatureLevel.ACCESS);
+
     /** How far the times of znodes may be ahead of the leader's clock. The log's time has to follow them. */
     private static final long AHEAD_MS_MAX = 60_000;
 
     /** Leaves room for all later zxids. */
     private static final long SOURCE_ZXID_MAX = 1L << 62;
 
-    private MoveHandler() {}
+    @Override
+    public Feature feature(Command.Move move) {
+        return MOVES;
+    }
+
+    @Override
+    public @Nullable Denial denial(Access access, Command.Move move) {
+        return null; // Only administrators may apply a step.
+    }
+
+    @Override
+    public long growthMax(Command.Move move, Caller caller) {
+        return HeapBytes.editsMax(move.edits());
+    }
+
+    @Override
+    public Result apply(Draft draft, Command.Move move) {
+        throw new IllegalStateException("a step of a move is applied to the state, not to a draft");
+    }
 
     /** The state with the edits of a step, or why the step is refused. */
     record Outcome(MachineState state, @Nullable Refusal refusal) {}
@@ -57,8 +82,8 @@ final class MoveHandler {
     private static @Nullable Refusal refusal(MachineState state, Draft draft, Command.Move move) {
         MoveProgress from = state.move();
         MoveProgress to = move.to();
-        if (!draft.hasAccessLevel()) {
-            return Refusal.of(ErrorCode.BAD_ARGUMENTS, FeatureLevel.notReached("a move", FeatureLevel.ACCESS));
+        if (!draft.has(MOVES)) {
+            return Refusal.of(ErrorCode.BAD_ARGUMENTS, MOVES.notReached());
         }
         if (!draft.access().isAdministrator(state.tree())) {
             return Refusal.of(ErrorCode.NO_AUTH, "a move needs ADMIN on " + SystemPaths.ZOOKEEPER);
@@ -106,16 +131,16 @@ final class MoveHandler {
         if (!state.move().isRunning() || StateFull.refusedBy(command) != null) {
             return false;
         }
-        if (command instanceof Command.OpenSession open) {
-            return !open.internal();
-        }
-        if (command instanceof Command.CloseSession close) {
-            Session session = state.sessions().find(close.sessionId());
-            return session != null && !session.isInternal();
-        }
-        return !(command instanceof Command.Barrier
-                || command instanceof Command.PublishConfig
-                || command instanceof Command.RaiseFeatureLevel
-                || command instanceof Command.ChangeAccess);
+        return switch (command.kind()) {
+            case OPEN_SESSION -> !((Command.OpenSession) command).internal();
+            case CLOSE_SESSION -> {
+                Session session = state.sessions().find(((Command.CloseSession) command).sessionId());
+                yield session != null && !session.isInternal();
+            }
+            case BARRIER, PUBLISH_CONFIG, RAISE_FEATURE_LEVEL, CHANGE_ACCESS, MOVE -> false;
+            case CREATE, DELETE, DELETE_TREE, SET_DATA, ADD, SET_ACL, SET_QUOTA, MULTI -> true;
+            case CHECK, CHECK_NOT_EXISTS, READ_STAT, READ_DATA, READ_CHILDREN -> true;
+            case ATTACH_SESSION, LINGER, JOIN_TENANT, REAP, MOVE_TENANT -> true;
+        };
     }
 }

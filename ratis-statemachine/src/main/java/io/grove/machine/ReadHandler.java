@@ -1,8 +1,12 @@
 package io.grove.machine;
 
+import io.grove.access.Access;
+import io.grove.access.Denial;
 import io.grove.command.Command;
 import io.grove.command.ErrorCode;
+import io.grove.command.Feature;
 import io.grove.command.Result;
+import io.grove.tree.Caller;
 import io.grove.tree.Permission;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
@@ -10,12 +14,16 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The reads of a multi: each sees the effects of the operations before it. The result is recorded, like every result,
- * until the client has acknowledged it, and so its size is limited.
+ * The handler of an operation that only reads, within a multi: it sees the effects of the operations before it. The
+ * result is recorded, like every result, until the client has acknowledged it, and so its size is limited.
  */
-final class ReadHandler {
+record ReadHandler<C extends Command.OfPath>(
+        Feature feature, BiFunction<Access, ZnodePath, @Nullable Denial> grant, BiFunction<Draft, C, Result> read)
+        implements Handler<C> {
     /** Limit of the reads of one multi, in bytes of data and characters of names. */
     static final int BYTES_MAX = 1 << 20;
 
@@ -27,9 +35,27 @@ final class ReadHandler {
      */
     private static final int CHILDREN_PER_BYTE = 16;
 
-    private ReadHandler() {}
+    @Override
+    public Feature feature(C command) {
+        return feature;
+    }
 
-    static Result apply(Draft draft, Command.ReadStat read) {
+    @Override
+    public @Nullable Denial denial(Access access, C command) {
+        return grant.apply(access, command.path());
+    }
+
+    @Override
+    public long growthMax(C command, Caller caller) {
+        return 0;
+    }
+
+    @Override
+    public Result apply(Draft draft, C command) {
+        return read.apply(draft, command);
+    }
+
+    static Result stat(Draft draft, Command.ReadStat read) {
         Znode znode = draft.find(read.path());
         if (znode == null) {
             return answer(draft, read.path(), 0, new Result.StatRead(null));
@@ -39,7 +65,7 @@ final class ReadHandler {
                 : unreadable(draft, read.path(), false);
     }
 
-    static Result apply(Draft draft, Command.ReadData read) {
+    static Result data(Draft draft, Command.ReadData read) {
         Znode znode = draft.find(read.path());
         if (znode == null || !draft.isListed(Permission.READ, znode)) {
             return unreadable(draft, read.path(), znode == null);
@@ -47,7 +73,7 @@ final class ReadHandler {
         return answer(draft, read.path(), znode.dataLength(), new Result.DataRead(znode.data(), znode.stat()));
     }
 
-    static Result apply(Draft draft, Command.ReadChildren read) {
+    static Result children(Draft draft, Command.ReadChildren read) {
         Znode znode = draft.find(read.path());
         if (znode == null || !draft.isListed(Permission.READ, znode)) {
             return unreadable(draft, read.path(), znode == null);

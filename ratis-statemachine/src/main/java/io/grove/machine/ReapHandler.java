@@ -1,20 +1,39 @@
 package io.grove.machine;
 
+import io.grove.access.Access;
+import io.grove.access.Denial;
 import io.grove.access.Tenant;
 import io.grove.command.Command;
 import io.grove.command.ErrorCode;
+import io.grove.command.Feature;
 import io.grove.command.Result;
+import io.grove.tree.Caller;
 import io.grove.tree.Znode;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Deletes an empty container, or a znode without children whose time to live is over, if it is unchanged since the
  * leader found it: a child may have been created between the proposal and now. A container that never had a child is
  * kept, because its first child is still to come. Time is that of the log.
  */
-final class ReapHandler {
-    private ReapHandler() {}
+final class ReapHandler implements Handler<Command.Reap> {
+    @Override
+    public Feature feature(Command.Reap reap) {
+        return Feature.BASIC;
+    }
 
-    static Result apply(Draft draft, Command.Reap reap) {
+    @Override
+    public @Nullable Denial denial(Access access, Command.Reap reap) {
+        return null; // Only the leader proposes it.
+    }
+
+    @Override
+    public long growthMax(Command.Reap reap, Caller caller) {
+        return 0;
+    }
+
+    @Override
+    public Result apply(Draft draft, Command.Reap reap) {
         String path = reap.path().value();
         Znode znode = draft.find(reap.path());
         if (znode == null) {

@@ -1,28 +1,42 @@
 package io.grove.machine;
 
+import io.grove.access.Access;
 import io.grove.access.Denial;
 import io.grove.command.Command;
+import io.grove.command.Feature;
 import io.grove.command.Result;
 import io.grove.tree.Acl;
 import io.grove.tree.AclSchemes;
+import io.grove.tree.Caller;
 import io.grove.tree.Permission;
 import io.grove.tree.SystemPaths;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sets an access control list. Only {@code aversion} changes, and no watch fires. The checks are, in this order: grant,
  * list, znode, ADMIN on it, version.
  */
-final class SetAclHandler {
-    private SetAclHandler() {}
+final class SetAclHandler implements Handler<Command.SetAcl> {
+    @Override
+    public Feature feature(Command.SetAcl setAcl) {
+        return Feature.BASIC;
+    }
 
-    static Result apply(Draft draft, Command.SetAcl setAcl) {
+    @Override
+    public @Nullable Denial denial(Access access, Command.SetAcl setAcl) {
+        return access.ungranted(Permission.ADMIN, setAcl.path());
+    }
+
+    @Override
+    public long growthMax(Command.SetAcl setAcl, Caller caller) {
+        return HeapBytes.aclMax(setAcl.acl(), caller);
+    }
+
+    @Override
+    public Result apply(Draft draft, Command.SetAcl setAcl) {
         ZnodePath path = setAcl.path();
-        Denial denial = GrantCheck.denial(draft.access(), setAcl);
-        if (denial != null) {
-            return Refusal.of(denial).at(draft, path);
-        }
         Acl acl = AclSchemes.stored(setAcl.acl(), draft.access().caller(), draft.hasAccessLevel());
         if (acl == null) {
             return Refusal.invalidAcl(setAcl.acl(), draft).at(draft, path);

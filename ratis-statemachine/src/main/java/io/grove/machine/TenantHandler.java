@@ -1,13 +1,17 @@
 package io.grove.machine;
 
+import io.grove.access.Access;
 import io.grove.access.AccessEdit;
 import io.grove.access.AccessTable;
+import io.grove.access.Denial;
 import io.grove.access.Tenant;
 import io.grove.command.Command;
 import io.grove.command.ErrorCode;
+import io.grove.command.Feature;
 import io.grove.command.Result;
 import io.grove.session.Session;
 import io.grove.tree.Acl;
+import io.grove.tree.Caller;
 import io.grove.tree.FirstNumbers;
 import io.grove.tree.NodeKind;
 import io.grove.tree.SessionId;
@@ -15,15 +19,28 @@ import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
 import io.grove.tree.ZnodeTree;
 import java.util.List;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the roots, sessions and limits of tenants. */
-final class TenantHandler {
-    private TenantHandler() {}
+final class TenantHandler implements Handler<Command.JoinTenant> {
+    @Override
+    public Feature feature(Command.JoinTenant join) {
+        return ChangeAccessHandler.POLICY;
+    }
+
+    @Override
+    public @Nullable Denial denial(Access access, Command.JoinTenant join) {
+        return null;
+    }
+
+    @Override
+    public long growthMax(Command.JoinTenant join, Caller caller) {
+        return 0;
+    }
 
     /** Gives a session to a tenant, unless it has one. */
-    static Result apply(Draft draft, Command.JoinTenant join) {
+    @Override
+    public Result apply(Draft draft, Command.JoinTenant join) {
         Session session = draft.sessions().find(join.sessionId());
         if (session == null || session.isInternal()) {
             return Result.Failure.of(ErrorCode.SESSION_EXPIRED, "");
@@ -46,10 +63,10 @@ final class TenantHandler {
      * Applies a write, and refuses it if it takes its tenant beyond a limit; the caller then discards the draft. A
      * write that adds nothing is never refused.
      */
-    static Result withinLimits(Draft draft, Command write, Supplier<Result> apply) {
+    static Result withinLimits(Draft draft, Command write, Handler<Command> handler) {
         Tenant tenant = draft.policy().tenantAt(write.target());
         ZnodeTree before = draft.tree();
-        Result result = apply.get();
+        Result result = handler.apply(draft, write);
         if (tenant == null && result instanceof Result.Created created) {
             // The number of a sequential znode may complete the name of a root.
             tenant = draft.policy().tenantAt(created.path());

@@ -1,7 +1,9 @@
 package io.grove.machine;
 
+import io.grove.access.Access;
 import io.grove.access.AccessEdit;
 import io.grove.access.AccessTable;
+import io.grove.access.Denial;
 import io.grove.access.EditRefusedException;
 import io.grove.access.Tenant;
 import io.grove.access.TenantPolicy;
@@ -9,12 +11,13 @@ import io.grove.access.Transit;
 import io.grove.access.Transit.Phase;
 import io.grove.command.Command;
 import io.grove.command.ErrorCode;
-import io.grove.command.FeatureLevel;
+import io.grove.command.Feature;
 import io.grove.command.MoveEdit;
 import io.grove.command.Result;
 import io.grove.command.TenantStep;
 import io.grove.session.Session;
 import io.grove.tree.Acl;
+import io.grove.tree.Caller;
 import io.grove.tree.FirstNumbers;
 import io.grove.tree.NodeKind;
 import io.grove.tree.Quota;
@@ -31,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * Applies the steps of the move of a tenant. Unlike those of {@link MoveHandler}, they are ordinary commands with
  * events, so other clients notice nothing but a gap in the zxids.
  */
-final class TenantMoveHandler {
+final class TenantMoveHandler implements Handler<Command.MoveTenant> {
     /** Leaves as many zxids again below 2^53, up to which they are exact as floating-point numbers. */
     private static final long SOURCE_ZXID_MAX = 1L << 52;
 
@@ -39,12 +42,23 @@ final class TenantMoveHandler {
     private static final int DISCARDED_MAX = 500;
     private static final int NAMED_CONFLICTS_MAX = 10;
 
-    private TenantMoveHandler() {}
+    @Override
+    public Feature feature(Command.MoveTenant move) {
+        return MoveHandler.MOVES;
+    }
 
-    static Result apply(Draft draft, Command.MoveTenant move) {
-        if (!draft.hasAccessLevel()) {
-            return refused(draft, ErrorCode.BAD_ARGUMENTS, FeatureLevel.notReached("a move", FeatureLevel.ACCESS));
-        }
+    @Override
+    public @Nullable Denial denial(Access access, Command.MoveTenant move) {
+        return null; // Only administrators pass apply.
+    }
+
+    @Override
+    public long growthMax(Command.MoveTenant move, Caller caller) {
+        return HeapBytes.editsMax(move.edits());
+    }
+
+    @Override
+    public Result apply(Draft draft, Command.MoveTenant move) {
         if (!draft.access().isAdministrator(draft.tree())) {
             return refused(draft, ErrorCode.NO_AUTH, "the move of a tenant needs ADMIN on " + SystemPaths.ZOOKEEPER);
         }
@@ -235,7 +249,7 @@ final class TenantMoveHandler {
     }
 
     private static Result change(Draft draft, List<AccessEdit> edits) {
-        return ChangeAccessHandler.apply(draft, new Command.ChangeAccess(edits, OptionalLong.empty()));
+        return new ChangeAccessHandler().apply(draft, new Command.ChangeAccess(edits, OptionalLong.empty()));
     }
 
     private static Result unfit(Draft draft, Tenant tenant) {

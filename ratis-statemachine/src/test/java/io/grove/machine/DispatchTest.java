@@ -3,6 +3,7 @@ package io.grove.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.command.Command;
+import io.grove.command.CommandKind;
 import io.grove.command.Result;
 import io.grove.testing.Samples;
 import java.util.List;
@@ -19,6 +20,14 @@ class DispatchTest {
                 .containsAll(leaves(Command.class).toList());
         for (Command command : COMMANDS) {
             assertThat(new MachineRun().resultOf(command)).isNotNull();
+        }
+    }
+
+    @Test
+    void eachRecordHasItsOwnKind() {
+        assertThat(COMMANDS.stream().map(Command::kind)).contains(CommandKind.values());
+        for (Command command : COMMANDS) {
+            assertThat(command.kind().recordName()).isEqualTo(command.getClass().getSimpleName());
         }
     }
 

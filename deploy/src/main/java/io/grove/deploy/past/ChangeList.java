@@ -4,7 +4,6 @@ import io.grove.cli.past.Past;
 import io.grove.cli.subtree.Change;
 import io.grove.cli.subtree.Change.Kind;
 import io.grove.client.AuditRecord;
-import io.grove.command.Command;
 import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
 import io.grove.replay.HistoryException;
@@ -78,8 +77,9 @@ final class ChangeList implements Replay.Listener {
         }
         Set<ZnodePath> paths = new LinkedHashSet<>();
         applied.changes().forEach(change -> paths.add(change.path()));
-        if (applied.envelope().command() instanceof Command.SetAcl set) {
-            paths.add(set.path());
+        ZnodePath withoutEvent = applied.changedWithoutEvent();
+        if (withoutEvent != null) {
+            paths.add(withoutEvent);
         }
         for (ZnodePath path : paths) {
             if (path.isWithin(top) && path.depth() - top.depth() <= depth) {

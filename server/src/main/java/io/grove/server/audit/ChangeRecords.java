@@ -6,6 +6,7 @@ import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
 import io.grove.command.ErrorCode;
 import io.grove.command.Explanation;
+import io.grove.command.MoveProgress;
 import io.grove.command.Result;
 import io.grove.command.StateFull;
 import io.grove.machine.Applied;
@@ -64,44 +65,43 @@ public record ChangeRecords(String member) {
             return client.isService() ? List.of() : List.of(refused(applied, client, failure));
         }
         String operation = operation(command);
-        if (command instanceof Command.DeleteTree tree) {
-            String count = applied.changes().size() + " znodes";
-            return List.of(record(applied, client, operation, List.of(tree.target()), count));
-        }
-        if (command instanceof Command.Add
-                || command instanceof Command.SetAcl
-                || command instanceof Command.SetQuota) {
-            return List.of(record(applied, client, operation, List.of(command.target()), ""));
-        }
-        if (command instanceof Command.ChangeAccess change) {
-            return ofAccess(before, applied, client, change.edits());
-        }
-        if (command instanceof Command.Move move) {
-            String detail = (move.to().isFinished() ? "finished" : "begun") + " at ZooKeeper's zxid "
-                    + move.to().sourceZxid();
-            boolean isNotable = !applied.next().move().equals(before.move())
-                    && (move.to().isFinished() || move.to().step() == 1);
-            return isNotable ? List.of(record(applied, client, operation, List.of(), detail)) : List.of();
-        }
-        if (command instanceof Command.MoveTenant move) {
-            String detail = move.step().name().toLowerCase(Locale.ROOT) + " " + move.tenant();
-            boolean isNotable =
-                    applied.next().access().version() != before.access().version();
-            return isNotable ? List.of(record(applied, client, operation, List.of(), detail)) : List.of();
-        }
-        if (command instanceof Command.RaiseFeatureLevel raise) {
-            // The ensemble raises the level by itself only when it begins.
-            return client.isService()
-                    ? List.of()
-                    : List.of(record(applied, client, operation, List.of(), "level " + raise.level()));
-        }
-        if (isAboutSession(command) || command instanceof Command.Reap) {
-            List<String> paths = applied.changes().stream()
-                    .map(change -> change.path().value())
-                    .toList();
-            return records(applied, client, operation, paths, detail(before, command));
-        }
-        return ofChanges(applied, client);
+        return switch (command.kind()) {
+            case CREATE, DELETE, SET_DATA, MULTI, PUBLISH_CONFIG -> ofChanges(applied, client);
+            case DELETE_TREE ->
+                records(
+                        applied,
+                        client,
+                        operation,
+                        List.of(command.target()),
+                        applied.changes().size() + " znodes");
+            case ADD, SET_ACL, SET_QUOTA -> records(applied, client, operation, List.of(command.target()), "");
+            case CHANGE_ACCESS -> ofAccess(before, applied, client, ((Command.ChangeAccess) command).edits());
+            case MOVE -> {
+                MoveProgress to = ((Command.Move) command).to();
+                String detail = (to.isFinished() ? "finished" : "begun") + " at ZooKeeper's zxid " + to.sourceZxid();
+                boolean isNotable = !applied.next().move().equals(before.move()) && (to.isFinished() || to.step() == 1);
+                yield isNotable ? records(applied, client, operation, List.of(), detail) : List.of();
+            }
+            case MOVE_TENANT -> {
+                Command.MoveTenant move = (Command.MoveTenant) command;
+                String detail = move.step().name().toLowerCase(Locale.ROOT) + " " + move.tenant();
+                boolean isNotable =
+                        applied.next().access().version() != before.access().version();
+                yield isNotable ? records(applied, client, operation, List.of(), detail) : List.of();
+            }
+            case RAISE_FEATURE_LEVEL -> {
+                String detail = "level " + ((Command.RaiseFeatureLevel) command).level();
+                // The ensemble raises the level by itself only when it begins.
+                yield client.isService() ? List.of() : records(applied, client, operation, List.of(), detail);
+            }
+            case OPEN_SESSION, ATTACH_SESSION, CLOSE_SESSION, LINGER, REAP -> {
+                List<String> paths = applied.changes().stream()
+                        .map(change -> change.path().value())
+                        .toList();
+                yield records(applied, client, operation, paths, detail(before, command));
+            }
+            case CHECK, CHECK_NOT_EXISTS, READ_STAT, READ_DATA, READ_CHILDREN, JOIN_TENANT, BARRIER -> List.of();
+        };
     }
 
     /** The edits of each tenant get records of their own, which its owners may read completely. */
@@ -170,13 +170,6 @@ public record ChangeRecords(String member) {
         return operation.label();
     }
 
-    private static boolean isAboutSession(Command command) {
-        return command instanceof Command.OpenSession
-                || command instanceof Command.AttachSession
-                || command instanceof Command.CloseSession
-                || command instanceof Command.Linger;
-    }
-
     private static String operation(Command command) {
         if (command instanceof Command.CloseSession close) {
             return switch (close.reason()) {
@@ -187,7 +180,7 @@ public record ChangeRecords(String member) {
         }
         return command instanceof Command.Reap
                 ? AuditRecord.EXPIRE_ZNODE
-                : Operation.ofCommand(command.getClass().getSimpleName()).label();
+                : Operation.of(command.kind()).label();
     }
 
     private static String detail(MachineState before, Command command) {
@@ -227,16 +220,21 @@ public record ChangeRecords(String member) {
 
     /** The session of the client, which may be another one than that which has carried the command. */
     private static SessionId session(Command command, SessionId sender) {
-        if (command instanceof Command.AttachSession attach) {
-            return attach.sessionId();
-        }
-        if (command instanceof Command.Linger linger) {
-            return linger.sessionId();
-        }
-        if (command instanceof Command.CloseSession close) {
-            return close.reason() == Command.CloseReason.KILLED ? SessionId.NONE : close.sessionId();
-        }
-        return command instanceof Command.Create create && !create.owner().isNone() ? create.owner() : sender;
+        return switch (command.kind()) {
+            case ATTACH_SESSION -> ((Command.AttachSession) command).sessionId();
+            case LINGER -> ((Command.Linger) command).sessionId();
+            case CLOSE_SESSION -> {
+                Command.CloseSession close = (Command.CloseSession) command;
+                yield close.reason() == Command.CloseReason.KILLED ? SessionId.NONE : close.sessionId();
+            }
+            case CREATE -> {
+                SessionId owner = ((Command.Create) command).owner();
+                yield owner.isNone() ? sender : owner;
+            }
+            case DELETE, DELETE_TREE, SET_DATA, ADD, SET_ACL, SET_QUOTA, MULTI -> sender;
+            case CHECK, CHECK_NOT_EXISTS, READ_STAT, READ_DATA, READ_CHILDREN, OPEN_SESSION, JOIN_TENANT -> sender;
+            case REAP, PUBLISH_CONFIG, RAISE_FEATURE_LEVEL, CHANGE_ACCESS, MOVE, MOVE_TENANT, BARRIER -> sender;
+        };
     }
 
     private AuditRecord refused(Applied applied, Client client, Result.Failure failure) {

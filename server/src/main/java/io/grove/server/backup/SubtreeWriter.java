@@ -79,9 +79,9 @@ final class SubtreeWriter {
 
     /** The events of a command within the tenant. A changed list counts as one. */
     List<Change> events(Applied applied) {
-        List<Change> events = applied.envelope().command() instanceof Command.SetAcl set
-                ? List.of(new Change.DataChanged(set.path(), Acl.OPEN))
-                : applied.changes();
+        ZnodePath withoutEvent = applied.changedWithoutEvent();
+        List<Change> events =
+                withoutEvent != null ? List.of(new Change.DataChanged(withoutEvent, Acl.OPEN)) : applied.changes();
         return events.stream()
                 .filter(event -> event.path().isWithin(tenant.root()))
                 .toList();

@@ -16,10 +16,12 @@ import io.grove.server.members.MemberAdministration;
 import io.grove.server.peer.PeerCalls;
 import io.grove.server.pipeline.MemberCore;
 import io.grove.server.read.Sight;
+import io.grove.server.request.Operation;
 import io.grove.tree.ZnodePath;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * {@code api/timeline}: one page of one member's audit records of the changes at and below a znode. The browser merges
@@ -30,18 +32,14 @@ import java.util.function.Consumer;
  */
 final class TimelinePage implements Page {
     private static final int PAGE_SIZE = 1_000;
-    private static final List<String> OPERATIONS = List.of(
-            "create",
-            "set",
-            "add",
-            "set_acl",
-            "delete",
-            "delete_tree",
-            "expire_znode",
-            "expire_session",
-            "close_session",
-            "kill_session",
-            "records_lost");
+
+    /** A commit is recorded as its parts, and a quota is not part of a znode. */
+    private static final List<String> OPERATIONS = Stream.concat(
+                    Stream.of(Operation.values())
+                            .filter(each -> each.isWrite() && each != Operation.COMMIT && each != Operation.SET_QUOTA)
+                            .map(Operation::label),
+                    Stream.of("expire_znode", "expire_session", "close_session", "kill_session", "records_lost"))
+            .toList();
 
     private final MemberCore core;
     private final MemberAdministration members;

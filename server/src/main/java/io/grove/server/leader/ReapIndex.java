@@ -39,8 +39,7 @@ final class ReapIndex {
 
     void applied(Applied applied) {
         MachineState state = applied.next();
-        Command command = applied.envelope().command();
-        boolean mayExpire = mayBeCandidate(command) || command instanceof Command.MoveTenant;
+        boolean mayExpire = mayBeCandidate(applied.envelope().command());
         for (Change change : applied.changes()) {
             // Setting the data only moves the end of its life away: it is seen when it is looked at.
             if (change instanceof Change.NodeDeleted) {
@@ -86,10 +85,18 @@ final class ReapIndex {
 
     /** Whether znodes that the command creates can expire as they are. Most cannot, and need not be found. */
     private static boolean mayBeCandidate(Command command) {
-        return command instanceof Command.Create create
-                ? create.mode().hasTtl() || create.first().sequence() > 0
-                : command instanceof Command.Multi multi
-                        && multi.operations().stream().anyMatch(ReapIndex::mayBeCandidate);
+        return switch (command.kind()) {
+            case CREATE -> {
+                Command.Create create = (Command.Create) command;
+                yield create.mode().hasTtl() || create.first().sequence() > 0;
+            }
+            case MULTI -> ((Command.Multi) command).operations().stream().anyMatch(ReapIndex::mayBeCandidate);
+            case MOVE_TENANT -> true;
+            case DELETE, DELETE_TREE, SET_DATA, ADD, SET_ACL, SET_QUOTA -> false;
+            case CHECK, CHECK_NOT_EXISTS, READ_STAT, READ_DATA, READ_CHILDREN -> false;
+            case OPEN_SESSION, ATTACH_SESSION, CLOSE_SESSION, LINGER, JOIN_TENANT -> false;
+            case REAP, PUBLISH_CONFIG, RAISE_FEATURE_LEVEL, CHANGE_ACCESS, MOVE, BARRIER -> false;
+        };
     }
 
     /** Of a whole state. */

@@ -4,7 +4,7 @@ import io.grove.access.Access;
 import io.grove.access.Denial;
 import io.grove.access.Duty;
 import io.grove.command.Command;
-import io.grove.machine.GrantCheck;
+import io.grove.machine.Dispatch;
 import io.grove.machine.MachineState;
 import io.grove.server.read.ReadGrants;
 import io.grove.server.request.Operation;
@@ -59,13 +59,13 @@ public final class GrantReports {
         Asked asked = new Asked(state.accessOf(caller), session, state.access().version());
         Access strict = asked.access().ifReportedWereClosed();
         if (request instanceof Request.Write write) {
-            Operation operation = Operation.ofCommand(write.command().getClass().getSimpleName());
+            Operation operation = Operation.of(write.command().kind());
             report(
                     asked,
                     operation,
                     write.target(),
-                    GrantCheck.denial(strict, write.command()),
-                    GrantCheck.denial(asked.access(), write.command()));
+                    Dispatch.denial(strict, write.command()),
+                    Dispatch.denial(asked.access(), write.command()));
             if (write.command() instanceof Command.SetQuota set
                     && strict.quotaDenial(set.path(), state.tree()) != null
                     && asked.access().quotaDenial(set.path(), state.tree()) == null) {

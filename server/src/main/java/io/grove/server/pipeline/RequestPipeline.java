@@ -276,13 +276,13 @@ public final class RequestPipeline {
         Reply.Refusal refusal = credentials.refusalOfLockout(caller, change.edits());
         refusal = refusal == null ? tenantCalls.refusalOfPolicyChange(caller, change.edits()) : refusal;
         return refusal == null
-                ? unaryCalls.atSecondLevel(change, "the access policy", new UnaryCalls.Client(caller), timeoutMs)
+                ? unaryCalls.atFeatureLevel(change, "the access policy", new UnaryCalls.Client(caller), timeoutMs)
                 : CompletableFuture.completedFuture(Answer.at(state.current().zxid(), refusal));
     }
 
     /** Applies a step of a move; answers {@link Reply.Written}. Completes as above. */
     public CompletableFuture<Answer> move(Command step, Caller caller, long timeoutMs) {
-        return unaryCalls.atSecondLevel(step, "a move", new UnaryCalls.Client(caller), timeoutMs);
+        return unaryCalls.atFeatureLevel(step, "a move", new UnaryCalls.Client(caller), timeoutMs);
     }
 
     /** Processes a heartbeat: answers {@link Reply.KeptAlive} when a leader has confirmed it. Completes as above. */

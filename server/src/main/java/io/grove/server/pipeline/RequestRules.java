@@ -2,7 +2,9 @@ package io.grove.server.pipeline;
 
 import io.grove.access.Secret;
 import io.grove.command.Command;
+import io.grove.command.Feature;
 import io.grove.command.FeatureLevel;
+import io.grove.machine.Dispatch;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.RequestSizes;
 import io.grove.server.config.Settings;
@@ -105,13 +107,33 @@ final class RequestRules {
     }
 
     private Reply.@Nullable Refusal check(Command command) {
-        if (command instanceof Command.Multi multi) {
-            return checkMulti(multi);
+        Feature feature = Dispatch.feature(command);
+        if (feature.level() > FeatureLevel.FIRST
+                && feature.level() > others.featureLevel()
+                && command instanceof Command.OfClient) {
+            // Members that lack the whole operation answer UNIMPLEMENTED, too, so clients need one rule for both.
+            return command instanceof Command.Create
+                    ? Reply.Refusal.badArguments(feature.notReached())
+                    : Reply.Refusal.of(RefusalReason.UNIMPLEMENTED, feature.notReached());
         }
-        if (command instanceof Command.OfClient request) {
-            return checkSingle(request);
-        }
-        return Reply.Refusal.badArguments(command.getClass().getSimpleName() + " is not a request of clients");
+        return switch (command.kind()) {
+            case MULTI -> checkMulti((Command.Multi) command);
+            case CREATE -> checkCreate((Command.Create) command);
+            case SET_DATA -> checkPathAndData(command.target(), ((Command.SetData) command).data());
+            case SET_ACL -> {
+                Reply.Refusal refusal = checkAcl(((Command.SetAcl) command).acl());
+                yield refusal == null ? checkPath(command.target()) : refusal;
+            }
+            case DELETE, DELETE_TREE, ADD, SET_QUOTA -> checkPath(command.target());
+            case CHECK, CHECK_NOT_EXISTS, READ_STAT, READ_DATA, READ_CHILDREN -> checkPath(command.target());
+            case OPEN_SESSION, ATTACH_SESSION, CLOSE_SESSION, LINGER, JOIN_TENANT -> notOfClients(command);
+            case REAP, PUBLISH_CONFIG, RAISE_FEATURE_LEVEL, CHANGE_ACCESS, MOVE, MOVE_TENANT, BARRIER ->
+                notOfClients(command);
+        };
+    }
+
+    private static Reply.Refusal notOfClients(Command command) {
+        return Reply.Refusal.badArguments(command.kind().recordName() + " is not a request of clients");
     }
 
     private Reply.@Nullable Refusal checkMulti(Command.Multi multi) {
@@ -120,7 +142,7 @@ final class RequestRules {
             return Reply.Refusal.tooMany("the commit", "operations", count, RequestPipeline.COMMIT_OPERATIONS_MAX);
         }
         for (Command.Operation operation : multi.operations()) {
-            Reply.Refusal refusal = checkSingle(operation);
+            Reply.Refusal refusal = check(operation);
             if (refusal != null) {
                 return refusal;
             }
@@ -151,21 +173,6 @@ final class RequestRules {
                                 what + " of " + bytes + " bytes, more than " + firstBytesMax + ",",
                                 FeatureLevel.ACCESS))
                 : null;
-    }
-
-    private Reply.@Nullable Refusal checkSingle(Command.OfClient command) {
-        if (command instanceof Command.Create create) {
-            return checkCreate(create);
-        }
-        if (command instanceof Command.SetData set) {
-            return checkPathAndData(set.target(), set.data());
-        }
-        if (command instanceof Command.Add && others.featureLevel() < FeatureLevel.ACCESS) {
-            // Members of the first level give the same reason, so clients need one rule for both.
-            return Reply.Refusal.of(RefusalReason.UNIMPLEMENTED, FeatureLevel.NO_ADDITIONS);
-        }
-        Reply.Refusal refusal = command instanceof Command.SetAcl setAcl ? checkAcl(setAcl.acl()) : null;
-        return refusal == null ? checkPath(command.target()) : refusal;
     }
 
     /** Checks whether the list can be stored; the state machine decides whether the caller may set it. */
@@ -203,9 +210,6 @@ final class RequestRules {
     }
 
     private Reply.@Nullable Refusal checkCreate(Command.Create create) {
-        if (!create.first().isNone() && others.featureLevel() < FeatureLevel.ACCESS) {
-            return Reply.Refusal.badArguments(FeatureLevel.NO_FIRST_NUMBERS);
-        }
         // The state machine validates this path, after the parent, as ZooKeeper does.
         String path = create.mode().isSequential() ? create.path() + SEQUENCE : create.path();
         Reply.Refusal refusal = checkPathAndData(path, create.data());

@@ -4,6 +4,7 @@ import io.grove.command.Command;
 import io.grove.command.FeatureLevel;
 import io.grove.command.Result;
 import io.grove.machine.Applied;
+import io.grove.machine.Dispatch;
 import io.grove.machine.MachineState;
 import io.grove.server.read.AimedRead;
 import io.grove.server.read.CostlyReads;
@@ -214,22 +215,23 @@ final class UnaryCalls {
     }
 
     /** Members of earlier versions cannot read these commands, so they must not reach the log before their level. */
-    CompletableFuture<Answer> atSecondLevel(Command change, String what, Client client, long timeoutMs) {
+    CompletableFuture<Answer> atFeatureLevel(Command change, String what, Client client, long timeoutMs) {
         Reply.Refusal refusal = rules.checkSize(change);
         if (refusal != null) {
             return answered(refusal);
         }
+        int level = Dispatch.feature(change).level();
         return atRoot(
                         LINEARIZABLE,
                         ordinary(client, change.encodedBytesMax()),
                         timeoutMs,
                         root -> Answer.at(
                                 root.zxid(),
-                                root.featureLevel() >= FeatureLevel.ACCESS
+                                root.featureLevel() >= level
                                         ? new Reply.Synced()
                                         : Reply.Refusal.of(
                                                 RefusalReason.UPGRADE_NOT_FINISHED,
-                                                FeatureLevel.notReached(what, FeatureLevel.ACCESS))))
+                                                FeatureLevel.notReached(what, level))))
                 .thenCompose(checked -> checked.isRefused()
                         ? CompletableFuture.completedFuture(checked)
                         : propose(writes.internal(), client, change, timeoutMs, Reply::of));

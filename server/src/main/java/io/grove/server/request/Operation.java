@@ -1,6 +1,6 @@
 package io.grove.server.request;
 
-import io.grove.command.Command;
+import io.grove.command.CommandKind;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
  */
 public enum Operation {
     /** Creates a znode. */
-    CREATE(Kind.WRITE, Command.Create.class),
+    CREATE(Kind.WRITE),
     /** Deletes a znode. */
-    DELETE(Kind.WRITE, Command.Delete.class),
+    DELETE(Kind.WRITE),
     /** Sets data. */
-    SET(Kind.WRITE, Command.SetData.class),
+    SET(Kind.WRITE),
     /** Applies several writes at once. */
-    COMMIT(Kind.WRITE, Command.Multi.class),
+    COMMIT(Kind.WRITE),
     /** Returns whether a znode exists. */
     EXISTS(Kind.READ),
     /** Reads the data of a znode. */
@@ -26,15 +26,15 @@ public enum Operation {
     /** Lists the children of a znode. */
     LIST_CHILDREN(Kind.READ),
     /** Deletes a znode and its descendants. */
-    DELETE_TREE(Kind.WRITE, Command.DeleteTree.class),
+    DELETE_TREE(Kind.WRITE),
     /** Adds to the number in a znode. */
-    ADD(Kind.WRITE, Command.Add.class),
+    ADD(Kind.WRITE),
     /** Sets an access control list. */
-    SET_ACL(Kind.WRITE, Command.SetAcl.class),
+    SET_ACL(Kind.WRITE),
     /** Reads an access control list. */
     GET_ACL(Kind.READ),
     /** Sets a quota. */
-    SET_QUOTA(Kind.WRITE, Command.SetQuota.class),
+    SET_QUOTA(Kind.WRITE),
     /** Reads a quota and its current use. */
     GET_QUOTA(Kind.READ),
     /** Lists quotas. */
@@ -54,13 +54,13 @@ public enum Operation {
     /** Removes watches. */
     REMOVE_WATCH(Kind.OTHER),
     /** Opens a session. */
-    OPEN_SESSION(Kind.OTHER, Command.OpenSession.class),
+    OPEN_SESSION(Kind.OTHER),
     /** Attaches to a session. */
-    ATTACH_SESSION(Kind.OTHER, Command.AttachSession.class),
+    ATTACH_SESSION(Kind.OTHER),
     /** A heartbeat. */
     KEEP_ALIVE(Kind.OTHER),
     /** Closes a session. */
-    CLOSE_SESSION(Kind.OTHER, Command.Linger.class),
+    CLOSE_SESSION(Kind.OTHER),
     /** Lists sessions. */
     LIST_SESSIONS(Kind.INQUIRY),
     /** Closes the session of another client. */
@@ -76,7 +76,7 @@ public enum Operation {
     /** Deletes the past. */
     PURGE_HISTORY(Kind.OTHER),
     /** Raises the feature level. */
-    FINISH_UPGRADE(Kind.ADMIN_COMMAND, Command.RaiseFeatureLevel.class),
+    FINISH_UPGRADE(Kind.ADMIN_COMMAND),
     /** Names the causes of load. */
     GET_LOAD(Kind.INQUIRY),
     /** Lists records of who did what. */
@@ -96,15 +96,15 @@ public enum Operation {
     /** Reads the access policy. */
     GET_ACCESS(Kind.INQUIRY),
     /** Changes the access policy. */
-    CHANGE_ACCESS(Kind.ADMIN_COMMAND, Command.ChangeAccess.class),
+    CHANGE_ACCESS(Kind.ADMIN_COMMAND),
     /** Asks whether an operation would be allowed. */
     CHECK_ACCESS(Kind.INQUIRY),
     /** Lists the tenants with their use. */
     LIST_TENANTS(Kind.INQUIRY),
     /** Applies a step of a move from ZooKeeper. */
-    MOVE(Kind.OTHER, Command.Move.class),
+    MOVE(Kind.OTHER),
     /** Applies a step of the move of a tenant. */
-    MOVE_TENANT(Kind.OTHER, Command.MoveTenant.class),
+    MOVE_TENANT(Kind.OTHER),
     /** A request without a known operation. */
     UNKNOWN(Kind.OTHER);
 
@@ -126,24 +126,17 @@ public enum Operation {
     static {
         for (Operation operation : values()) {
             BY_LABEL.put(operation.label(), operation);
-            if (operation.command != null) {
-                BY_COMMAND.put(operation.command.getSimpleName(), operation);
-            }
+        }
+        for (CommandKind command : CommandKind.values()) {
+            BY_COMMAND.put(command.recordName(), of(command));
         }
     }
 
     private final String label = name().toLowerCase(Locale.ROOT);
     private final Kind kind;
-    /** The command that no other operation proposes, if there is one. */
-    private final @Nullable Class<? extends Command> command;
 
     Operation(Kind kind) {
-        this(kind, null);
-    }
-
-    Operation(Kind kind, @Nullable Class<? extends Command> command) {
         this.kind = kind;
-        this.command = command;
     }
 
     /** The operation with this label, or {@link #UNKNOWN}. */
@@ -151,7 +144,30 @@ public enum Operation {
         return BY_LABEL.getOrDefault(label, UNKNOWN);
     }
 
-    /** The operation that proposes the command with this simple class name, or {@link #UNKNOWN}. */
+    /** The operation that proposes a command, or {@link #UNKNOWN} if none or several do. */
+    public static Operation of(CommandKind command) {
+        return switch (command) {
+            case CREATE -> CREATE;
+            case DELETE -> DELETE;
+            case SET_DATA -> SET;
+            case MULTI -> COMMIT;
+            case DELETE_TREE -> DELETE_TREE;
+            case ADD -> ADD;
+            case SET_ACL -> SET_ACL;
+            case SET_QUOTA -> SET_QUOTA;
+            case OPEN_SESSION -> OPEN_SESSION;
+            case ATTACH_SESSION -> ATTACH_SESSION;
+            case LINGER -> CLOSE_SESSION;
+            case RAISE_FEATURE_LEVEL -> FINISH_UPGRADE;
+            case CHANGE_ACCESS -> CHANGE_ACCESS;
+            case MOVE -> MOVE;
+            case MOVE_TENANT -> MOVE_TENANT;
+            case CHECK, CHECK_NOT_EXISTS, READ_STAT, READ_DATA, READ_CHILDREN, CLOSE_SESSION, JOIN_TENANT -> UNKNOWN;
+            case REAP, PUBLISH_CONFIG, BARRIER -> UNKNOWN;
+        };
+    }
+
+    /** The same by {@link CommandKind#recordName}. */
     public static Operation ofCommand(String name) {
         return BY_COMMAND.getOrDefault(name, UNKNOWN);
     }

@@ -1,7 +1,6 @@
 package io.grove.server.state;
 
 import io.grove.command.Change;
-import io.grove.command.Command;
 import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
 import io.grove.server.collection.Timeline;
@@ -96,8 +95,9 @@ public final class RootHistory {
 
     private static long replacedBytes(Applied applied) {
         long replaced = COMMAND_BYTES + applied.releasedBytes();
-        if (applied.envelope().command() instanceof Command.SetAcl setAcl) {
-            replaced += copiedBytes(setAcl.path());
+        ZnodePath withoutEvent = applied.changedWithoutEvent();
+        if (withoutEvent != null) {
+            replaced += copiedBytes(withoutEvent);
         }
         for (int i = 0; i < applied.changes().size(); i++) {
             Change change = applied.changes().get(i);

@@ -3,7 +3,7 @@ package io.grove.server.tenant;
 import io.grove.access.Access;
 import io.grove.access.Tenant;
 import io.grove.command.Command;
-import io.grove.machine.GrantCheck;
+import io.grove.machine.Dispatch;
 import io.grove.machine.MachineState;
 import io.grove.server.read.QueryCost;
 import io.grove.server.read.ReadGrants;
@@ -19,6 +19,7 @@ import io.grove.tree.ZnodePath;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -99,21 +100,26 @@ public final class Billing {
             return;
         }
         long bytes = WRITTEN_BYTE_WEIGHT * part.encodedBytesMax();
-        if (!part.target().startsWith("/") || GrantCheck.denial(access(), part) != null) {
+        if (!part.target().startsWith("/") || Dispatch.denial(access(), part) != null) {
             add(own, requests(bytes, 0));
             return;
         }
-        Znode read = part instanceof Command.ReadData || part instanceof Command.ReadChildren
-                ? state.tree().find(((Command.OfPath) part).path())
-                : null;
-        bytes += read != null && part instanceof Command.ReadData ? read.dataLength() : 0;
-        add(
-                tenant,
-                requests(
-                        bytes,
-                        read != null && part instanceof Command.ReadChildren
-                                ? read.children().size()
-                                : 0));
+        int requests = switch (part.kind()) {
+            case READ_DATA -> requests(bytes + measure(part, Znode::dataLength), 0);
+            case READ_CHILDREN ->
+                requests(bytes, measure(part, znode -> znode.children().size()));
+            case CREATE, DELETE, DELETE_TREE, SET_DATA, ADD, SET_ACL, SET_QUOTA, MULTI -> requests(bytes, 0);
+            case CHECK, CHECK_NOT_EXISTS, READ_STAT, REAP, PUBLISH_CONFIG, RAISE_FEATURE_LEVEL -> requests(bytes, 0);
+            case CHANGE_ACCESS, MOVE, MOVE_TENANT, BARRIER -> requests(bytes, 0);
+            case OPEN_SESSION, ATTACH_SESSION, CLOSE_SESSION, LINGER, JOIN_TENANT -> requests(bytes, 0);
+        };
+        add(tenant, requests);
+    }
+
+    /** A size of the znode that an operation reads; 0 if the znode is missing. */
+    private long measure(Command read, ToLongFunction<Znode> size) {
+        Znode znode = state.tree().find(((Command.OfPath) read).path());
+        return znode == null ? 0 : size.applyAsLong(znode);
     }
 
     private void addQuery(Query query) {

@@ -2,7 +2,7 @@ package io.grove.server.tenant;
 
 import io.grove.access.Access;
 import io.grove.command.Command;
-import io.grove.machine.GrantCheck;
+import io.grove.machine.Dispatch;
 import io.grove.tree.Permission;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
@@ -30,7 +30,7 @@ final class FreeDeletions {
         Set<ZnodePath> deleted = new HashSet<>();
         Map<ZnodePath, Integer> deletedChildren = new HashMap<>();
         for (Command operation : operations) {
-            if (!(operation instanceof Command.OfPath one) || GrantCheck.denial(access, operation) != null) {
+            if (!(operation instanceof Command.OfPath one) || Dispatch.denial(access, operation) != null) {
                 return false;
             }
             ZnodePath path = one.path();
@@ -61,11 +61,18 @@ final class FreeDeletions {
     }
 
     private static boolean deletes(Command operation, Znode znode, int deletedChildren) {
-        if (operation instanceof Command.Delete delete) {
-            return delete.expected().isMetBy(znode) && znode.children().size() == deletedChildren;
-        }
-        return operation instanceof Command.DeleteTree all
-                && all.expected().isMetBy(znode)
-                && znode.descendants() < all.limit();
+        return switch (operation.kind()) {
+            case DELETE ->
+                ((Command.Delete) operation).expected().isMetBy(znode)
+                        && znode.children().size() == deletedChildren;
+            case DELETE_TREE -> {
+                Command.DeleteTree all = (Command.DeleteTree) operation;
+                yield all.expected().isMetBy(znode) && znode.descendants() < all.limit();
+            }
+            case CREATE, SET_DATA, ADD, SET_ACL, SET_QUOTA, MULTI -> false;
+            case CHECK, CHECK_NOT_EXISTS, READ_STAT, READ_DATA, READ_CHILDREN -> false;
+            case OPEN_SESSION, ATTACH_SESSION, CLOSE_SESSION, LINGER, JOIN_TENANT -> false;
+            case REAP, PUBLISH_CONFIG, RAISE_FEATURE_LEVEL, CHANGE_ACCESS, MOVE, MOVE_TENANT, BARRIER -> false;
+        };
     }
 }

@@ -38,17 +38,22 @@ final class ImpliedPaths {
 
     /** The most that the implied paths of a command can take in any state. */
     static long bytesMax(Command command) {
-        if (command instanceof Command.Multi multi) {
-            return multi.operations().stream().mapToLong(ImpliedPaths::bytesMax).sum();
-        }
-        if (command instanceof Command.DeleteTree delete) {
-            return delete.limit() > 1 ? UNKNOWN_BYTES : 0;
-        }
-        if (command instanceof Command.Create create && create.parents() != Command.CreateParents.NO) {
-            String path = create.path();
-            return path.chars().filter(next -> next == '/').count() * changeBytes(path.length());
-        }
-        return 0;
+        return switch (command.kind()) {
+            case MULTI ->
+                ((Command.Multi) command)
+                        .operations().stream().mapToLong(ImpliedPaths::bytesMax).sum();
+            case DELETE_TREE -> ((Command.DeleteTree) command).limit() > 1 ? UNKNOWN_BYTES : 0;
+            case CREATE -> {
+                String path = command.target();
+                yield ((Command.Create) command).parents() == Command.CreateParents.NO
+                        ? 0
+                        : path.chars().filter(next -> next == '/').count() * changeBytes(path.length());
+            }
+            case DELETE, SET_DATA, ADD, SET_ACL, SET_QUOTA -> 0;
+            case CHECK, CHECK_NOT_EXISTS, READ_STAT, READ_DATA, READ_CHILDREN -> 0;
+            case OPEN_SESSION, ATTACH_SESSION, CLOSE_SESSION, LINGER, JOIN_TENANT -> 0;
+            case REAP, PUBLISH_CONFIG, RAISE_FEATURE_LEVEL, CHANGE_ACCESS, MOVE, MOVE_TENANT, BARRIER -> 0;
+        };
     }
 
     /**

@@ -64,13 +64,15 @@ public final class QuotaZnodes {
     }
 
     private static Command.@Nullable SetQuota meant(Command command) {
-        if (command instanceof Command.Create create) {
-            return quota(create.path(), create.data());
-        }
-        if (command instanceof Command.SetData set) {
-            return quota(set.path().value(), set.data());
-        }
-        return command instanceof Command.Delete delete ? quota(delete.path().value(), null) : null;
+        return switch (command.kind()) {
+            case CREATE -> quota(command.target(), ((Command.Create) command).data());
+            case SET_DATA -> quota(command.target(), ((Command.SetData) command).data());
+            case DELETE -> quota(command.target(), null);
+            case DELETE_TREE, ADD, SET_ACL, SET_QUOTA, MULTI -> null;
+            case CHECK, CHECK_NOT_EXISTS, READ_STAT, READ_DATA, READ_CHILDREN -> null;
+            case OPEN_SESSION, ATTACH_SESSION, CLOSE_SESSION, LINGER, JOIN_TENANT -> null;
+            case REAP, PUBLISH_CONFIG, RAISE_FEATURE_LEVEL, CHANGE_ACCESS, MOVE, MOVE_TENANT, BARRIER -> null;
+        };
     }
 
     /**

@@ -59,10 +59,13 @@ final class WriteMapping {
     }
 
     private static String dataPath(Command command) {
-        if (command instanceof Command.Create create) {
-            return create.path();
-        }
-        return command instanceof Command.SetData set ? set.path().value() : "";
+        return switch (command.kind()) {
+            case CREATE, SET_DATA -> command.target();
+            case DELETE, DELETE_TREE, ADD, SET_ACL, SET_QUOTA, MULTI -> "";
+            case CHECK, CHECK_NOT_EXISTS, READ_STAT, READ_DATA, READ_CHILDREN -> "";
+            case OPEN_SESSION, ATTACH_SESSION, CLOSE_SESSION, LINGER, JOIN_TENANT -> "";
+            case REAP, PUBLISH_CONFIG, RAISE_FEATURE_LEVEL, CHANGE_ACCESS, MOVE, MOVE_TENANT, BARRIER -> "";
+        };
     }
 
     Command.Operation operation(OpCode opCode, InputArchive in) throws IOException, RefusedException {
