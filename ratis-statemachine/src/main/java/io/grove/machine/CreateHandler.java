@@ -139,7 +139,7 @@ final class CreateHandler implements Handler<Command.Create> {
                     : null;
         }
 
-        /** Creates the missing ancestors, including the parent. Returns the reason if that is refused, otherwise null. */
+        /** Creates the missing ancestors, including the parent. Returns the reason if that fails, otherwise null. */
         private @Nullable Refusal refusalOfAncestors(ZnodePath parent, Acl acl) {
             if (create.parents() == CreateParents.NO) {
                 return Refusal.noNode(parent);
