@@ -72,7 +72,7 @@ final class BackupCommand extends SessionsCommand.AdminCommand {
     private @Nullable Path from;
 
     @ArgGroup
-    private PastCommand.Point point = new PastCommand.Point();
+    private HistoryReaderCommand.Point point = new HistoryReaderCommand.Point();
 
     @Option(
             names = "--above",
@@ -93,7 +93,7 @@ final class BackupCommand extends SessionsCommand.AdminCommand {
         if (!spec().commandLine().getParseResult().hasMatchedPositional(0)) {
             throw wrongUsage("Missing required parameter: 'FILE'");
         }
-        BackupPlace target = new BackupPlace(file);
+        BackupDestination target = new BackupDestination(file);
         target.obstacle().ifPresent(obstacle -> {
             throw wrongUsage(obstacle);
         });
@@ -164,7 +164,7 @@ final class BackupCommand extends SessionsCommand.AdminCommand {
     }
 
     /** Writes a state that has to be replayed. */
-    private int replay(BackupPlace target) {
+    private int replay(BackupDestination target) {
         refuse(List.of("--incomplete"), "%s does not go with --at, --before and --above");
         if (above < 0 || above > ABOVE_MAX) {
             throw wrongUsage("--above is a zxid from 0 to " + ABOVE_MAX);
@@ -220,7 +220,7 @@ final class BackupCommand extends SessionsCommand.AdminCommand {
 
     @Override
     int run(GroveAdmin admin) {
-        BackupPlace target = new BackupPlace(file);
+        BackupDestination target = new BackupDestination(file);
         print(target.write(out -> backup(admin, out)), target.resultOutput(output()));
         return 0;
     }

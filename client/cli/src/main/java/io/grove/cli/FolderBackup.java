@@ -17,7 +17,7 @@ import java.util.Optional;
 record FolderBackup(DataFolders folders, Path folder, boolean isIncomplete, Output output) {
 
     /** Writes the backup, and returns the exit code. */
-    int write(BackupPlace target) {
+    int write(BackupDestination target) {
         Content content;
         try {
             content = folders.read(folder);
@@ -39,7 +39,7 @@ record FolderBackup(DataFolders folders, Path folder, boolean isIncomplete, Outp
     }
 
     /** Writes a backup, and returns its size. */
-    static long write(BackupPlace target, DataFolders.Writer backup) {
+    static long write(BackupDestination target, DataFolders.Writer backup) {
         return target.write(out -> {
             Counting counting = new Counting(out);
             backup.write(counting);
@@ -77,7 +77,7 @@ record FolderBackup(DataFolders folders, Path folder, boolean isIncomplete, Outp
         }
     }
 
-    private void print(BackupPlace target, Content content, long bytes) {
+    private void print(BackupDestination target, Content content, long bytes) {
         JsonLine fields = new JsonLine()
                 .put("file", target.path().toString())
                 .put("member", content.member())

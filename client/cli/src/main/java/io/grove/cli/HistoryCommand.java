@@ -60,7 +60,7 @@ final class HistoryCommand {
             description =
                     "Lists the changes, the oldest first: time, zxid, who, and + created, - deleted or ~ changed.",
             footer = {"", "Exit code 1 also says that a part of the requested time is missing."})
-    static final class Ls extends PastCommand implements Past.Timeline {
+    static final class Ls extends HistoryReaderCommand implements Past.Timeline {
         @Option(
                 names = "--since",
                 paramLabel = "WHEN",
@@ -128,7 +128,7 @@ final class HistoryCommand {
                 "Draws a subtree with its data, as it was.",
                 "With -o yaml or json it prints a description for 'grove apply', with -o value the data of the znode."
             })
-    static final class Show extends PastCommand {
+    static final class Show extends HistoryReaderCommand {
         @ArgGroup
         private @Nullable Point point;
 
@@ -172,7 +172,7 @@ final class HistoryCommand {
             mixinStandardHelpOptions = true,
             description = "Compares a subtree in the past with a later one: + is new, - is deleted, ~ has changed.",
             footer = {"", "Exit codes: 0 no difference, 8 there are some; others as for all commands."})
-    static final class Diff extends PastCommand {
+    static final class Diff extends HistoryReaderCommand {
         @ArgGroup
         private @Nullable Point point;
 

@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
             "The writes take effect in one step, and are refused when another client changes the same znodes"
                     + " meanwhile. After an interruption, the same command continues."
         })
-final class RestoreCommand extends PastCommand {
+final class RestoreCommand extends HistoryReaderCommand {
     @ArgGroup
     private @Nullable Point point;
 

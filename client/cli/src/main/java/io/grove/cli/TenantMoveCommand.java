@@ -119,7 +119,7 @@ abstract class TenantMoveCommand extends ConnectedCommand {
 
         @Override
         int run(TenantMoves moves) {
-            BackupPlace target = new BackupPlace(file);
+            BackupDestination target = new BackupDestination(file);
             target.obstacle().ifPresent(obstacle -> {
                 throw wrongUsage(obstacle);
             });

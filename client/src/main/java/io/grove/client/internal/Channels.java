@@ -38,7 +38,7 @@ final class Channels {
 
     private final @Nullable ClientTls tls;
     private final Function<NettyChannelBuilder, ManagedChannel> threads;
-    private final AddressTurns turns = new AddressTurns();
+    private final AddressRotation addresses = new AddressRotation();
     private volatile @Nullable Secured lastGood;
 
     /**
@@ -74,12 +74,12 @@ final class Channels {
 
     /** A connection, which opens when it is first used. */
     ManagedChannel to(MemberAddress member) {
-        return open(MemberTarget.connectionTo(member, turns));
+        return open(MemberTarget.connectionTo(member, addresses));
     }
 
     /** The same for the stream of a session, which the client itself opens again. gRPC would prepare for that, too. */
     ManagedChannel forStreamTo(MemberAddress member) {
-        return open(MemberTarget.connectionTo(member, turns).disableRetry());
+        return open(MemberTarget.connectionTo(member, addresses).disableRetry());
     }
 
     private ManagedChannel open(NettyChannelBuilder builder) {

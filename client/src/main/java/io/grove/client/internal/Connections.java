@@ -28,12 +28,12 @@ public final class Connections {
     /**
      * A running client that a test can cut off.
      *
-     * @param line receives the way from this client to the members
+     * @param created receives the way from this client to the members
      */
-    public static GroveClient clientOfTest(ClientConfig config, Consumer<Line> line) {
+    public static GroveClient clientOfTest(ClientConfig config, Consumer<CuttableDialer> created) {
         return client(config, (loop, dialer) -> {
-            Line made = new Line(loop, dialer);
-            line.accept(made);
+            CuttableDialer made = new CuttableDialer(loop, dialer);
+            created.accept(made);
             return made;
         });
     }
@@ -67,8 +67,9 @@ public final class Connections {
         Channels channels = secured.servedBy(loop::open);
         UnaryCaller caller = new UnaryCaller(config, environment(loop, new GrpcDialer(loop, channels)), channels);
         if (config.learnMembers()) {
-            MemberFollower.Source source = MemberFollower.asking(new UnaryReader(caller, null, Root.NONE), loop);
-            new MemberFollower(loop, source, caller::membersLearned).start();
+            MemberListRefresher.Source source =
+                    MemberListRefresher.asking(new UnaryReader(caller, null, Root.NONE), loop);
+            new MemberListRefresher(loop, source, caller::membersLearned).start();
         }
         if (!config.zone().isEmpty()) {
             caller.followZone();

@@ -21,13 +21,13 @@ interface Dialer {
      * @param mostMs longest time for which others may have to wait for this one
      * @param begin opens the stream; may run before this method returns
      */
-    default Turn turn(long mostMs, Runnable begin) {
+    default Permit permit(long mostMs, Runnable begin) {
         begin.run();
         return () -> {};
     }
 
     /** The time in which one stream is opened. */
-    interface Turn {
+    interface Permit {
         /** The stream is open, or no longer wanted; harmless when repeated. */
         void end();
     }

@@ -51,29 +51,29 @@ public record EnsembleSurvey(List<Entry> members, List<MemberAddress> needless, 
      */
     public static EnsembleSurvey of(ClientConfig config, boolean isGiven) {
         Channels channels = new Channels(config.tls());
-        MemberRoll roll = new MemberRoll(config, channels);
+        MemberDiscovery discovery = new MemberDiscovery(config, channels);
         List<Entry> entries = new ArrayList<>();
         Map<String, GetStatusResponse> answers = new LinkedHashMap<>();
-        roll.answers().forEach((address, answer) -> {
+        discovery.answers().forEach((address, answer) -> {
             answers.put(address.toString(), answer);
             Optional<MemberStatus> status = Optional.of(ResponseMapping.status(answer));
-            entries.add(new Entry(MemberRoll.id(answer), address.toString(), status, Optional.empty(), ""));
+            entries.add(new Entry(MemberDiscovery.id(answer), address.toString(), status, Optional.empty(), ""));
         });
         List<String> silent = new ArrayList<>();
         List<Follower> followers = new ArrayList<>();
-        Map<String, Long> lags = leaderContacts(roll, channels, config);
-        for (Member member : roll.missing()) {
-            Entry entry = missing(member, roll, lags);
+        Map<String, Long> lags = leaderContacts(discovery, channels, config);
+        for (Member member : discovery.missing()) {
+            Entry entry = missing(member, discovery, lags);
             entries.add(entry);
             entry.lag().ifPresent(lag -> followers.add(new Follower(entry.id(), entry.name(), lag)));
             // The user expects to reach a member at an address that both the user and the list have for it.
             if (entry.lag().isEmpty()
-                    || (isGiven && roll.silentAddressOf(member).isPresent())) {
+                    || (isGiven && discovery.silentAddressOf(member).isPresent())) {
                 silent.add(entry.name());
             }
         }
-        List<MemberAddress> others = isGiven || answers.isEmpty() ? roll.silentOthers() : List.of();
-        for (MemberAddress address : roll.hasList() ? List.<MemberAddress>of() : others) {
+        List<MemberAddress> others = isGiven || answers.isEmpty() ? discovery.silentOthers() : List.of();
+        for (MemberAddress address : discovery.hasList() ? List.<MemberAddress>of() : others) {
             entries.add(new Entry("", address.toString(), Optional.empty(), Optional.empty(), ""));
             silent.add(address.toString());
         }
@@ -82,22 +82,22 @@ public record EnsembleSurvey(List<Entry> members, List<MemberAddress> needless, 
                 entry -> order.contains(entry.address()) ? order.indexOf(entry.address()) : order.size()));
         return new EnsembleSurvey(
                 List.copyOf(entries),
-                roll.hasList() ? others : List.of(),
-                new Diagnosis(answers, silent, followers, roll.tlsFailure()));
+                discovery.hasList() ? others : List.of(),
+                new Diagnosis(answers, silent, followers, discovery.tlsFailure()));
     }
 
-    private static Entry missing(Member member, MemberRoll roll, Map<String, Long> lags) {
+    private static Entry missing(Member member, MemberDiscovery discovery, Map<String, Long> lags) {
         return new Entry(
                 member.getId(),
-                roll.silentAddressOf(member).map(String::valueOf).orElse(member.getClientAddress()),
+                discovery.silentAddressOf(member).map(String::valueOf).orElse(member.getClientAddress()),
                 Optional.empty(),
                 Optional.ofNullable(lags.get(member.getId())),
-                roll.obstacle(member));
+                discovery.obstacle(member));
     }
 
-    private static Map<String, Long> leaderContacts(MemberRoll roll, Channels channels, ClientConfig config) {
-        Set<String> ids = roll.missing().stream().map(Member::getId).collect(Collectors.toSet());
-        Optional<MemberAddress> informed = roll.answers().entrySet().stream()
+    private static Map<String, Long> leaderContacts(MemberDiscovery discovery, Channels channels, ClientConfig config) {
+        Set<String> ids = discovery.missing().stream().map(Member::getId).collect(Collectors.toSet());
+        Optional<MemberAddress> informed = discovery.answers().entrySet().stream()
                 .filter(answer -> !answer.getValue().getLeader().isEmpty())
                 .max(Comparator.comparing(answer -> answer.getValue().getRole() == Role.ROLE_LEADER))
                 .map(Map.Entry::getKey);

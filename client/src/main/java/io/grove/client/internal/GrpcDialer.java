@@ -32,8 +32,8 @@ final class GrpcDialer implements Dialer {
     }
 
     @Override
-    public Turn turn(long mostMs, Runnable begin) {
-        return SharedThreads.OF_PROCESS.dialTurns().take(loop, mostMs, begin);
+    public Permit permit(long mostMs, Runnable begin) {
+        return SharedThreads.OF_PROCESS.dialLimiter().take(loop, mostMs, begin);
     }
 
     private final class GrpcStream implements MemberStream, ClientResponseObserver<ConnectRequest, ConnectResponse> {

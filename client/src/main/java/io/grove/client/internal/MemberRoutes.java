@@ -21,25 +21,26 @@ import java.util.Optional;
 public record MemberRoutes(List<MemberAddress> addresses, List<MemberAddress> silent, List<String> problems) {
     /** Finds the members that the configured addresses lead to, and the others of their member list. */
     public static MemberRoutes of(ClientConfig config) {
-        MemberRoll roll = new MemberRoll(config, new Channels(config.tls()));
+        MemberDiscovery discovery = new MemberDiscovery(config, new Channels(config.tls()));
         List<MemberAddress> addresses = new ArrayList<>();
         List<String> problems = new ArrayList<>();
         Map<String, GetStatusResponse> answers = new LinkedHashMap<>();
-        roll.answers().forEach((address, answer) -> {
-            addresses.add(roll.directAddress(address, answer));
+        discovery.answers().forEach((address, answer) -> {
+            addresses.add(discovery.directAddress(address, answer));
             answers.put(address.toString(), answer);
         });
         new Diagnosis(answers, List.of(), Optional.empty())
                 .strangers()
                 .forEach(finding -> problems.add(finding.sentence()));
-        for (Member member : roll.missing()) {
-            roll.silentAddress(member)
+        for (Member member : discovery.missing()) {
+            discovery
+                    .silentAddress(member)
                     .ifPresentOrElse(
                             addresses::add,
-                            () -> problems.add(member.getId() + " is left out: " + roll.obstacle(member)));
+                            () -> problems.add(member.getId() + " is left out: " + discovery.obstacle(member)));
         }
-        if (!roll.hasList()) {
-            addresses.addAll(roll.silentOthers());
+        if (!discovery.hasList()) {
+            addresses.addAll(discovery.silentOthers());
         }
         return new MemberRoutes(
                 List.copyOf(addresses),

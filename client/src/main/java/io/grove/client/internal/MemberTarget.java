@@ -15,19 +15,19 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 
-/** Directs a channel to a member: by {@link HostLookup} in the order of {@link AddressTurns}. */
+/** Directs a channel to a member: by {@link HostLookup} in the order of {@link AddressRotation}. */
 final class MemberTarget {
     private static final HostLookup LOOKUP = new HostLookup(InetAddress::getAllByName, HostsFile.ofProcess());
 
     private MemberTarget() {}
 
     /** A connection to be set up further. It uses no proxy: those of the Java VM are meant for the web. */
-    static NettyChannelBuilder connectionTo(MemberAddress member, AddressTurns turns) {
-        return target(member, turns).proxyDetector(address -> null);
+    static NettyChannelBuilder connectionTo(MemberAddress member, AddressRotation rotation) {
+        return target(member, rotation).proxyDetector(address -> null);
     }
 
     @SuppressWarnings("deprecation") // Its successor is a registry that the whole process shares.
-    private static NettyChannelBuilder target(MemberAddress member, AddressTurns turns) {
+    private static NettyChannelBuilder target(MemberAddress member, AddressRotation rotation) {
         if (NetUtil.isValidIpV4Address(member.host())) {
             // There is nothing to look up, so gRPC need not wake another thread for it.
             return NettyChannelBuilder.forAddress(member.host(), member.port()).offloadExecutor(Runnable::run);
@@ -39,7 +39,7 @@ final class MemberTarget {
         String authority = fitsUri(member) ? member.toString() : member.host();
         return NettyChannelBuilder.forTarget(HostResolver.TARGET)
                 .nameResolverFactory(
-                        HostResolver.provider(member.host(), authority, args -> find(member, turns, args)));
+                        HostResolver.provider(member.host(), authority, args -> find(member, rotation, args)));
     }
 
     private static boolean fitsUri(MemberAddress member) {
@@ -50,14 +50,15 @@ final class MemberTarget {
         }
     }
 
-    private static List<EquivalentAddressGroup> find(MemberAddress member, AddressTurns turns, NameResolver.Args args)
+    private static List<EquivalentAddressGroup> find(
+            MemberAddress member, AddressRotation rotation, NameResolver.Args args)
             throws UnknownHostException, InterruptedException {
         Executor threads = Objects.requireNonNull(args.getOffloadExecutor(), "channels have one");
         List<InetAddress> found = LOOKUP.find(member.host(), ThreadLoop.clockNanos(), threads);
         if (found.isEmpty()) {
             throw new UnknownHostException(member.host());
         }
-        return turns.next(member, found).stream()
+        return rotation.next(member, found).stream()
                 .map(host -> new EquivalentAddressGroup(new InetSocketAddress(host, member.port())))
                 .toList();
     }

@@ -66,7 +66,7 @@ final class SessionConnection implements StreamAttempt.Owner {
         this.life = new SessionLife(runtime.observer());
         this.status = status;
         this.ticks = new Ticks(loop, lease, this::tick);
-        this.traffic = new SessionTraffic(config, loop, watches, status, callbackQueue, this::takeArrivals);
+        this.traffic = new SessionTraffic(config, loop, watches, status, callbackQueue, this::takeSubmissions);
         loop.onDefect(this::defect);
     }
 
@@ -79,7 +79,7 @@ final class SessionConnection implements StreamAttempt.Owner {
     }
 
     /** Sets how to learn the members from one that does not name them. Before {@link #start}. */
-    void followMembers(MemberFollower.Source source) {
+    void followMembers(MemberListRefresher.Source source) {
         streams.followMembers(source);
     }
 
@@ -244,9 +244,9 @@ final class SessionConnection implements StreamAttempt.Owner {
         callbackQueue.post(List.of(closed.kept(() -> null)), runtime.release());
     }
 
-    private void takeArrivals() {
+    private void takeSubmissions() {
         ticks.resume();
-        traffic.takeArrivals(closing.isAsked());
+        traffic.takeSubmissions(closing.isAsked());
         pump();
     }
 

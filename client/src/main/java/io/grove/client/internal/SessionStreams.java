@@ -14,13 +14,13 @@ final class SessionStreams {
     private final Lease lease;
     private final SessionHandshake handshake;
     private final MemberSearch search;
-    private final Refusals refusals;
+    private final StreamEndPolicy endPolicy;
     private final DeliveryWindow inDelivery;
     private final Closing closing;
 
     private @Nullable StreamAttempt attempt;
     private Loop.Timer dialTimer = () -> {};
-    private @Nullable MemberFollower follower;
+    private @Nullable MemberListRefresher refresher;
     private boolean isLeaving;
 
     SessionStreams(
@@ -36,7 +36,7 @@ final class SessionStreams {
         this.handshake = handshake;
         this.closing = closing;
         this.search = new MemberSearch(config, runtime.random(), lease);
-        this.refusals = new Refusals(search, handshake, closing);
+        this.endPolicy = new StreamEndPolicy(search, handshake, closing);
         this.inDelivery = new DeliveryWindow(loop, callbackQueue, this::takeMore);
     }
 
@@ -53,8 +53,8 @@ final class SessionStreams {
         return attempt;
     }
 
-    void followMembers(MemberFollower.Source source) {
-        follower = new MemberFollower(loop, source, search::learned);
+    void followMembers(MemberListRefresher.Source source) {
+        refresher = new MemberListRefresher(loop, source, search::learned);
     }
 
     void dial(long lastZxidSeen, StreamAttempt.Owner owner) {
@@ -80,8 +80,8 @@ final class SessionStreams {
     void opened(Opened answer) {
         search.served(answer.getHeader().getCluster());
         learned(answer.getMembersList(), answer.getZoneAdvice());
-        if (follower != null && !answer.hasConfirmationLimit()) {
-            follower.start();
+        if (refresher != null && !answer.hasConfirmationLimit()) {
+            refresher.start();
         }
     }
 
@@ -102,9 +102,9 @@ final class SessionStreams {
         }
     }
 
-    /** As {@link Refusals#meaning}. */
+    /** As {@link StreamEndPolicy#meaning}. */
     Event meaning(StreamEnd end, boolean wasServed) {
-        return refusals.meaning(end, wasServed, loop.now());
+        return endPolicy.meaning(end, wasServed, loop.now());
     }
 
     void tick(boolean wasPaused) {

@@ -27,14 +27,14 @@ final class SessionTraffic {
     private final SessionStatus status;
     private final CallbackQueue callbackQueue;
     private final Admission admission;
-    private final Arrivals arrivals;
+    private final SubmissionQueue submissions;
     private final RequestWindow window = new RequestWindow();
     private final CredentialStore credentials;
     private final @Nullable StreamTokens tokens;
     private final ItemIntake intake;
     private final Root root;
 
-    /** With the task that runs on the loop when there is something to send, and calls {@link #takeArrivals}. */
+    /** With the task that runs on the loop when there is something to send, and calls {@link #takeSubmissions}. */
     SessionTraffic(
             ClientConfig config,
             Loop loop,
@@ -47,7 +47,7 @@ final class SessionTraffic {
         this.status = status;
         this.callbackQueue = callbackQueue;
         this.admission = new Admission(config.limits());
-        this.arrivals = new Arrivals(config, loop, admission, watches, status, callbackQueue, arrived);
+        this.submissions = new SubmissionQueue(config, loop, admission, watches, status, callbackQueue, arrived);
         this.credentials = new CredentialStore(config.identity().credentials());
         this.tokens = config.identity()
                 .token()
@@ -61,16 +61,16 @@ final class SessionTraffic {
     }
 
     void submit(PendingRequest<?> request) {
-        arrivals.add(request);
+        submissions.add(request);
     }
 
-    void takeArrivals(boolean isClosing) {
-        arrivals.begin();
+    void takeSubmissions(boolean isClosing) {
+        submissions.begin();
         if (status.isOver()) {
-            callbackQueue.post(arrivals.fail());
+            callbackQueue.post(submissions.fail());
             return;
         }
-        for (PendingRequest<?> next = arrivals.next(); next != null; next = arrivals.next()) {
+        for (PendingRequest<?> next = submissions.next(); next != null; next = submissions.next()) {
             if (isClosing) {
                 watches.forget(next);
                 admission.leave(next);
@@ -170,8 +170,8 @@ final class SessionTraffic {
             admission.leave(request);
             calls.add(request.end(end));
         }
-        arrivals.ended(end);
-        calls.addAll(arrivals.fail());
+        submissions.ended(end);
+        calls.addAll(submissions.fail());
         calls.addAll(watches.end(end));
         return calls;
     }

@@ -33,7 +33,7 @@ final class SharedThreads {
     private final Executor callbacks = new CallbackThreads(PROCESSORS, daemons("grove-callback"));
 
     /** The threads can open about as many connections within the shortest time limit of one. */
-    private final DialTurns dialTurns = new DialTurns(32 * PROCESSORS);
+    private final DialLimiter dialLimiter = new DialLimiter(32 * PROCESSORS);
 
     /** For the programs' sources of tokens, which may block. {@link TokenFetcher} limits the calls of each client. */
     private final Executor tokens = new ThreadPoolExecutor(
@@ -52,8 +52,8 @@ final class SharedThreads {
         return tokens;
     }
 
-    DialTurns dialTurns() {
-        return dialTurns;
+    DialLimiter dialLimiter() {
+        return dialLimiter;
     }
 
     /** The event loop for one more client's network and timers, until {@link #leaveLoop}. */

@@ -28,7 +28,7 @@ final class StreamAttempt implements Dialer.Listener {
     private final DeliveryWindow callbackQueue;
     private long openMs;
     private Loop.Timer limit = () -> {};
-    private Dialer.Turn turn = () -> {};
+    private Dialer.Permit permit = () -> {};
     private Dialer.@Nullable MemberStream stream;
     private Moment asked = new Moment(0, 0);
     private boolean connected;
@@ -89,7 +89,7 @@ final class StreamAttempt implements Dialer.Listener {
     /** Opens the stream with this frame, when it is its turn. */
     void begin(ConnectRequest first, Limits limits) {
         openMs = Math.max(LIMIT_MIN_MS, limits.openMs());
-        turn = runtime.dialer().turn(limits.connectMs() / 4, () -> dial(first, limits));
+        permit = runtime.dialer().permit(limits.connectMs() / 4, () -> dial(first, limits));
     }
 
     private void dial(ConnectRequest first, Limits limits) {
@@ -109,7 +109,7 @@ final class StreamAttempt implements Dialer.Listener {
 
     void drop() {
         limit.cancel();
-        turn.end();
+        permit.end();
         if (stream != null) {
             stream.cancel();
             stream = null;
@@ -190,7 +190,7 @@ final class StreamAttempt implements Dialer.Listener {
             return;
         }
         limit.cancel();
-        turn.end();
+        permit.end();
         lease.granted(ResponseMapping.duration(answer.getTimeout()).toNanos(), asked);
         long limitNanos =
                 ResponseMapping.duration(answer.getConfirmationLimit()).toNanos();

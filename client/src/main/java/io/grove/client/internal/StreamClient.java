@@ -82,7 +82,7 @@ final class StreamClient extends Reads implements GroveClient {
 
     /** Lets the client read the member list at members that do not name it. Before {@link #start}. */
     void followMembers() {
-        connection.followMembers(MemberFollower.watching(ofLibrary()));
+        connection.followMembers(MemberListRefresher.watching(ofLibrary()));
     }
 
     void start() {

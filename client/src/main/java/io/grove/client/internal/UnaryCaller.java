@@ -85,7 +85,7 @@ final class UnaryCaller {
 
     /** Begins to prefer the members of the client's zone. From any thread. */
     void followZone() {
-        loop.execute(new ZoneFollower(config, this, rotation)::askLater);
+        loop.execute(new ZoneMonitor(config, this, rotation)::askLater);
     }
 
     /** Replaces the member list. On the loop. */

@@ -33,7 +33,7 @@ public final class TreeCache<T> implements AutoCloseable {
     private final Listener<T> listener;
     private final SessionUser sessions = new Sessions();
     private final CompletableFuture<Void> loaded = new CompletableFuture<>();
-    private @Nullable TreeFollower<T> follower;
+    private @Nullable TreeCacheUpdater<T> updater;
     private OptionalLong seen = OptionalLong.empty();
     private boolean isClosed;
 
@@ -121,19 +121,19 @@ public final class TreeCache<T> implements AutoCloseable {
     }
 
     private void follow(GroveClient session) {
-        TreeFollower<T> next = new TreeFollower<>(session.patient(), path, tree, new Progress(session));
+        TreeCacheUpdater<T> next = new TreeCacheUpdater<>(session.patient(), path, tree, new Progress(session));
         OptionalLong since;
         synchronized (this) {
             if (isClosed) {
                 return;
             }
-            follower = next;
+            updater = next;
             since = seen;
         }
         next.begin(since);
     }
 
-    private final class Progress implements TreeFollower.Owner<T> {
+    private final class Progress implements TreeCacheUpdater.Owner<T> {
         private final GroveClient session;
 
         Progress(GroveClient session) {
@@ -170,10 +170,10 @@ public final class TreeCache<T> implements AutoCloseable {
     @Override
     public void close() {
         client.forget(sessions);
-        TreeFollower<T> last;
+        TreeCacheUpdater<T> last;
         synchronized (this) {
             isClosed = true;
-            last = follower;
+            last = updater;
         }
         if (last != null) {
             last.end();

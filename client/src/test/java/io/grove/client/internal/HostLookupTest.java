@@ -115,13 +115,13 @@ class HostLookupTest {
 
     @Test
     void eachAddressOfANameIsTriedFirstInItsTurn() {
-        AddressTurns turns = new AddressTurns();
+        AddressRotation rotation = new AddressRotation();
         MemberAddress name = new MemberAddress(NAME, 1);
         List<InetAddress> firsts = new ArrayList<>();
 
         for (int i = 0; i < 4; i++) {
             List<InetAddress> found = i % 2 == 0 ? List.of(FIRST, SECOND, THIRD) : List.of(FIRST, THIRD, SECOND);
-            List<InetAddress> order = turns.next(name, found);
+            List<InetAddress> order = rotation.next(name, found);
             assertThat(order).containsExactlyInAnyOrderElementsOf(found);
             firsts.add(order.get(0));
         }

@@ -8,7 +8,7 @@ import io.grove.client.GroveAdmin;
 import io.grove.client.GroveClient;
 import io.grove.client.SessionInfo;
 import io.grove.client.internal.Connections;
-import io.grove.client.internal.Line;
+import io.grove.client.internal.CuttableDialer;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,7 +22,7 @@ final class Clients {
     static final String SUPERUSER_DIGEST = "super:D/InIHSb7yEEbrWz8b9l71RjZJU=";
 
     private final String servers;
-    private final Map<GroveClient, Line> clients = new ConcurrentHashMap<>();
+    private final Map<GroveClient, CuttableDialer> clients = new ConcurrentHashMap<>();
 
     Clients(String servers) {
         this.servers = servers;
@@ -30,19 +30,19 @@ final class Clients {
 
     GroveClient connect(UnaryOperator<ClientConfig> settings) {
         ClientConfig config = settings.apply(ClientConfig.of(servers).withClientName("test"));
-        Line[] line = new Line[1];
-        GroveClient client = Connections.clientOfTest(config, made -> line[0] = made);
-        clients.put(client, line[0]);
+        CuttableDialer[] dialer = new CuttableDialer[1];
+        GroveClient client = Connections.clientOfTest(config, made -> dialer[0] = made);
+        clients.put(client, dialer[0]);
         client.connectedInTime().join();
         return client;
     }
 
-    Line line(GroveClient client) {
-        Line line = clients.get(client);
-        if (line == null) {
+    CuttableDialer dialer(GroveClient client) {
+        CuttableDialer dialer = clients.get(client);
+        if (dialer == null) {
             throw new IllegalArgumentException("this client does not come from connect() of this member or ensemble");
         }
-        return line;
+        return dialer;
     }
 
     void endSession(GroveClient client) {
@@ -69,8 +69,8 @@ final class Clients {
     }
 
     void closeAll() {
-        clients.forEach((client, line) -> {
-            line.mend();
+        clients.forEach((client, dialer) -> {
+            dialer.mend();
             client.closeAsync().join();
         });
         clients.clear();

@@ -63,12 +63,12 @@ public final class TestEnsemble implements AutoCloseable {
 
     /** Cuts a client of {@link #connect()} off from all members, like {@link TestMember#disconnect}. */
     public void disconnect(GroveClient client) {
-        clients.line(client).cut();
+        clients.dialer(client).cut();
     }
 
     /** Lets the client connect again. */
     public void reconnect(GroveClient client) {
-        clients.line(client).mend();
+        clients.dialer(client).mend();
     }
 
     /** Ends a session, like {@link TestMember#endSession}. Other clients see that after a sync at the latest. */

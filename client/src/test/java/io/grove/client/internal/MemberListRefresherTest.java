@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** How a client reads the member list where its stream does not name the members. */
-class MemberFollowerTest {
+class MemberListRefresherTest {
     private static final Stat NO_STAT = new Stat(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NodeKind.PERSISTENT, 0);
 
     @Test
@@ -27,7 +27,7 @@ class MemberFollowerTest {
                 version=1f
                 """;
 
-        assertThat(MemberFollower.addresses(config))
+        assertThat(MemberListRefresher.addresses(config))
                 .containsExactly(new MemberAddress("h1", 1), new MemberAddress("::1", 4));
     }
 
@@ -38,12 +38,12 @@ class MemberFollowerTest {
         Deque<Runnable> changes = new ArrayDeque<>();
         Deque<CompletableFuture<Znode>> reads = new ArrayDeque<>();
         List<List<MemberAddress>> learned = new ArrayList<>();
-        MemberFollower.Source source = changed -> {
+        MemberListRefresher.Source source = changed -> {
             changes.add(changed);
             reads.add(new CompletableFuture<>());
             return reads.getLast();
         };
-        new MemberFollower(loop, source, learned::add).start();
+        new MemberListRefresher(loop, source, learned::add).start();
         loop.advance(5_000);
         assertThat(reads).hasSize(1);
 

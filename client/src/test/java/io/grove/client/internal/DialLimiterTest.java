@@ -7,22 +7,22 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class DialTurnsTest {
+class DialLimiterTest {
     private static final long MOST_MS = 1_000;
 
     private final TestLoop loop = new TestLoop();
-    private final DialTurns turns = new DialTurns(2);
+    private final DialLimiter limiter = new DialLimiter(2);
     private final List<Integer> begun = new ArrayList<>();
 
-    private List<Dialer.Turn> take(int count) {
+    private List<Dialer.Permit> take(int count) {
         return IntStream.range(0, count)
-                .mapToObj(i -> turns.take(loop, MOST_MS, () -> begun.add(i)))
+                .mapToObj(i -> limiter.take(loop, MOST_MS, () -> begun.add(i)))
                 .toList();
     }
 
     @Test
     void eachBeginsWhenOneBeforeHasEnded() {
-        List<Dialer.Turn> taken = take(4);
+        List<Dialer.Permit> taken = take(4);
         assertThat(begun).containsExactly(0, 1);
 
         taken.get(1).end();
@@ -43,7 +43,7 @@ class DialTurnsTest {
 
     @Test
     void oneThatIsNoLongerWantedIsLeftOut() {
-        List<Dialer.Turn> taken = take(4);
+        List<Dialer.Permit> taken = take(4);
         taken.get(2).end();
 
         taken.get(0).end();

@@ -18,9 +18,9 @@ import org.slf4j.LoggerFactory;
  * Keeps the member list up to date by reading the ensemble's config znode, for clients whose stream does not name the
  * members: readers without a session, and sessions at members of an earlier version.
  */
-final class MemberFollower {
+final class MemberListRefresher {
     static final String CONFIG = "/zookeeper/config";
-    private static final Logger LOG = LoggerFactory.getLogger(MemberFollower.class);
+    private static final Logger LOG = LoggerFactory.getLogger(MemberListRefresher.class);
     private static final Pattern MEMBER = Pattern.compile("server\\.[^=]+=(.+):\\d+:\\d+:[a-z]+;(\\d+)");
     private static final long FIRST_MS = 5_000;
     private static final long AGAIN_MS = 5_000;
@@ -41,7 +41,7 @@ final class MemberFollower {
     }
 
     /** @param learned receives the members, on the loop */
-    MemberFollower(Loop loop, Source source, Consumer<List<MemberAddress>> learned) {
+    MemberListRefresher(Loop loop, Source source, Consumer<List<MemberAddress>> learned) {
         this.loop = loop;
         this.source = source;
         this.learned = learned;

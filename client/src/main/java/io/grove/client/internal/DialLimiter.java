@@ -8,15 +8,15 @@ import java.util.Set;
  * or return at once, none would be open before its time limit, and all would begin again and again, while the
  * heartbeats of other clients wait. Thread-safe.
  */
-final class DialTurns {
+final class DialLimiter {
     private final int most;
 
     // Guarded by this object.
-    private final Set<Turn> waiting = new LinkedHashSet<>();
+    private final Set<Permit> waiting = new LinkedHashSet<>();
     private int taken;
 
     /** With this number of turns at a time. */
-    DialTurns(int most) {
+    DialLimiter(int most) {
         this.most = most;
     }
 
@@ -26,28 +26,28 @@ final class DialTurns {
      *
      * @param mostMs longest time of the turn: hosts that do not answer must not keep others waiting
      */
-    Dialer.Turn take(Loop loop, long mostMs, Runnable begin) {
-        Turn turn = new Turn(loop, mostMs, begin);
+    Dialer.Permit take(Loop loop, long mostMs, Runnable begin) {
+        Permit permit = new Permit(loop, mostMs, begin);
         synchronized (this) {
             if (taken == most) {
-                waiting.add(turn);
-                return turn;
+                waiting.add(permit);
+                return permit;
             }
             taken++;
-            turn.isTaken = true;
+            permit.isTaken = true;
         }
-        turn.begin();
-        return turn;
+        permit.begin();
+        return permit;
     }
 
-    private void ended(Turn turn) {
-        Turn next;
+    private void ended(Permit permit) {
+        Permit next;
         synchronized (this) {
-            if (!turn.isTaken) {
-                waiting.remove(turn);
+            if (!permit.isTaken) {
+                waiting.remove(permit);
                 return;
             }
-            turn.isTaken = false;
+            permit.isTaken = false;
             if (waiting.isEmpty()) {
                 taken--;
                 return;
@@ -59,7 +59,7 @@ final class DialTurns {
         next.loop.execute(next::begin);
     }
 
-    private final class Turn implements Dialer.Turn {
+    private final class Permit implements Dialer.Permit {
         private final Loop loop;
         private final long mostMs;
         private final Runnable begin;
@@ -71,7 +71,7 @@ final class DialTurns {
         private Loop.Timer limit = () -> {};
         private boolean isEnded;
 
-        Turn(Loop loop, long mostMs, Runnable begin) {
+        Permit(Loop loop, long mostMs, Runnable begin) {
             this.loop = loop;
             this.mostMs = mostMs;
             this.begin = begin;

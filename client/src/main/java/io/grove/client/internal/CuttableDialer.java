@@ -12,7 +12,7 @@ import java.util.function.Consumer;
  * The way of one client to all members, which a test can cut: its streams end, and no new one comes about until it is
  * mended. Requests after a call of {@link #cut} do not reach the ensemble. Thread-safe.
  */
-public final class Line implements Dialer {
+public final class CuttableDialer implements Dialer {
     /** Used on the loop, like all below. */
     private final List<Stream> open = new ArrayList<>();
 
@@ -20,7 +20,7 @@ public final class Line implements Dialer {
     private final Dialer dialer;
     private boolean isCut;
 
-    Line(Loop loop, Dialer dialer) {
+    CuttableDialer(Loop loop, Dialer dialer) {
         this.loop = loop;
         this.dialer = dialer;
     }

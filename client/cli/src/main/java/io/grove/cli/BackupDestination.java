@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
 
 /** Where a backup is written: a new file, the standard output, or a pipe. A name that ends with .gz means gzip. */
-record BackupPlace(Path path) {
+record BackupDestination(Path path) {
     private static final Set<String> STANDARD_OUTPUT = Set.of("-", "/dev/stdout", "/dev/fd/1", "/proc/self/fd/1");
     private static final Pattern DESCRIPTOR = Pattern.compile("/(dev|proc/self)/fd/[0-9]+");
     private static final Pattern TERMINAL = Pattern.compile("/dev/(tty.*|pts/.*|console)");

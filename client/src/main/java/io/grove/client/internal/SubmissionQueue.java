@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** Requests on their way from the program's threads to the loop. Thread-safe. */
-final class Arrivals {
+final class SubmissionQueue {
     private final ClientConfig config;
     private final Loop loop;
     private final Admission admission;
@@ -25,7 +25,7 @@ final class Arrivals {
     private final AtomicBoolean isTakeDue = new AtomicBoolean();
 
     /** With the task that takes them on the loop, by {@link #begin} and {@link #next}. */
-    Arrivals(
+    SubmissionQueue(
             ClientConfig config,
             Loop loop,
             Admission admission,

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * Which member answers at which address: first at the given addresses, then at those of the member list. An address
  * does not name a member, so only answers count. The questions carry no credentials. Not thread-safe.
  */
-final class MemberRoll {
+final class MemberDiscovery {
     /** Addresses of the list often lead nowhere from outside of the ensemble's network. */
     private static final Duration LISTED_ANSWER_MAX = Duration.ofSeconds(3);
 
@@ -34,7 +34,7 @@ final class MemberRoll {
     private final Map<MemberAddress, GetStatusResponse> strangers = new LinkedHashMap<>();
 
     /** Asks the members. */
-    MemberRoll(ClientConfig config, Channels channels) {
+    MemberDiscovery(ClientConfig config, Channels channels) {
         this.given = config.members().stream().distinct().toList();
         this.channels = channels;
         answers.putAll(ask(given, config.requestTimeout()));
@@ -123,7 +123,8 @@ final class MemberRoll {
 
     /** The members of the list that have not answered at any address. */
     List<Member> missing() {
-        List<String> present = answers.values().stream().map(MemberRoll::id).toList();
+        List<String> present =
+                answers.values().stream().map(MemberDiscovery::id).toList();
         return listed().stream()
                 .filter(member -> !present.contains(member.getId()))
                 .toList();

@@ -3,12 +3,12 @@ package io.grove.client.internal;
 import io.grove.client.internal.SessionLife.Event;
 
 /** Decides what the end of a stream means for the session. Used on the loop. */
-final class Refusals {
+final class StreamEndPolicy {
     private final MemberSearch search;
     private final SessionHandshake handshake;
     private final Closing closing;
 
-    Refusals(MemberSearch search, SessionHandshake handshake, Closing closing) {
+    StreamEndPolicy(MemberSearch search, SessionHandshake handshake, Closing closing) {
         this.search = search;
         this.handshake = handshake;
         this.closing = closing;

@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** A command that reads the past of a subtree. */
-abstract class PastCommand extends ConnectedCommand {
+abstract class HistoryReaderCommand extends ConnectedCommand {
     @Parameters(index = "0", paramLabel = "PATH", description = "The znode, with its descendants.")
     private String path = "";
 

@@ -7,14 +7,14 @@ import io.grove.client.ClientConfig;
 import io.grove.client.MemberAddress;
 
 /** Keeps a client without a session in its zone, by asking its member every few seconds. Used on the loop. */
-final class ZoneFollower {
+final class ZoneMonitor {
     private static final long AGAIN_MS = 3_000;
 
     private final ClientConfig config;
     private final UnaryCaller caller;
     private final MemberRotation rotation;
 
-    ZoneFollower(ClientConfig config, UnaryCaller caller, MemberRotation rotation) {
+    ZoneMonitor(ClientConfig config, UnaryCaller caller, MemberRotation rotation) {
         this.config = config;
         this.caller = caller;
         this.rotation = rotation;

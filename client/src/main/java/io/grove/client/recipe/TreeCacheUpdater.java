@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * to which zxid the events are complete, and so the parts of a commit are applied together. The same read gets the data
  * that events lack, because it was too much or is no longer kept.
  */
-final class TreeFollower<T> implements WatchListener {
+final class TreeCacheUpdater<T> implements WatchListener {
     /** Events that may wait; beyond them, reading the subtree is cheaper. */
     private static final int EVENTS_MAX = 100_000;
 
@@ -67,7 +67,7 @@ final class TreeFollower<T> implements WatchListener {
     private record Fetched(long zxid, Optional<Znode> znode) {}
 
     /** @param client waits for its answers as long as the session lives */
-    TreeFollower(GroveClient client, String path, CachedTree<T> tree, Owner<T> owner) {
+    TreeCacheUpdater(GroveClient client, String path, CachedTree<T> tree, Owner<T> owner) {
         this.client = client;
         this.path = path;
         this.tree = tree;
