@@ -28,7 +28,7 @@ public final class Connections {
     /**
      * A running client that a test can cut off.
      *
-     * @param created receives the way from this client to the members
+     * @param created receives the client's dialer
      */
     public static GroveClient clientOfTest(ClientConfig config, Consumer<CuttableDialer> created) {
         return client(config, (loop, dialer) -> {

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The way of one client to all members, which a test can cut: its streams end, and no new one comes about until it is
- * mended. Requests after a call of {@link #cut} do not reach the ensemble. Thread-safe.
+ * The dialer of one client, which a test can cut off from all members: its streams end, and no new one opens until it
+ * is mended. Requests after a call of {@link #cut} do not reach the ensemble. Thread-safe.
  */
 public final class CuttableDialer implements Dialer {
     /** Used on the loop, like all below. */
@@ -25,7 +25,7 @@ public final class CuttableDialer implements Dialer {
         this.dialer = dialer;
     }
 
-    /** Cuts the line; harmless when it is cut. */
+    /** Cuts the client off; harmless when repeated. */
     public void cut() {
         loop.execute(() -> {
             isCut = true;

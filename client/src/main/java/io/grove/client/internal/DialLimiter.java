@@ -15,16 +15,16 @@ final class DialLimiter {
     private final Set<Permit> waiting = new LinkedHashSet<>();
     private int taken;
 
-    /** With this number of turns at a time. */
+    /** With this number of permits at a time. */
     DialLimiter(int most) {
         this.most = most;
     }
 
     /**
-     * Requests a turn. On the loop, which also runs {@code begin} when the turn comes; that may be before this method
+     * Requests a permit. On the loop, which also runs {@code begin} when it is granted; that may be before this method
      * returns.
      *
-     * @param mostMs longest time of the turn: hosts that do not answer must not keep others waiting
+     * @param mostMs how long the permit may be held: hosts that do not answer must not keep others waiting
      */
     Dialer.Permit take(Loop loop, long mostMs, Runnable begin) {
         Permit permit = new Permit(loop, mostMs, begin);
@@ -64,7 +64,7 @@ final class DialLimiter {
         private final long mostMs;
         private final Runnable begin;
 
-        /** Guarded by the turns. */
+        /** Guarded by the limiter. */
         private boolean isTaken;
 
         // Used on the loop.

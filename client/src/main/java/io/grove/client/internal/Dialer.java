@@ -26,7 +26,7 @@ interface Dialer {
         return () -> {};
     }
 
-    /** The time in which one stream is opened. */
+    /** Allows one stream to be opened. */
     interface Permit {
         /** The stream is open, or no longer wanted; harmless when repeated. */
         void end();

@@ -18,7 +18,7 @@ import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 
 /**
- * Which member answers at which address: first at the given addresses, then at those of the member list. An address
+ * Finds which member answers at which address: first at the given ones, then at those of the member list. An address
  * does not name a member, so only answers count. The questions carry no credentials. Not thread-safe.
  */
 final class MemberDiscovery {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The requests and watches of one session, across its streams. Used on the loop, except for {@link #submit}.
  *
- * <p>The path of a request: the calling thread adds it to {@code arrivals}; the loop moves all arrivals to the
+ * <p>The path of a request: the calling thread adds it to {@code submissions}; the loop moves these to the
  * {@link RequestWindow}, which numbers them; whenever the stream can send, as many as fit leave in one frame. The
  * answer removes the request from the window and completes its future on the callback thread ({@link CallbackQueue}),
  * in stream order with the events. When the stream breaks, the next one begins with Attach, followed by the watches

@@ -86,7 +86,7 @@ final class StreamAttempt implements Dialer.Listener {
         this.owner = owner;
     }
 
-    /** Opens the stream with this frame, when it is its turn. */
+    /** Opens the stream with this frame, as soon as the dialer permits it. */
     void begin(ConnectRequest first, Limits limits) {
         openMs = Math.max(LIMIT_MIN_MS, limits.openMs());
         permit = runtime.dialer().permit(limits.connectMs() / 4, () -> dial(first, limits));

@@ -127,7 +127,7 @@ final class TreeCacheUpdater<T> implements WatchListener {
         }
     }
 
-    /** After the loss of its grant the follower reports that, and begins again when it has one. */
+    /** After the loss of its grant the updater reports that, and begins again when it has one. */
     @Override
     public synchronized void ended(GroveException why) {
         if (why.reason() == Reason.NO_AUTH && !isOver) {

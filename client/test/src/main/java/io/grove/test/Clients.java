@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 
-/** The clients of a test with their lines, and what the superuser does for it. Thread-safe. */
+/** The clients of a test with their dialers, and what the superuser does for it. Thread-safe. */
 final class Clients {
     /** A superuser, who may delete what a test has protected. */
     private static final Credential SUPERUSER = Credential.digest("super", "test");
