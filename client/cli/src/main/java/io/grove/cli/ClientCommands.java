@@ -5,7 +5,7 @@ import java.util.Set;
 import picocli.CommandLine;
 
 /** The client commands, of the program and of its shell. */
-final class ClientCommands {
+public final class ClientCommands implements CommandTable {
     /** In the order of the help. */
     private static final List<Class<?>> ALL = List.of(
             LsCommand.class,
@@ -70,23 +70,19 @@ final class ClientCommands {
             CompletionCommand.class,
             CompleteCommand.class);
 
-    private ClientCommands() {}
-
-    /** All commands of the program, as classes. */
-    static List<Class<?>> all() {
+    @Override
+    public List<Class<?>> all() {
         return ALL;
     }
 
-    /** Whether this command needs the list of all commands. */
-    static boolean isAboutOthers(Object command) {
+    @Override
+    public boolean isAboutOthers(Object command) {
         return command == CommandLine.HelpCommand.class || command == CompleteCommand.class;
     }
 
-    /** Adds the commands of the program, or of its shell. */
-    static CommandLine addTo(CommandLine line, boolean isShell) {
-        ALL.stream()
-                .filter(command -> !isShell || !NOT_IN_THE_SHELL.contains(command))
-                .forEach(line::addSubcommand);
+    /** Adds the commands of the shell. */
+    static CommandLine addToShell(CommandLine line) {
+        ALL.stream().filter(command -> !NOT_IN_THE_SHELL.contains(command)).forEach(line::addSubcommand);
         return line;
     }
 }

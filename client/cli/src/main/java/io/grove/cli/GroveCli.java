@@ -61,6 +61,8 @@ public final class GroveCli implements ClientSource {
     /** Work is left undone because the reader of the output has gone. A shell reports SIGPIPE with this code. */
     static final int READER_GONE = 141;
 
+    private static final CommandTable COMMANDS = loadCommands();
+
     private final Consumer<Thread> shutdownHooks;
     private final @Nullable DataFolders folders;
     private final Map<String, String> environment;
@@ -90,7 +92,7 @@ public final class GroveCli implements ClientSource {
         if (!arguments.isEmpty()) {
             for (Object command : commands(more)) {
                 Command about = typeOf(command).getAnnotation(Command.class);
-                if (about.name().equals(arguments.get(0)) && !ClientCommands.isAboutOthers(command)) {
+                if (about.name().equals(arguments.get(0)) && !COMMANDS.isAboutOthers(command)) {
                     GroveCli root = new GroveCli(Runtime.getRuntime()::addShutdownHook, folders, System.getenv());
                     return configured(new CommandLine(
                                     CommandSpec.wrapWithoutInspection(root).name("grove"))
@@ -101,9 +103,20 @@ public final class GroveCli implements ClientSource {
         return fullCommandLine(folders, more);
     }
 
+    private static CommandTable loadCommands() {
+        try {
+            return Class.forName("io.grove.cli.ClientCommands")
+                    .asSubclass(CommandTable.class)
+                    .getConstructor()
+                    .newInstance();
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("the program lacks its commands", e);
+        }
+    }
+
     /** The client commands, as classes, and the given ones. */
     private static List<Object> commands(Object... more) {
-        return Stream.concat(ClientCommands.all().stream(), Stream.of(more)).toList();
+        return Stream.concat(COMMANDS.all().stream(), Stream.of(more)).toList();
     }
 
     private static Class<?> typeOf(Object command) {
@@ -121,8 +134,8 @@ public final class GroveCli implements ClientSource {
     }
 
     private static CommandLine commandLine(GroveCli root, Object... more) {
-        CommandLine line = ClientCommands.addTo(new CommandLine(root), false);
-        for (Object command : more) {
+        CommandLine line = new CommandLine(root);
+        for (Object command : commands(more)) {
             line.addSubcommand(command);
         }
         return configured(line);

@@ -81,7 +81,7 @@ final class ShellCommand extends ConnectedCommand {
 
     /** The commands of the shell. */
     static CommandLine commands(ShellRoot root) {
-        return GroveCli.configured(ClientCommands.addTo(new CommandLine(root), true))
+        return GroveCli.configured(ClientCommands.addToShell(new CommandLine(root)))
                 .setExecutionStrategy(ShellCommand::execute);
     }
 
