@@ -6,6 +6,7 @@ import io.grove.cli.context.ContextException;
 import io.grove.cli.context.Contexts;
 import io.grove.cli.context.Contexts.Chosen;
 import io.grove.cli.file.UserPath;
+import io.grove.cli.policy.Texts;
 import io.grove.cli.time.DurationOption;
 import io.grove.client.ClientConfig;
 import io.grove.client.ClientTls;

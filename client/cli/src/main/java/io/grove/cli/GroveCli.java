@@ -1,7 +1,8 @@
 package io.grove.cli;
 
 import io.grove.Grove;
-import io.grove.cli.Reachability.ConnectionRefused;
+import io.grove.cli.context.Reachability;
+import io.grove.cli.context.Reachability.ConnectionRefused;
 import io.grove.cli.file.UserPath;
 import io.grove.cli.http.QuickReader;
 import io.grove.cli.past.PastException;
@@ -105,7 +106,7 @@ public final class GroveCli implements ClientSource {
 
     private static CommandTable loadCommands() {
         try {
-            return Class.forName("io.grove.cli.ClientCommands")
+            return Class.forName("io.grove.cli.shell.ClientCommands")
                     .asSubclass(CommandTable.class)
                     .getConstructor()
                     .newInstance();

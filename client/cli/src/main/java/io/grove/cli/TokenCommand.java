@@ -2,7 +2,7 @@ package io.grove.cli;
 
 import io.grove.api.internal.text.SavedText;
 import io.grove.client.TokenSource;
-import io.grove.client.internal.TokenText;
+import io.grove.client.internal.transport.TokenText;
 import java.io.File;
 import java.io.IOException;
 import java.util.List;

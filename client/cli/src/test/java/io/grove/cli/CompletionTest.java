@@ -2,9 +2,12 @@ package io.grove.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grove.cli.Completion.Candidate;
 import io.grove.cli.context.Context;
 import io.grove.cli.context.ContextFile;
+import io.grove.cli.shell.BashLine;
+import io.grove.cli.shell.Completion;
+import io.grove.cli.shell.Completion.Candidate;
+import io.grove.cli.shell.CompletionCommand;
 import io.grove.client.fake.FakeEnsemble;
 import io.grove.client.fake.FakeGrpcMembers;
 import java.io.PrintWriter;

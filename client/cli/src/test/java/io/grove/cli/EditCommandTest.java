@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.Grove;
+import io.grove.cli.shell.EditCommand;
+import io.grove.cli.shell.ShellWords;
 import io.grove.client.ClientConfig;
 import io.grove.client.GroveClient;
 import io.grove.client.fake.FakeEnsemble;

@@ -8,7 +8,7 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.grove.client.ClientConfig;
 import io.grove.client.MemberAddress;
 import io.grove.client.Root;
-import io.grove.client.internal.PathRules;
+import io.grove.client.internal.request.PathRules;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

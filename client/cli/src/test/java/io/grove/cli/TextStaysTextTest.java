@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grove.Grove;
+import io.grove.cli.shell.ShellCommand;
+import io.grove.cli.shell.ShellRoot;
+import io.grove.cli.shell.ShellWords;
 import io.grove.client.Credential;
 import io.grove.client.GroveClient;
 import io.grove.client.MemberAddress;

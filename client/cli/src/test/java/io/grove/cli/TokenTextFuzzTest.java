@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import io.grove.client.internal.TokenText;
+import io.grove.client.internal.transport.TokenText;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -3,6 +3,8 @@ package io.grove.client.internal;
 import io.grove.client.ClientConfig;
 import io.grove.client.Credential;
 import io.grove.client.GroveException;
+import io.grove.client.internal.transport.Loop;
+import io.grove.client.internal.transport.TokenFetcher;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.Metadata;

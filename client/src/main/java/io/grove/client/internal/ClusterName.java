@@ -2,6 +2,7 @@ package io.grove.client.internal;
 
 import io.grove.api.v1.ClusterServiceGrpc;
 import io.grove.api.v1.GetStatusRequest;
+import io.grove.client.internal.transport.Loop;
 import io.grpc.Channel;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;

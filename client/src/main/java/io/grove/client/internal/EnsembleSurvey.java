@@ -9,6 +9,8 @@ import io.grove.api.v1.Role;
 import io.grove.client.ClientConfig;
 import io.grove.client.MemberAddress;
 import io.grove.client.MemberStatus;
+import io.grove.client.internal.request.ResponseMapping;
+import io.grove.client.internal.transport.Channels;
 import io.grpc.ManagedChannel;
 import java.util.ArrayList;
 import java.util.Comparator;

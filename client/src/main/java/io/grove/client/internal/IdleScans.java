@@ -2,6 +2,7 @@ package io.grove.client.internal;
 
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
+import io.grove.client.internal.transport.Loop;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

@@ -2,6 +2,7 @@ package io.grove.client.internal;
 
 import com.google.protobuf.MessageLite;
 import io.grove.client.ClientConfig;
+import io.grove.client.internal.request.CallTrace;
 import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.ClientCalls;

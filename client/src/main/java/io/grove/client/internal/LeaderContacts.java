@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import io.grove.api.v1.ClusterServiceGrpc;
 import io.grove.api.v1.ListMembersRequest;
 import io.grove.api.v1.MemberProgress;
+import io.grove.client.internal.transport.ThreadLoop;
 import io.grpc.Channel;
 import io.grpc.Deadline;
 import io.grpc.StatusRuntimeException;

@@ -7,6 +7,7 @@ import io.grove.client.ClientConfig;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
 import io.grove.client.MemberAddress;
+import io.grove.client.internal.transport.Channels;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -5,6 +5,7 @@ import io.grove.api.v1.GetStatusResponse;
 import io.grove.api.v1.Member;
 import io.grove.client.ClientConfig;
 import io.grove.client.MemberAddress;
+import io.grove.client.internal.transport.Channels;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

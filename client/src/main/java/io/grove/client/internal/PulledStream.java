@@ -1,6 +1,8 @@
 package io.grove.client.internal;
 
 import io.grove.client.GroveException;
+import io.grove.client.internal.transport.Loop;
+import io.grove.client.internal.transport.StreamEnd;
 import io.grpc.Channel;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;

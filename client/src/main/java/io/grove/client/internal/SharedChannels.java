@@ -1,6 +1,10 @@
 package io.grove.client.internal;
 
 import io.grove.client.MemberAddress;
+import io.grove.client.internal.transport.Channels;
+import io.grove.client.internal.transport.Loop;
+import io.grove.client.internal.transport.MemberRotation;
+import io.grove.client.internal.transport.StreamEnd;
 import io.grpc.Channel;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;

@@ -8,6 +8,8 @@ import io.grove.client.BackupSummary;
 import io.grove.client.BackupTarget;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
+import io.grove.client.internal.request.CallTrace;
+import io.grove.client.internal.request.Promise;
 import io.grpc.Channel;
 import io.grpc.stub.ClientResponseObserver;
 import java.util.concurrent.CompletableFuture;

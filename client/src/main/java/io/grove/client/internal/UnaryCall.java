@@ -5,6 +5,7 @@ import io.grove.api.v1.Response;
 import io.grove.api.v1.ResponseHeader;
 import io.grove.api.v1.SessionServiceGrpc;
 import io.grove.api.v1.TreeServiceGrpc;
+import io.grove.client.internal.transport.StreamEnd;
 import io.grpc.Channel;
 import io.grpc.stub.AbstractStub;
 import io.grpc.stub.StreamObserver;

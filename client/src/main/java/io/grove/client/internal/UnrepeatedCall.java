@@ -2,6 +2,7 @@ package io.grove.client.internal;
 
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
+import io.grove.client.internal.transport.StreamEnd;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;

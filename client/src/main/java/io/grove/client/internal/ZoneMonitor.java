@@ -5,6 +5,7 @@ import io.grove.api.v1.GetStatusRequest;
 import io.grove.api.v1.GetStatusResponse;
 import io.grove.client.ClientConfig;
 import io.grove.client.MemberAddress;
+import io.grove.client.internal.transport.MemberRotation;
 
 /** Keeps a client without a session in its zone, by asking its member every few seconds. Used on the loop. */
 final class ZoneMonitor {

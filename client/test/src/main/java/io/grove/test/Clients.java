@@ -8,7 +8,7 @@ import io.grove.client.GroveAdmin;
 import io.grove.client.GroveClient;
 import io.grove.client.SessionInfo;
 import io.grove.client.internal.Connections;
-import io.grove.client.internal.CuttableDialer;
+import io.grove.client.internal.transport.CuttableDialer;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

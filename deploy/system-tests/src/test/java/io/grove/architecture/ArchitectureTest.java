@@ -393,7 +393,7 @@ class ArchitectureTest {
                 .resideOutsideOfPackages(concat(TALKS_TO_PEOPLE, "io.grove.server.config.."))
                 .and()
                 // It reads a setting of the JDK's resolver, none of Grove.
-                .doNotHaveFullyQualifiedName("io.grove.client.internal.HostsFile")
+                .doNotHaveFullyQualifiedName("io.grove.client.internal.transport.HostsFile")
                 .and()
                 // It reads the home folder of the account.
                 .doNotHaveFullyQualifiedName("io.grove.api.internal.text.HomeFolder")

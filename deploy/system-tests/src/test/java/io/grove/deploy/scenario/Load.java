@@ -5,7 +5,7 @@ import com.google.protobuf.Value;
 import io.grove.api.v1.Request;
 import io.grove.api.v1.Response;
 import io.grove.client.GroveClient;
-import io.grove.client.internal.RawRequests;
+import io.grove.client.internal.session.RawRequests;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -14,7 +14,7 @@ import io.grove.api.v1.Items;
 import io.grove.api.v1.ReadOptions;
 import io.grove.api.v1.Request;
 import io.grove.api.v1.Response;
-import io.grove.client.internal.Interference;
+import io.grove.client.internal.session.Interference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

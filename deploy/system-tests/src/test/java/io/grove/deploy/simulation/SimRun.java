@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grove.client.GroveException;
 import io.grove.client.WatchEvent;
 import io.grove.client.WatchListener;
-import io.grove.client.internal.Interference;
+import io.grove.client.internal.session.Interference;
 import io.grove.command.Command;
 import io.grove.machine.Applied;
 import io.grove.server.sim.Nemesis;

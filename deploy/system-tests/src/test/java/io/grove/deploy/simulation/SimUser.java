@@ -16,7 +16,7 @@ import io.grove.client.SetOptions;
 import io.grove.client.WatchMode;
 import io.grove.client.WatchOptions;
 import io.grove.client.Znode;
-import io.grove.client.internal.SimProcess;
+import io.grove.client.internal.session.SimProcess;
 import io.grove.server.sim.SimEnsemble;
 import io.grove.tree.SessionId;
 import io.grove.tree.ZnodePath;

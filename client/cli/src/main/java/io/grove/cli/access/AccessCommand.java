@@ -1,0 +1,145 @@
+package io.grove.cli.access;
+
+import io.grove.cli.JsonLine;
+import io.grove.cli.Output;
+import io.grove.cli.OutputFormat;
+import io.grove.cli.TextTable;
+import io.grove.cli.policy.PolicyFile;
+import io.grove.cli.policy.PolicyWords;
+import io.grove.client.AccessEdit;
+import io.grove.client.AccessPolicy;
+import io.grove.client.GroveAdmin;
+import io.grove.client.PathMode;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code grove access}: closed paths, and the whole policy. */
+@Command(
+        name = "access",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND",
+        description = {
+            "Closes and opens subtrees, and prints the policy. Changes need ADMIN on /zookeeper.",
+            "At and below a closed path, a request needs a grant of 'grove role', and also what the lists demand."
+        },
+        subcommands = {AccessCommand.Close.class, AccessCommand.Open.class, AccessCommand.Show.class})
+final class AccessCommand {
+    private AccessCommand() {}
+
+    private static JsonLine fields(String path, PathMode mode) {
+        return new JsonLine().put("path", path).put("mode", PolicyWords.word(mode));
+    }
+
+    /** Closes a subtree to all callers without a grant. */
+    @Command(
+            name = "close",
+            mixinStandardHelpOptions = true,
+            description = "Closes a subtree to all callers without a grant. Refused while everyone has ADMIN on"
+                    + " /zookeeper, or if you would lose it.")
+    static final class Close extends PolicyCommand {
+        @Parameters(index = "0", paramLabel = "PATH", description = "The top of a subtree, which need not exist.")
+        private String path = "";
+
+        @Option(
+                names = "--report",
+                description = "Refuses nothing, also if the path was closed; 'grove audit --refused' names the"
+                        + " callers that lack a grant.")
+        private boolean isReport;
+
+        @Override
+        int run(GroveAdmin admin) {
+            PathMode mode = isReport ? PathMode.REPORT : PathMode.CLOSED;
+            change(
+                    admin,
+                    List.of(new AccessEdit.SetMode(path, mode)),
+                    fields(path, mode),
+                    path
+                            + (isReport
+                                    ? " is not closed; 'grove audit --refused' names who lacks a grant"
+                                    : " is closed"));
+            if (isReport) {
+                warnIfUnprotected(admin, output());
+            }
+            return 0;
+        }
+    }
+
+    /** Ends the closing or the report mode of a path. */
+    @Command(
+            name = "open",
+            mixinStandardHelpOptions = true,
+            description = "Ends the closing or the report mode of a path. Closed paths above and below it stay closed.")
+    static final class Open extends PolicyCommand {
+        @Parameters(index = "0", paramLabel = "PATH", description = "The top of a subtree, which need not exist.")
+        private String path = "";
+
+        @Override
+        int run(GroveAdmin admin) {
+            change(
+                    admin,
+                    List.of(new AccessEdit.SetMode(path, PathMode.OPEN)),
+                    fields(path, PathMode.OPEN),
+                    path + " is no longer a closed path");
+            warnIfUnprotected(admin, output());
+            return 0;
+        }
+    }
+
+    /** Prints the policy. */
+    @Command(
+            name = "show",
+            mixinStandardHelpOptions = true,
+            description = "Prints the policy. With --output yaml or json it prints a file for 'grove apply'."
+                    + " Needs the duty observe; an owner sees the part of its tenants.")
+    static final class Show extends PolicyCommand {
+
+        @Override
+        int run(GroveAdmin admin) {
+            AccessPolicy policy = await(admin.policy());
+            Output output = output();
+            if (output.format() != OutputFormat.TEXT) {
+                output.result(file(policy), policy.version(), "");
+                return 0;
+            }
+            output.table(new TextTable("version", String.valueOf(policy.version()))
+                    .row(PolicyFile.CLOSED, cell(paths(policy, PathMode.CLOSED)))
+                    .row(PolicyFile.REPORTED, cell(paths(policy, PathMode.REPORT)))
+                    .row(PolicyFile.USERS, cell(List.copyOf(policy.users().keySet())))
+                    .row(PolicyFile.TENANTS, cell(List.copyOf(policy.tenants().keySet()))));
+            output.line("");
+            RoleCommand.list(policy, output);
+            return 0;
+        }
+
+        private static JsonLine file(AccessPolicy policy) {
+            JsonLine roles = new JsonLine();
+            policy.roles().forEach((name, role) -> roles.put(name, RoleCommand.describe(new JsonLine(), role)));
+            JsonLine access = new JsonLine()
+                    .texts(PolicyFile.CLOSED, paths(policy, PathMode.CLOSED))
+                    .texts(PolicyFile.REPORTED, paths(policy, PathMode.REPORT))
+                    .texts(PolicyFile.USERS, List.copyOf(policy.users().keySet()))
+                    .put(PolicyFile.ROLES, roles);
+            // Without the section, this file never prunes a tenant that is added later.
+            if (!policy.tenants().isEmpty()) {
+                JsonLine tenants = new JsonLine();
+                policy.tenants().forEach((name, tenant) -> {
+                    JsonLine fields = new JsonLine();
+                    PolicyWords.fields(tenant).forEach(fields::put);
+                    tenants.put(name, fields);
+                });
+                access.put(PolicyFile.TENANTS, tenants);
+            }
+            return new JsonLine().put(PolicyFile.ACCESS, access);
+        }
+
+        private static List<String> paths(AccessPolicy policy, PathMode mode) {
+            return policy.paths().entrySet().stream()
+                    .filter(path -> path.getValue() == mode)
+                    .map(Map.Entry::getKey)
+                    .toList();
+        }
+    }
+}

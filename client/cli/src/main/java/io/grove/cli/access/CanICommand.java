@@ -1,0 +1,88 @@
+package io.grove.cli.access;
+
+import io.grove.cli.JsonLine;
+import io.grove.cli.policy.PolicyWords;
+import io.grove.cli.policy.Texts;
+import io.grove.client.AccessDecision;
+import io.grove.client.Duty;
+import io.grove.client.GroveAdmin;
+import io.grove.client.GroveException;
+import io.grove.client.GroveException.Facts;
+import io.grove.client.GroveException.Reason;
+import io.grove.client.Identity;
+import io.grove.client.Permission;
+import io.grove.client.internal.request.RootMapping;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code grove can-i}: whether an operation would be allowed, and why. */
+@Command(
+        name = "can-i",
+        mixinStandardHelpOptions = true,
+        description = "Says whether an operation would be allowed, and which role or list decides.",
+        footer = {"", "Exit codes: 0 yes, 8 no; others as for all commands."})
+final class CanICommand extends PolicyCommand {
+    /** Exit code: the answer is no. A question that is refused ends with 1. */
+    static final int NO = 8;
+
+    @Parameters(
+            index = "0",
+            paramLabel = "ACTION",
+            description = "With PATH: read, write, create, delete, or admin (to set the list). Without: a duty,"
+                    + " which is observe, members, sessions, backup or quotas.")
+    private String action = "";
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "PATH", description = "The znode, which need not exist.")
+    private @Nullable String path;
+
+    @Option(
+            names = "--as",
+            paramLabel = "IDENTITY",
+            converter = Texts.IdentityText.class,
+            description = "Asks about a client with this identity, such as user:NAME; may be repeated. Needs the duty"
+                    + " observe. Default: you")
+    private List<Identity> identities = List.of();
+
+    @Override
+    int run(GroveAdmin admin) {
+        AccessDecision decision = await(ask(admin));
+        String reason = path == null
+                ? decision.reason()
+                : RootMapping.text(connection().root(), decision.reason(), List.of(whole(path)));
+        String word = decision.isAllowed() ? "yes" : "no";
+        output().result(
+                        new JsonLine().put("allowed", decision.isAllowed()).put("reason", reason),
+                        word,
+                        word + ": " + reason);
+        return decision.isAllowed() ? 0 : NO;
+    }
+
+    private String whole(String relative) {
+        try {
+            return connection().root().whole(relative);
+        } catch (IllegalArgumentException e) {
+            throw new GroveException(Reason.BAD_ARGUMENTS, String.valueOf(e.getMessage()), Facts.ofPath(relative));
+        }
+    }
+
+    private CompletableFuture<AccessDecision> ask(GroveAdmin admin) {
+        Optional<Permission> permission = Stream.of(Permission.values())
+                .filter(one -> one.name().equalsIgnoreCase(action))
+                .findFirst();
+        if (permission.isPresent() && path != null) {
+            return admin.checkPermission(permission.get(), whole(path), identities);
+        }
+        Optional<Duty> duty = PolicyWords.findDuty(action);
+        if (duty.isPresent() && path == null) {
+            return admin.checkDuty(duty.get(), identities);
+        }
+        throw wrongUsage("ask for read, write, create, delete or admin with a path, or for observe, members, sessions,"
+                + " backup or quotas without one");
+    }
+}

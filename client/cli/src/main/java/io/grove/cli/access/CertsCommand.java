@@ -1,0 +1,331 @@
+package io.grove.cli.access;
+
+import io.grove.cli.ClientVariables;
+import io.grove.cli.GroveCli;
+import io.grove.cli.JsonLine;
+import io.grove.cli.Listing;
+import io.grove.cli.Output;
+import io.grove.cli.OutputOptions;
+import io.grove.cli.certs.CertificateFile;
+import io.grove.cli.certs.CertificateFolder;
+import io.grove.cli.certs.CertsException;
+import io.grove.cli.certs.Holder;
+import io.grove.cli.certs.MemberNames;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code grove certs}: makes the certificates of members and clients. */
+@Command(
+        name = "certs",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND",
+        description = {
+            "Makes certificates for members and clients, and the authority that signs them.",
+            "They are PEM files in a folder: ca.crt and ca.key of the authority, NAME.crt and NAME.key of the others.",
+            "With ca.key anyone can make certificates: keep it here, as no member and no client needs it."
+        },
+        subcommands = {
+            CertsCommand.Init.class,
+            CertsCommand.Add.class,
+            CertsCommand.Renew.class,
+            CertsCommand.Show.class,
+            CertsCommand.Authority.class
+        })
+final class CertsCommand {
+    private static final String FIRST_CLIENT = "client";
+
+    private CertsCommand() {}
+
+    /** A step that reports what is wrong in one line. */
+    abstract static class Step implements Callable<Integer> {
+        @Spec
+        @SuppressWarnings("NullAway.Init") // Picocli sets it before it calls.
+        private CommandSpec spec;
+
+        @Mixin
+        private final OutputOptions output = new OutputOptions();
+
+        abstract void run() throws CertsException;
+
+        @Override
+        public Integer call() {
+            try {
+                run();
+                return 0;
+            } catch (CertsException e) {
+                output().failure(e.reason().name(), String.valueOf(e.getMessage()), Optional.empty());
+                return GroveCli.REFUSED;
+            }
+        }
+
+        final Output output() {
+            return output.output();
+        }
+
+        final boolean isGiven(String option) {
+            return spec.commandLine().getParseResult().hasMatchedOption(option);
+        }
+
+        final ParameterException wrongUsage(String message) {
+            return new ParameterException(spec.commandLine(), message);
+        }
+
+        final void print(List<CertificateFile> files) {
+            Listing listing = output().listing("FILE", "NAME", "FOR", "FROM", "UNTIL");
+            for (CertificateFile file : files) {
+                String use = file.isAuthority() ? "authority" : file.names().isEmpty() ? "client" : "member";
+                String hosts = String.join(",", file.names());
+                listing.add(
+                        new JsonLine()
+                                .put("file", file.file().toString())
+                                .put("name", file.subject())
+                                .put("use", use)
+                                .put("hosts", hosts)
+                                .put("authority", file.issuer())
+                                .put("end_ms", file.end().toEpochMilli())
+                                .put("concern", file.concern()),
+                        file.file(),
+                        file.file().getFileName(),
+                        file.subject(),
+                        hosts.isEmpty() ? use : hosts,
+                        file.issuer(),
+                        file.end());
+            }
+            listing.end();
+            files.stream()
+                    .filter(file -> !file.concern().isEmpty())
+                    .forEach(file -> output().remark("grove: " + file.file() + " " + file.concern()));
+        }
+    }
+
+    /** A step that works with a folder. */
+    abstract static class FolderStep extends Step {
+        @Option(names = "--folder", paramLabel = "DIR", description = "The folder. Default: ${DEFAULT-VALUE}")
+        private Path folder = Path.of("grove-certs");
+
+        final Path folderPath() {
+            return folder;
+        }
+
+        final CertificateFolder folder() {
+            return new CertificateFolder(folder, Clock.systemUTC());
+        }
+
+        final void print(List<String> names, CertificateFolder folder) throws CertsException {
+            List<Path> files = names.stream().map(folder::certificate).toList();
+            print(folder.content().stream()
+                    .filter(file -> files.contains(file.file()))
+                    .toList());
+        }
+    }
+
+    /** A step that makes certificates of members and clients. */
+    abstract static class SigningStep extends FolderStep {
+        private static final int DAYS_MAX = 3650;
+
+        @Option(
+                names = "--days",
+                paramLabel = "N",
+                description = "How long certificates are valid. Default: ${DEFAULT-VALUE}")
+        private int days = CertificateFolder.DAYS;
+
+        final int days() {
+            if (days < 1 || days > DAYS_MAX) {
+                throw wrongUsage("--days is 1 to " + DAYS_MAX);
+            }
+            return days;
+        }
+    }
+
+    /** Begins. */
+    @Command(
+            name = "init",
+            mixinStandardHelpOptions = true,
+            description = "Makes an authority, a certificate for each member, and one for a first client.")
+    static final class Init extends SigningStep {
+        @Option(
+                names = "--members",
+                required = true,
+                paramLabel = "HOST,...",
+                description = "Hosts of the members, as in the setting members; NAME=HOST names the files.")
+        private String members = "";
+
+        @Override
+        void run() throws CertsException {
+            int days = days();
+            Map<String, Holder> holders = MemberNames.parse(members);
+            if (holders.put(FIRST_CLIENT, Holder.client(FIRST_CLIENT)) != null) {
+                throw wrongUsage("a member can't be named '" + FIRST_CLIENT + "', which is the first client's name");
+            }
+            CertificateFolder folder = folder();
+            folder.init();
+            for (Map.Entry<String, Holder> holder : holders.entrySet()) {
+                folder.add(holder.getKey(), holder.getValue(), days);
+            }
+            print(folder.content());
+            advise(folder);
+        }
+
+        private void advise(CertificateFolder folder) {
+            output().remark("Each member needs ca.crt, its own .crt and .key, and these settings:");
+            output().remark("  client.tls.certificate.file=NAME.crt");
+            output().remark("  client.tls.key.file=NAME.key");
+            output().remark("  client.tls.trust.file=ca.crt");
+            output().remark("  client.tls.client.auth=required");
+            output().remark("Commands on this machine connect with:");
+            ClientVariables.tls(folder, FIRST_CLIENT).forEach(line -> output().remark("  " + line));
+        }
+    }
+
+    /** {@code add}: makes a certificate for a further member or client. */
+    @Command(
+            name = "add",
+            mixinStandardHelpOptions = true,
+            description = "Makes a certificate for one more member, or with --client for a client.")
+    static final class Add extends SigningStep {
+        @Parameters(index = "0", paramLabel = "NAME", description = "Names the holder and the files.")
+        private String name = "";
+
+        @Option(
+                names = "--host",
+                split = ",",
+                paramLabel = "HOST",
+                description = "Where clients and members reach this member; may be repeated. Default: NAME")
+        private @Nullable List<String> hosts;
+
+        @Option(names = "--client", description = "For a client; access control lists name it x509:CN=NAME.")
+        private boolean isClient;
+
+        @Override
+        void run() throws CertsException {
+            if (isClient && hosts != null) {
+                throw wrongUsage("--host is for members, and does not go with --client");
+            }
+            List<String> where = hosts == null ? List.of(name) : hosts;
+            CertificateFolder folder = folder();
+            folder.add(name, isClient ? Holder.client(name) : Holder.member(name, where), days());
+            print(List.of(name), folder);
+        }
+    }
+
+    /** Replaces certificates. */
+    @Command(
+            name = "renew",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Replaces certificates and their keys, for the same holders and hosts.",
+                "Without arguments: those that end within 30 days."
+            })
+    static final class Renew extends SigningStep {
+        @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", description = "Only this one.")
+        private @Nullable String name;
+
+        @Option(names = "--all", description = "All of them.")
+        private boolean isAll;
+
+        @Override
+        void run() throws CertsException {
+            int days = days();
+            CertificateFolder folder = folder();
+            if (name != null && isAll) {
+                throw wrongUsage("NAME does not go with --all");
+            }
+            List<String> names = name != null ? List.of(name) : isAll ? folder.names() : folder.due();
+            for (String each : names) {
+                folder.renew(each, days);
+            }
+            if (names.isEmpty()) {
+                output().remark("No certificate has to be renewed yet.");
+            } else {
+                print(names, folder);
+            }
+        }
+    }
+
+    /** Prints what certificates say. */
+    @Command(
+            name = "show",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Prints for whom certificates are, from which authority, and until when; warns 30 days before the end.",
+                "Reads those of other tools, too."
+            })
+    static final class Show extends FolderStep {
+        @Parameters(
+                index = "0",
+                arity = "0..1",
+                paramLabel = "FILE|DIR",
+                description = "A file with certificates, or a folder with files *.crt. Default: that of --folder")
+        private @Nullable Path path;
+
+        @Option(names = "--password-file", paramLabel = "FILE", description = "Has the password of a key store.")
+        private @Nullable Path passwordFile;
+
+        @Override
+        void run() throws CertsException {
+            if (path != null && isGiven("--folder")) {
+                throw wrongUsage("FILE|DIR does not go with --folder");
+            }
+            print(CertificateFile.read(
+                    path == null ? folderPath() : path,
+                    passwordFile,
+                    Clock.systemUTC().instant()));
+        }
+    }
+
+    /** Replaces the authority. */
+    @Command(
+            name = "authority",
+            mixinStandardHelpOptions = true,
+            synopsisSubcommandLabel = "COMMAND",
+            description = "Replaces the authority: 'renew', then 'grove certs renew --all', then 'finish'.",
+            subcommands = {RenewAuthority.class, FinishAuthority.class})
+    static final class Authority {
+        private Authority() {}
+    }
+
+    /** Begins to trust two authorities. */
+    @Command(
+            name = "renew",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Makes another authority, which signs from now on. ca.crt then holds both.",
+                "Copy it to all members and clients before you renew their certificates."
+            })
+    static final class RenewAuthority extends FolderStep {
+        @Override
+        void run() throws CertsException {
+            CertificateFolder folder = folder();
+            folder.renewAuthority();
+            print(List.of(CertificateFolder.AUTHORITY), folder);
+            output().remark("Copy ca.crt to all members and clients. Then: grove certs renew --all");
+        }
+    }
+
+    /** Trusts the new authority only. */
+    @Command(
+            name = "finish",
+            mixinStandardHelpOptions = true,
+            description = "Removes earlier authorities from ca.crt, once all certificates in the folder are renewed.")
+    static final class FinishAuthority extends FolderStep {
+        @Override
+        void run() throws CertsException {
+            CertificateFolder folder = folder();
+            folder.finishAuthority();
+            print(List.of(CertificateFolder.AUTHORITY), folder);
+            output().remark("Copy ca.crt to all members and clients.");
+        }
+    }
+}

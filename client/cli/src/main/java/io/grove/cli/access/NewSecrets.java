@@ -1,0 +1,141 @@
+package io.grove.cli.access;
+
+import io.grove.cli.JsonLine;
+import io.grove.cli.Listing;
+import io.grove.cli.file.NewFile;
+import io.grove.cli.file.OwnerOnly;
+import io.grove.client.AccessEdit;
+import io.grove.client.GroveAdmin;
+import io.grove.client.GroveException;
+import io.grove.client.GroveException.Reason;
+import io.grove.client.UserSecret;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options and the work of commands that generate secrets. No secret that the ensemble may have is lost. */
+abstract class NewSecrets extends PolicyCommand {
+    /** After these failures the change may have been applied. */
+    private static final Set<Reason> UNKNOWN =
+            Set.of(Reason.OUTCOME_UNKNOWN, Reason.REQUEST_TIMEOUT, Reason.CLOSED, Reason.INTERNAL);
+
+    @Option(
+            names = "--folder",
+            paramLabel = "FOLDER",
+            description = "Prints no secret, but writes the new file NAME.auth there, for --auth-file.")
+    private @Nullable Path folder;
+
+    /** Applies some edits, and gives each user a new secret in the same step. */
+    final int addSecrets(GroveAdmin admin, List<? extends AccessEdit> first, List<String> users) {
+        addSecrets(admin, first, OptionalLong.empty(), users, version -> {});
+        return 0;
+    }
+
+    /** The same at a version of the policy; {@code done} gets the new version before the secrets are printed. */
+    final void addSecrets(
+            GroveAdmin admin,
+            List<? extends AccessEdit> first,
+            OptionalLong expectedVersion,
+            List<String> users,
+            LongConsumer done) {
+        List<AccessEdit> edits = new ArrayList<>(first);
+        Map<String, UserSecret> secrets = new LinkedHashMap<>();
+        for (String user : users) {
+            UserSecret secret = UserSecret.generate();
+            if (secrets.put(user, secret) != null) {
+                throw wrongUsage("the user " + user + " is named twice");
+            }
+            edits.add(new AccessEdit.AddSecret(user, secret));
+        }
+        List<Path> files = folder == null || users.isEmpty() ? List.of() : write(folder, secrets);
+        try {
+            done.accept(await(admin.changePolicy(edits, expectedVersion)));
+        } catch (GroveException e) {
+            if (UNKNOWN.contains(e.reason()) && !users.isEmpty()) {
+                print(secrets);
+                output().incomplete("keep the secrets: they are valid if 'grove user list' shows their ids");
+            } else {
+                delete(files);
+            }
+            throw e;
+        }
+        if (users.isEmpty()) {
+            return;
+        }
+        print(secrets);
+        if (folder == null) {
+            output().remark("A secret is shown only once. Clients give it as a password: digest:NAME:SECRET");
+        }
+    }
+
+    /** The files are on disk before the ensemble has the secrets. */
+    private List<Path> write(Path folder, Map<String, UserSecret> secrets) {
+        try {
+            Files.createDirectories(folder, OwnerOnly.folder());
+        } catch (IOException e) {
+            throw wrongUsage(folder + " is no folder, and could not be created");
+        }
+        List<Path> files = new ArrayList<>();
+        try {
+            secrets.forEach((user, secret) -> {
+                Path file = file(folder, user);
+                if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+                    throw wrongUsage(file + " exists; a secret is never overwritten");
+                }
+                byte[] line = ("digest:" + user + ":" + secret.text() + "\n").getBytes(StandardCharsets.UTF_8);
+                files.add(new NewFile(file)
+                        .write(
+                                out -> {
+                                    out.write(line);
+                                    return file;
+                                },
+                                OwnerOnly.file()));
+            });
+        } catch (RuntimeException e) {
+            delete(files);
+            throw e;
+        }
+        return files;
+    }
+
+    private static Path file(Path folder, String user) {
+        return folder.resolve(user + ".auth");
+    }
+
+    private void delete(List<Path> files) {
+        for (Path file : files) {
+            try {
+                Files.deleteIfExists(file);
+            } catch (IOException e) {
+                output().incomplete(file + " could not be deleted; its secret is not valid");
+            }
+        }
+    }
+
+    private void print(Map<String, UserSecret> secrets) {
+        String field = folder == null ? "secret" : "file";
+        Listing listing = output().listing("USER", "ID", field.toUpperCase(Locale.ROOT));
+        secrets.forEach((user, secret) -> {
+            String value = folder == null ? secret.text() : file(folder, user).toString();
+            listing.add(
+                    new JsonLine().put("user", user).put("id", secret.id()).put(field, value),
+                    value,
+                    user,
+                    secret.id(),
+                    value);
+        });
+        listing.end();
+    }
+}

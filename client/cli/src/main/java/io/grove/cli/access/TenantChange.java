@@ -1,0 +1,241 @@
+package io.grove.cli.access;
+
+import io.grove.cli.Output;
+import io.grove.cli.policy.PolicyWords;
+import io.grove.cli.policy.TenantLimit;
+import io.grove.cli.policy.Texts;
+import io.grove.client.AccessEdit;
+import io.grove.client.AccessPolicy;
+import io.grove.client.GroveAdmin;
+import io.grove.client.GroveException;
+import io.grove.client.GroveException.Reason;
+import io.grove.client.Identity;
+import io.grove.client.PathMode;
+import io.grove.client.Tenant;
+import io.grove.client.TenantUsage;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands that give a tenant its owners and limits. */
+abstract class TenantChange extends NewSecrets {
+    @Parameters(
+            index = "0",
+            paramLabel = "NAME",
+            description = "1 to 40 letters, digits, '-' and '_'.",
+            converter = Texts.TenantName.class)
+    private String name = "";
+
+    @Option(
+            names = "--owner",
+            paramLabel = "MEMBER",
+            converter = Texts.IdentityText.class,
+            description = "An owner, as for 'grove role bind'; repeat it for several. A missing user:NAME is added,"
+                    + " and its secret is printed once.")
+    private List<Identity> owners = new ArrayList<>();
+
+    @Option(names = "--bytes", paramLabel = "SIZE", description = "Bytes of data, names and lists, such as 200MiB.")
+    private @Nullable String bytes;
+
+    @Option(names = "--znodes", paramLabel = "N", description = "Znodes, the root included.")
+    private @Nullable String znodes;
+
+    @Option(names = "--sessions", paramLabel = "N", description = "Sessions in the ensemble.")
+    private @Nullable String sessions;
+
+    @Option(names = "--watches", paramLabel = "N", description = "Watches at each member.")
+    private @Nullable String watches;
+
+    @Option(
+            names = "--requests",
+            paramLabel = "N/s",
+            description = "Requests at each member, and writes in the ensemble, such as 5000/s.")
+    private @Nullable String requests;
+
+    @Option(
+            names = "--burst",
+            paramLabel = "N",
+            description = "Requests that pass at once after a pause. Default: those of one second")
+    private @Nullable String burst;
+
+    final String name() {
+        return name;
+    }
+
+    final List<Identity> owners() {
+        return owners.stream().distinct().toList();
+    }
+
+    /** The limits that the options name. */
+    final Map<TenantLimit, Long> given() {
+        Map<TenantLimit, Long> given = new EnumMap<>(TenantLimit.class);
+        for (TenantLimit limit : TenantLimit.values()) {
+            String text = switch (limit) {
+                case BYTES -> bytes;
+                case ZNODES -> znodes;
+                case SESSIONS -> sessions;
+                case WATCHES -> watches;
+                case REQUESTS -> requests;
+                case BURST -> burst;
+            };
+            if (text != null) {
+                given.put(limit, limit.read(text));
+            }
+        }
+        return given;
+    }
+
+    /** Makes one change of these edits, the owners with their missing users, and the tenant. */
+    final void commit(GroveAdmin admin, AccessPolicy policy, Tenant tenant, List<AccessEdit> first, String done) {
+        List<String> users = owners().stream()
+                .filter(owner ->
+                        owner.scheme().equals("user") && !policy.users().containsKey(owner.id()))
+                .map(Identity::id)
+                .toList();
+        List<AccessEdit> edits = new ArrayList<>(List.of(new AccessEdit.SetTenant(tenant)));
+        edits.addAll(first);
+        users.forEach(user -> edits.add(new AccessEdit.AddUser(user)));
+        owners().forEach(owner -> edits.add(new AccessEdit.Bind(tenant.ownerRole(), owner)));
+        addSecrets(
+                admin,
+                edits,
+                OptionalLong.of(policy.version()),
+                users,
+                version -> output().result(
+                                TenantReport.fields(tenant).put("version", version),
+                                users.isEmpty() ? version : "",
+                                done + ": " + PolicyWords.text(tenant)));
+    }
+
+    /** Says what the tenant uses, and which limits that exceeds. */
+    final void printUse(GroveAdmin admin, boolean isAdopted) {
+        try {
+            for (TenantUsage usage : await(admin.tenants())) {
+                if (usage.tenant().name().equals(name)) {
+                    if (isAdopted && usage.znodes() > 1) {
+                        output().remark(usage.tenant().root() + " exists, with znodes " + usage.znodes() + " and bytes "
+                                + TenantLimit.BYTES.amount(usage.bytes()) + ". Its clients need a grant of a role:"
+                                + " 'grove audit --refused' names those without one");
+                    }
+                    new TenantReport(List.of(usage)).excesses().forEach(output()::warning);
+                }
+            }
+        } catch (GroveException e) {
+            // The change is done, and the exit code has to say so.
+            output().warning("could not compare the use of the tenant with its limits: " + e.getMessage());
+        }
+    }
+
+    /** Adds a tenant. */
+    @Command(
+            name = "add",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Adds a tenant in one step: creates or adopts its root, closes it, gives the role NAME.owner all"
+                        + " permissions there, and sets the limits.",
+                "A limit that is not named does not apply."
+            })
+    static final class Add extends TenantChange {
+        @Option(names = "--root", paramLabel = "PATH", description = "The whole path of its subtree. Default: /NAME")
+        private @Nullable String root;
+
+        @Option(
+                names = "--report",
+                description =
+                        "Does not close the root yet; 'grove audit --refused' names the callers that lack a grant.")
+        private boolean isReport;
+
+        @Override
+        int run(GroveAdmin admin) {
+            Tenant tenant = new Tenant(
+                    name(),
+                    root == null ? "/" + name() : root.replaceFirst("(?<=[^/])/$", ""),
+                    TenantLimit.changed(Tenant.Limits.NONE, given()),
+                    false);
+            withPolicy(admin, policy -> add(admin, policy, tenant));
+            printUse(admin, true);
+            if (isReport) {
+                warnIfUnprotected(admin, output());
+            }
+            return 0;
+        }
+
+        private void add(GroveAdmin admin, AccessPolicy policy, Tenant tenant) {
+            if (policy.tenants().containsKey(name())) {
+                throw new GroveException(
+                        Reason.NODE_EXISTS, "the tenant " + name() + " exists; 'grove tenant set' changes it");
+            }
+            String role = tenant.ownerRole();
+            if (policy.roles().containsKey(role) && !policy.rolesOf(tenant).containsKey(role)) {
+                throw new GroveException(
+                        Reason.NODE_EXISTS,
+                        "the role " + role + " exists, and gives rights outside of " + tenant.root()
+                                + ", which the owners would get; remove it, or choose another name");
+            }
+            if (isReport && policy.paths().get(tenant.root()) == PathMode.CLOSED) {
+                throw wrongUsage(tenant.root() + " is closed, and --report would admit callers without a grant");
+            }
+            List<AccessEdit> edits = List.of(
+                    new AccessEdit.AddRole(role),
+                    new AccessEdit.SetGrant(role, tenant.root(), PolicyWords.permissions("rwcda")),
+                    new AccessEdit.SetMode(tenant.root(), isReport ? PathMode.REPORT : PathMode.CLOSED));
+            commit(admin, policy, tenant, edits, "added the tenant " + name());
+            warnOfAdoptedRoles(policy, tenant, output());
+            if (isReport) {
+                output().remark(tenant.root() + " is not closed until 'grove access close " + tenant.root() + "'");
+            }
+            if (owners().isEmpty() && !policy.roles().containsKey(role)) {
+                output().remark("the tenant has no owner; 'grove tenant set " + name() + " --owner' names one");
+            }
+        }
+    }
+
+    /** Warns of the roles that exist before a tenant, and that its owners manage. */
+    static void warnOfAdoptedRoles(AccessPolicy before, Tenant tenant, Output output) {
+        List<String> roles = List.copyOf(before.rolesOf(tenant).keySet());
+        if (!roles.isEmpty()) {
+            output.warning("the owners of " + tenant.name() + " manage these existing roles: " + cell(roles)
+                    + (roles.contains(tenant.ownerRole())
+                            ? "; the members of " + tenant.ownerRole() + " are owners"
+                            : ""));
+        }
+    }
+
+    /** Changes a tenant. */
+    @Command(
+            name = "set",
+            mixinStandardHelpOptions = true,
+            description = "Changes the limits that are named; 'none' removes a limit. --owner replaces all owners.")
+    static final class Change extends TenantChange {
+        @Override
+        int run(GroveAdmin admin) {
+            Map<TenantLimit, Long> given = given();
+            if (given.isEmpty() && owners().isEmpty()) {
+                throw wrongUsage("neither a limit nor an owner is given");
+            }
+            withPolicy(admin, policy -> {
+                Tenant before = TenantCommand.find(policy, name());
+                List<Identity> former = TenantCommand.owners(policy, before).stream()
+                        .filter(owner -> !owners().isEmpty() && !owners().contains(owner))
+                        .toList();
+                commit(
+                        admin,
+                        policy,
+                        before.withLimits(TenantLimit.changed(before.limits(), given)),
+                        former.stream()
+                                .<AccessEdit>map(owner -> new AccessEdit.Unbind(before.ownerRole(), owner))
+                                .toList(),
+                        "changed the tenant " + name());
+                former.forEach(owner -> output().remark(owner + " is no longer an owner"));
+            });
+            printUse(admin, false);
+            return 0;
+        }
+    }
+}

@@ -1,0 +1,206 @@
+package io.grove.cli.access;
+
+import io.grove.cli.ConnectedCommand;
+import io.grove.cli.ConnectionOptions;
+import io.grove.cli.GroveCli;
+import io.grove.cli.JsonLine;
+import io.grove.cli.Output;
+import io.grove.cli.TenantMoves;
+import io.grove.cli.TextTable;
+import io.grove.cli.context.Reachability;
+import io.grove.cli.history.BackupDestination;
+import io.grove.cli.history.FolderBackup;
+import io.grove.cli.policy.Texts;
+import io.grove.client.ClientConfig;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The subcommands of {@code grove tenant} that move a tenant to another ensemble. */
+abstract class TenantMoveCommand extends ConnectedCommand {
+    @Parameters(index = "0", paramLabel = "NAME", description = "The tenant.", converter = Texts.Name.class)
+    String name = "";
+
+    abstract int run(TenantMoves moves) throws InterruptedException;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        if (!(source() instanceof GroveCli program) || program.folders() == null) {
+            throw wrongUsage("this command runs only in the whole program, outside of its shell");
+        }
+        try {
+            return run(program.folders().tenantMoves(name, output()::remark));
+        } catch (IllegalArgumentException e) {
+            throw wrongUsage(String.valueOf(e.getMessage()));
+        }
+    }
+
+    static ClientConfig reached(ConnectionOptions options) {
+        Reachability.require(options.servers(), options.waiting());
+        return options.configWithoutSession();
+    }
+
+    final int print(JsonLine fields, String text) {
+        output().result(fields.put("tenant", name), "", text);
+        return 0;
+    }
+
+    final int print(TenantMoves.Arrival arrival, String place) {
+        arrival.omissions().forEach(output()::incomplete);
+        return print(
+                new JsonLine().put("znodes", arrival.znodes()).put("finished_before", arrival.znodes() == 0),
+                name + " is served " + place
+                        + (arrival.znodes() == 0
+                                ? " already; nothing was copied now."
+                                : ", with " + arrival.znodes() + " znodes."));
+    }
+
+    /** Does all steps. */
+    @Command(
+            name = "move",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Moves a tenant to another ensemble, with its znodes, roles, users and limits.",
+                "Its sessions end, and it is not served during the copy. Repeat the command after any failure."
+            })
+    static final class Move extends TenantMoveCommand {
+        @Option(
+                names = "--to",
+                required = true,
+                paramLabel = "CONTEXT",
+                description = "The context of the destination.")
+        private String context = "";
+
+        @Override
+        int run(TenantMoves moves) throws InterruptedException {
+            if (context.isEmpty()) {
+                throw wrongUsage("--to is empty; it takes the name of a context");
+            }
+            ClientConfig destination = reached(ownConnection().ofContext(context));
+            return print(moves.move(reached(connection()), destination), "by " + context);
+        }
+    }
+
+    /** The first step. */
+    @Command(
+            name = "freeze",
+            mixinStandardHelpOptions = true,
+            description =
+                    "Stops serving a tenant, for its last backup. Ends its sessions, and all with ephemerals in it.")
+    static final class Freeze extends TenantMoveCommand {
+        @Override
+        int run(TenantMoves moves) {
+            int ended = moves.freeze(reached(connection()));
+            return print(new JsonLine().put("sessions", ended), name + " is frozen; sessions ended: " + ended + ".");
+        }
+    }
+
+    /** Gives a move up. */
+    @Command(
+            name = "unfreeze",
+            mixinStandardHelpOptions = true,
+            description = "Serves a frozen tenant again. Make sure that no other ensemble serves it.")
+    static final class Unfreeze extends TenantMoveCommand {
+        @Option(names = "--force", description = "Also if 'grove tenant move' has frozen it.")
+        private boolean isForced;
+
+        @Override
+        int run(TenantMoves moves) throws InterruptedException {
+            moves.unfreeze(reached(connection()), isForced);
+            return print(new JsonLine(), name + " is served here.");
+        }
+    }
+
+    /** The second step. */
+    @Command(
+            name = "backup",
+            mixinStandardHelpOptions = true,
+            description = "Writes a backup of one tenant, without its ephemerals. Needs the duty backup.")
+    static final class Backup extends TenantMoveCommand {
+        @Parameters(
+                index = "1",
+                paramLabel = "FILE",
+                description =
+                        "A new file, a pipe, or - for the standard output. With .gz at its end, it is compressed.")
+        private Path file = Path.of("");
+
+        @Override
+        int run(TenantMoves moves) {
+            BackupDestination target = new BackupDestination(file);
+            target.obstacle().ifPresent(obstacle -> {
+                throw wrongUsage(obstacle);
+            });
+            target.remark().ifPresent(output()::remark);
+            TenantMoves.Backup backup = moves.backup(reached(connection()));
+            long bytes = FolderBackup.write(target, backup.content());
+            Output output = target.resultOutput(output());
+            backup.omissions().forEach(output::incomplete);
+            output.result(
+                    new JsonLine()
+                            .put("tenant", name)
+                            .put("file", file.toString())
+                            .put("zxid", backup.zxid())
+                            .put("znodes", backup.znodes())
+                            .put("bytes", bytes),
+                    backup.zxid(),
+                    new TextTable("file", file.toString())
+                            .row("zxid", backup.zxid())
+                            .row("znodes", backup.znodes())
+                            .row("bytes", bytes));
+            return 0;
+        }
+    }
+
+    /** The third step. */
+    @Command(
+            name = "restore",
+            mixinStandardHelpOptions = true,
+            description =
+                    "Restores a tenant into a running ensemble that does not have it. Repeat it after any failure.")
+    static final class Restore extends TenantMoveCommand {
+        @Parameters(
+                index = "1",
+                paramLabel = "FILE",
+                description = "A backup of the tenant or of its whole ensemble; - for the standard input.")
+        private Path file = Path.of("");
+
+        @Override
+        int run(TenantMoves moves) throws InterruptedException {
+            try {
+                return print(moves.restore(file, reached(connection())), "here");
+            } catch (IOException e) {
+                String why = e instanceof NoSuchFileException ? "there is no such file" : e.getMessage();
+                output().failure("UNREADABLE", file + " can't be read: " + why, Optional.empty());
+                return GroveCli.REFUSED;
+            }
+        }
+    }
+
+    /** The last step. */
+    @Command(
+            name = "discard",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Deletes a tenant that has moved, or an incomplete copy, with its znodes, quotas and roles.",
+                "Its users stay, and its root stays closed."
+            })
+    static final class Discard extends TenantMoveCommand {
+        @Option(
+                names = "--force",
+                description =
+                        "Also a frozen tenant without a finished move. Make sure that another ensemble serves it.")
+        private boolean isForced;
+
+        @Override
+        int run(TenantMoves moves) {
+            boolean existed = moves.discard(reached(connection()), isForced);
+            return print(
+                    new JsonLine().put("existed", existed),
+                    existed ? name + " is discarded." : "There is no tenant " + name + "; nothing was deleted.");
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package io.grove.cli.access;
+
+import io.grove.cli.JsonLine;
+import io.grove.cli.policy.TenantLimit;
+import io.grove.client.Tenant;
+import io.grove.client.TenantUsage;
+import io.grove.client.TenantUsage.AtMember;
+import java.util.List;
+import java.util.function.ToLongFunction;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * The use of one tenant beside its limits. Limits on watches and requests apply at each member, so their use is that of
+ * the busiest one.
+ *
+ * @param answers what each member says; at least one
+ */
+record TenantReport(List<TenantUsage> answers) {
+    /** The limits that have a use. */
+    static final List<TenantLimit> USED = List.of(
+            TenantLimit.BYTES, TenantLimit.ZNODES, TenantLimit.SESSIONS, TenantLimit.WATCHES, TenantLimit.REQUESTS);
+
+    Tenant tenant() {
+        return answers.get(0).tenant();
+    }
+
+    private long use(TenantLimit limit) {
+        return switch (limit) {
+            case BYTES -> answers.get(0).bytes();
+            case ZNODES -> answers.get(0).znodes();
+            case SESSIONS -> answers.get(0).sessions();
+            case WATCHES -> atMembers(AtMember::watches).max().orElse(0);
+            case REQUESTS, BURST -> atMembers(AtMember::requestsPerSecond).max().orElse(0);
+        };
+    }
+
+    private LongStream atMembers(ToLongFunction<AtMember> number) {
+        return members().mapToLong(number);
+    }
+
+    Stream<AtMember> members() {
+        return answers.stream().map(TenantUsage::atMember);
+    }
+
+    long delayed() {
+        return atMembers(AtMember::delayed).sum();
+    }
+
+    long refused() {
+        return atMembers(AtMember::refused).sum();
+    }
+
+    /** The use, and the limit if there is one. */
+    String cell(TenantLimit limit) {
+        long max = limit.in(tenant().limits());
+        return limit.amount(use(limit)) + (max == 0 ? "" : " of " + limit.amount(max));
+    }
+
+    /** A sentence for each limit that is exceeded. */
+    List<String> excesses() {
+        return USED.stream()
+                .filter(limit -> limit != TenantLimit.REQUESTS)
+                .filter(limit -> limit.in(tenant().limits()) > 0 && use(limit) > limit.in(tenant().limits()))
+                .map(limit -> "the tenant " + tenant().name() + " is beyond its limit on " + limit.word() + ", with "
+                        + cell(limit) + ": it keeps what it has, and gets no more")
+                .toList();
+    }
+
+    /** The fields of a tenant without its use. A limit that does not apply is missing. */
+    static JsonLine fields(Tenant tenant) {
+        JsonLine limits = new JsonLine();
+        Stream.of(TenantLimit.values())
+                .filter(limit -> limit.in(tenant.limits()) > 0)
+                .forEach(limit -> limits.put(limit.word(), limit.in(tenant.limits())));
+        return new JsonLine()
+                .put("tenant", tenant.name())
+                .put("root", tenant.root())
+                .put("frozen", tenant.isFrozen())
+                .put("limits", limits);
+    }
+
+    JsonLine fields() {
+        JsonLine use = new JsonLine();
+        USED.forEach(limit -> use.put(limit.word(), use(limit)));
+        return fields(tenant())
+                .put("use", use)
+                .put("delayed", delayed())
+                .put("refused", refused())
+                .put("members", members().map(TenantReport::fields).toList());
+    }
+
+    private static JsonLine fields(AtMember member) {
+        return new JsonLine()
+                .put("member", member.id())
+                .put("watches", member.watches())
+                .put("requests", member.requestsPerSecond())
+                .put("delayed", member.delayed())
+                .put("refused", member.refused());
+    }
+}

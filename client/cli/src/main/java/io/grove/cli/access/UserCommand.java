@@ -1,0 +1,184 @@
+package io.grove.cli.access;
+
+import io.grove.cli.JsonLine;
+import io.grove.cli.Listing;
+import io.grove.cli.policy.Texts;
+import io.grove.client.AccessEdit;
+import io.grove.client.AccessPolicy;
+import io.grove.client.GroveAdmin;
+import io.grove.client.GroveException;
+import io.grove.client.GroveException.Reason;
+import io.grove.client.Identity;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code grove user}: users and their secrets. */
+@Command(
+        name = "user",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND",
+        description = "Adds, lists and removes users, and rotates their secrets. Changes need ADMIN on /zookeeper.",
+        subcommands = {
+            UserCommand.Add.class,
+            UserCommand.Ls.class,
+            UserCommand.Rotate.class,
+            UserCommand.Retire.class,
+            UserCommand.Remove.class
+        })
+final class UserCommand {
+    private UserCommand() {}
+
+    /** Adds users, and prints a generated secret for each. */
+    @Command(
+            name = "add",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Adds users, and prints a generated secret for each. The ensemble gets only its hash.",
+                "A client with --auth digest:NAME:SECRET has the identity user:NAME."
+            })
+    static final class Add extends NewSecrets {
+
+        @Parameters(
+                arity = "1..*",
+                paramLabel = "NAME",
+                description = "1 to 63 letters, digits, '.', '-' and '_'.",
+                converter = Texts.Name.class)
+        private List<String> users = List.of();
+
+        @Override
+        int run(GroveAdmin admin) {
+            return addSecrets(admin, users.stream().map(AccessEdit.AddUser::new).toList(), users);
+        }
+    }
+
+    /** Prints the users, with their roles and the ids of their secrets. */
+    @Command(
+            name = "list",
+            aliases = "ls",
+            mixinStandardHelpOptions = true,
+            description = "Prints the users, with their roles and the ids of their secrets. Needs the duty observe.")
+    static final class Ls extends PolicyCommand {
+
+        @Override
+        int run(GroveAdmin admin) {
+            AccessPolicy policy = await(admin.policy());
+            Map<Identity, List<String>> roles = new HashMap<>();
+            policy.roles()
+                    .forEach((name, role) -> role.members()
+                            .forEach(member -> roles.computeIfAbsent(member, absent -> new ArrayList<>())
+                                    .add(name)));
+            Listing listing = output().listing("USER", "ROLES", "SECRETS");
+            policy.users().forEach((user, secrets) -> {
+                List<String> own = roles.getOrDefault(new Identity("user", user), List.of());
+                listing.add(
+                        new JsonLine()
+                                .put("user", user)
+                                .texts("roles", own)
+                                .put("secrets", secrets.stream().map(Ls::fields).toList()),
+                        user,
+                        user,
+                        cell(own),
+                        cell(secrets.stream().map(Ls::text).toList()));
+            });
+            listing.end();
+            return 0;
+        }
+
+        private static JsonLine fields(AccessPolicy.Secret secret) {
+            return new JsonLine()
+                    .put("id", secret.id())
+                    .put("created_ms", secret.created().toEpochMilli());
+        }
+
+        private static String text(AccessPolicy.Secret secret) {
+            return secret.id() + " (" + secret.created().truncatedTo(ChronoUnit.SECONDS) + ")";
+        }
+    }
+
+    /** Gives a user a new secret, and prints it. */
+    @Command(
+            name = "rotate",
+            mixinStandardHelpOptions = true,
+            description = "Gives a user a new secret, and prints it. The old one is valid until 'grove user"
+                    + " retire'; a user has at most two.")
+    static final class Rotate extends NewSecrets {
+        @Parameters(index = "0", paramLabel = "NAME", description = "The user.", converter = Texts.Name.class)
+        private String user = "";
+
+        @Override
+        int run(GroveAdmin admin) {
+            return addSecrets(admin, List.of(), List.of(user));
+        }
+    }
+
+    /** Removes a secret of a user. */
+    @Command(
+            name = "retire",
+            mixinStandardHelpOptions = true,
+            description = "Removes a secret of a user. The streams that have used it end with AUTH_FAILED.")
+    static final class Retire extends PolicyCommand {
+        @Parameters(index = "0", paramLabel = "NAME", description = "The user.", converter = Texts.Name.class)
+        private String user = "";
+
+        @Parameters(
+                index = "1",
+                arity = "0..1",
+                paramLabel = "ID",
+                description = "The id of the secret. Default: the older one of two")
+        private @Nullable String id;
+
+        @Override
+        int run(GroveAdmin admin) {
+            String retired = id == null ? older(await(admin.policy())) : id;
+            if (!retired.matches("[0-9a-f]{8}")) {
+                throw wrongUsage("the id of a secret has 8 hexadecimal digits, as 'grove user list' prints them");
+            }
+            return change(
+                    admin,
+                    List.of(new AccessEdit.RemoveSecret(user, retired)),
+                    new JsonLine().put("user", user).put("id", retired),
+                    "removed the secret " + retired + " of " + user);
+        }
+
+        private String older(AccessPolicy policy) {
+            List<AccessPolicy.Secret> secrets = policy.users().get(user);
+            if (secrets == null) {
+                throw new GroveException(Reason.NO_NODE, "there is no user " + user);
+            }
+            if (secrets.size() < 2) {
+                throw new GroveException(
+                        Reason.BAD_ARGUMENTS,
+                        "the user " + user
+                                + " has no older secret; 'grove user rotate' adds a new one,"
+                                + " and ID removes the only one");
+            }
+            return secrets.get(0).id();
+        }
+    }
+
+    /** Removes a user with its secrets and bindings. */
+    @Command(
+            name = "remove",
+            aliases = "rm",
+            mixinStandardHelpOptions = true,
+            description = "Removes a user with its secrets and bindings. Its streams end with AUTH_FAILED.")
+    static final class Remove extends PolicyCommand {
+        @Parameters(index = "0", paramLabel = "NAME", description = "The user.", converter = Texts.Name.class)
+        private String user = "";
+
+        @Override
+        int run(GroveAdmin admin) {
+            return change(
+                    admin,
+                    List.of(new AccessEdit.RemoveUser(user)),
+                    new JsonLine().put("user", user),
+                    "removed the user " + user);
+        }
+    }
+}

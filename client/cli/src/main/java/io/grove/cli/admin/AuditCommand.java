@@ -1,0 +1,208 @@
+package io.grove.cli.admin;
+
+import io.grove.cli.ConnectedCommand;
+import io.grove.cli.ConnectionOptions;
+import io.grove.cli.DataFolders.RefusedException;
+import io.grove.cli.GroveCli;
+import io.grove.cli.Listing;
+import io.grove.cli.time.PastTime;
+import io.grove.cli.znode.OutputPipe;
+import io.grove.client.AuditOptions;
+import io.grove.client.AuditRecord;
+import io.grove.client.Root;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code grove audit}: who did what. */
+@Command(
+        name = "audit",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Prints who changed, deleted, was refused, logged in or administered, from the records of all members.",
+            "The newest record comes last. Exit code 5: records of a member are missing, because it does not answer.",
+            "Needs ADMIN on /zookeeper, or the duty observe. Owners of tenants get the records of these."
+        })
+final class AuditCommand extends ConnectedCommand {
+    private static final long PAUSE_MS = 1_000;
+
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "PATH",
+            description = "Only what concerns this znode, its descendants, or a deleted tree that contained it.")
+    private String path = "";
+
+    @Option(
+            names = "--since",
+            paramLabel = "TIME",
+            description = "Only from this time on: 1h30m ago, yesterday, 09:00, '2026-01-31 09:00' in local time,"
+                    + " or 2026-01-31T09:00:00Z.",
+            converter = PastTime.class)
+    private @Nullable Instant since;
+
+    @Option(
+            names = "--until",
+            paramLabel = "TIME",
+            description = "Only before this time, in the same form.",
+            converter = PastTime.class)
+    private @Nullable Instant until;
+
+    @Option(
+            names = "--user",
+            paramLabel = "NAME",
+            description = "Only of this user, such as ann or x509:CN=ann; or of an address, a client, a session, or"
+                    + " 'service' for the ensemble itself.")
+    private String user = "";
+
+    @Option(
+            names = "--operation",
+            paramLabel = "NAME",
+            split = ",",
+            description = "Only these operations, such as delete,delete_tree.")
+    private Set<String> operations = Set.of();
+
+    @Option(names = "--tenant", paramLabel = "NAME", description = "Only the records of this tenant.")
+    private String tenant = "";
+
+    @Option(names = "--refused", description = "Only what was refused, or would be.")
+    private boolean isRefused;
+
+    @Option(
+            names = "--outcome",
+            paramLabel = "NAME",
+            split = ",",
+            description = "Only these outcomes, such as OK, NO_AUTH, or WOULD_REFUSE of 'grove access close --report'.")
+    private Set<String> outcomes = Set.of();
+
+    @Option(names = "--limit", paramLabel = "N", description = "Only the newest N records. Default: ${DEFAULT-VALUE}")
+    private int limit = 100;
+
+    @Option(names = "--follow", description = "Then prints further records as they come, until Ctrl-C.")
+    private boolean isFollowing;
+
+    @Option(
+            names = "--data",
+            paramLabel = "FOLDER",
+            description = "Reads the records in the data folder of a member, which need not run; or in audit.folder.")
+    private @Nullable Path data;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        if (limit < 1) {
+            throw wrongUsage("--limit " + limit + " is below 1");
+        }
+        AuditOptions wanted = new AuditOptions(
+                path,
+                Optional.ofNullable(since),
+                Optional.ofNullable(until),
+                user,
+                lowerCase(operations),
+                isRefused || (!outcomes.isEmpty() && !lowerCase(outcomes).contains("ok")),
+                outcomes.isEmpty() ? Math.min(limit, 1_000) : 1_000,
+                "",
+                "",
+                tenant);
+        return data == null ? ofEnsemble(wanted) : ofFolder(wanted, data);
+    }
+
+    private static Set<String> lowerCase(Set<String> names) {
+        return Set.copyOf(names.stream()
+                .map(name -> name.strip().toLowerCase(Locale.ROOT))
+                .toList());
+    }
+
+    /** Members do not select by outcome, so the command does. */
+    private Predicate<AuditRecord> hasOutcome() {
+        Set<String> names = lowerCase(outcomes);
+        return record -> names.isEmpty() || names.contains(record.outcome().toLowerCase(Locale.ROOT));
+    }
+
+    private int ofEnsemble(AuditOptions wanted) throws InterruptedException {
+        try (AuditSurvey survey = new AuditSurvey(connection().configWithoutSession(), wanted, hasOutcome())) {
+            remarkOnRoot();
+            print(survey.newest(limit));
+            boolean isComplete = survey.isComplete();
+            Set<String> remarks = survey.remarks();
+            remarks.forEach(output()::incomplete);
+            if (isFollowing) {
+                follow(survey, remarks);
+            }
+            return isComplete ? 0 : GroveCli.DEGRADED;
+        }
+    }
+
+    /** A path that is meant to be relative would seem to have no records. */
+    private void remarkOnRoot() {
+        Root root = connection().root();
+        if (path.matches("/.+") && root.relative(path).isEmpty()) {
+            output().remark("The audit has whole paths, and " + path + " is outside of the root: did you mean " + root
+                    + path + "?");
+        }
+    }
+
+    private void follow(AuditSurvey survey, Set<String> remarksAtFirst) throws InterruptedException {
+        AuditText text = new AuditText(path);
+        Set<String> known = remarksAtFirst;
+        while (!output().isReaderGone() && !OutputPipe.hasNoReader()) {
+            Thread.sleep(PAUSE_MS);
+            for (AuditRecord record : survey.further()) {
+                output().result(AuditText.fields(record), AuditText.value(record), text.line(record));
+            }
+            Set<String> remarks = survey.remarks();
+            for (String remark : remarks) {
+                if (!known.contains(remark)) {
+                    output().incomplete(remark);
+                }
+            }
+            known = remarks;
+        }
+    }
+
+    private int ofFolder(AuditOptions wanted, Path folder) {
+        List<String> misplaced =
+                new ArrayList<>(ConnectionOptions.givenTo(spec().commandLine().getParseResult()));
+        if (isFollowing) {
+            misplaced.add("--follow");
+        }
+        for (String option : misplaced) {
+            throw wrongUsage("--data needs no ensemble, so " + option + " does not go with it");
+        }
+        if (!(source() instanceof GroveCli program) || program.folders() == null) {
+            throw wrongUsage("this program does not contain the server, and can't read --data");
+        }
+        try {
+            List<AuditRecord> records =
+                    program.folders().auditRecords(folder, wanted, outcomes.isEmpty() ? limit : Integer.MAX_VALUE);
+            print(AuditSurvey.merged(records.stream().filter(hasOutcome()).toList(), limit));
+            return 0;
+        } catch (RefusedException e) {
+            output().failure(e.reason(), String.valueOf(e.getMessage()), Optional.empty());
+            return GroveCli.REFUSED;
+        }
+    }
+
+    private void print(List<AuditRecord> records) {
+        AuditText text = new AuditText(path);
+        boolean hasTenants =
+                records.stream().anyMatch(record -> !record.tenants().isEmpty());
+        Listing listing = hasTenants
+                ? output().listing("TIME", "ZXID", "WHO", "OPERATION", "ABOUT", "OUTCOME", "TENANT")
+                : output().listing("TIME", "ZXID", "WHO", "OPERATION", "ABOUT", "OUTCOME");
+        records.forEach(record ->
+                listing.add(AuditText.fields(record), AuditText.value(record), text.cells(record, hasTenants)));
+        listing.end();
+        if (records.isEmpty()) {
+            output().remark("There are no such records.");
+        }
+    }
+}

@@ -1,0 +1,118 @@
+package io.grove.cli.admin;
+
+import io.grove.Grove;
+import io.grove.api.internal.audit.AuditDuplicates;
+import io.grove.client.AuditOptions;
+import io.grove.client.AuditPage;
+import io.grove.client.AuditRecord;
+import io.grove.client.ClientConfig;
+import io.grove.client.GroveException;
+import io.grove.client.internal.MemberRoutes;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The records of all members in one order. When one does not answer, the records of the others are shown. Not
+ * thread-safe.
+ */
+final class AuditSurvey implements AutoCloseable {
+    private static final Duration ANSWER_MAX = Duration.ofSeconds(5);
+
+    private final AuditOptions wanted;
+    private final Instant begin = Instant.now();
+    private final List<AuditedMember> members;
+    private final List<String> problems;
+
+    AuditSurvey(ClientConfig config, AuditOptions wanted, Predicate<AuditRecord> isWanted) {
+        Duration given = config.requestTimeout();
+        ClientConfig each = config.withRequestTimeout(given.compareTo(ANSWER_MAX) < 0 ? given : ANSWER_MAX)
+                .withLearnMembers(false);
+        MemberRoutes routes = MemberRoutes.of(each);
+        this.wanted = wanted;
+        this.problems = routes.problems();
+        this.members = routes.addresses().stream()
+                .map(address -> new AuditedMember(address, Grove.admin(each.withMembers(List.of(address))), isWanted))
+                .toList();
+    }
+
+    /**
+     * The newest records, the newest of all at the end. Fails when no member answers, or when the caller may not read
+     * them.
+     */
+    List<AuditRecord> newest(int limit) {
+        List<AuditRecord> records = ask(member -> wanted, limit);
+        requireAnswer();
+        return merged(records, limit);
+    }
+
+    /** What was recorded since the last answer of each member. */
+    List<AuditRecord> further() {
+        return merged(ask(this::further, Integer.MAX_VALUE), Integer.MAX_VALUE);
+    }
+
+    private AuditOptions further(AuditedMember member) {
+        return member.newestToken().isEmpty()
+                ? wanted.since(begin) // It did not answer before.
+                : wanted.after(member.newestToken());
+    }
+
+    private List<AuditRecord> ask(Function<AuditedMember, AuditOptions> question, int limit) {
+        Map<AuditedMember, AuditOptions> questions = new LinkedHashMap<>();
+        members.forEach(member -> questions.put(member, question.apply(member)));
+        Map<AuditedMember, CompletableFuture<AuditPage>> answers = new LinkedHashMap<>();
+        questions.forEach((member, options) -> answers.put(member, member.ask(options)));
+        List<AuditRecord> records = new ArrayList<>();
+        answers.forEach((member, answer) ->
+                records.addAll(member.collect(answer, questions.getOrDefault(member, wanted), limit)));
+        return records;
+    }
+
+    private void requireAnswer() {
+        List<GroveException> failures =
+                members.stream().flatMap(member -> member.failure().stream()).toList();
+        if (failures.size() == members.size()) {
+            throw failures.get(0).rethrown();
+        }
+    }
+
+    /** What people should know of the members after the last question. */
+    Set<String> remarks() {
+        return Stream.concat(problems.stream(), members.stream().map(AuditedMember::remark))
+                .filter(remark -> !remark.isEmpty())
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /** Whether every member has answered the last question. */
+    boolean isComplete() {
+        return problems.isEmpty()
+                && members.stream().allMatch(member -> member.failure().isEmpty());
+    }
+
+    /** The newest of these records in their order, without duplicates. */
+    static List<AuditRecord> merged(List<AuditRecord> records, int limit) {
+        AuditDuplicates duplicates = new AuditDuplicates();
+        List<AuditRecord> merged = records.stream()
+                .sorted(Comparator.comparingLong(AuditRecord::zxid).thenComparing(AuditRecord::time))
+                .filter(record -> duplicates.keeps(
+                        record.client().isService(), record.zxid(), record.operation(), record.paths()))
+                .toList();
+        return merged.subList(Math.max(0, merged.size() - limit), merged.size());
+    }
+
+    @Override
+    public void close() {
+        members.forEach(AuditedMember::close);
+    }
+}

@@ -1,0 +1,92 @@
+package io.grove.cli.admin;
+
+import io.grove.client.AuditOptions;
+import io.grove.client.AuditPage;
+import io.grove.client.AuditRecord;
+import io.grove.client.GroveAdmin;
+import io.grove.client.GroveException;
+import io.grove.client.GroveException.Reason;
+import io.grove.client.MemberAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
+
+/** The records of one member. Not thread-safe. */
+final class AuditedMember implements AutoCloseable {
+    private final MemberAddress address;
+    private final GroveAdmin admin;
+    private final Predicate<AuditRecord> isWanted;
+    private String id = "";
+    private String newestToken = "";
+    private boolean isEnabled = true;
+    private Optional<GroveException> failure = Optional.empty();
+
+    AuditedMember(MemberAddress address, GroveAdmin admin, Predicate<AuditRecord> isWanted) {
+        this.address = address;
+        this.admin = admin;
+        this.isWanted = isWanted;
+    }
+
+    /** For what it records after its last answer; empty if it has not answered yet. */
+    String newestToken() {
+        return newestToken;
+    }
+
+    /** Why it has not answered the last question. */
+    Optional<GroveException> failure() {
+        return failure;
+    }
+
+    /** Begins to ask. */
+    CompletableFuture<AuditPage> ask(AuditOptions wanted) {
+        return admin.auditRecords(wanted);
+    }
+
+    /** The records of the first page and, up to this number, of further ones; none if the member does not answer. */
+    List<AuditRecord> collect(CompletableFuture<AuditPage> first, AuditOptions wanted, int limit) {
+        List<AuditRecord> records = new ArrayList<>();
+        try {
+            AuditPage page = first.join();
+            page.records().stream().filter(isWanted).forEach(records::add);
+            String newest = page.newestToken();
+            while (records.size() < limit && !page.nextPageToken().isEmpty()) {
+                page = admin.auditRecords(wanted.next(page.nextPageToken())).join();
+                page.records().stream().filter(isWanted).forEach(records::add);
+            }
+            id = page.member();
+            isEnabled = page.isEnabled();
+            newestToken = newest;
+            failure = Optional.empty();
+            return records;
+        } catch (CompletionException e) {
+            if (!(e.getCause() instanceof GroveException refused)) {
+                throw e;
+            }
+            if (refused.reason() == Reason.NO_AUTH || refused.reason() == Reason.BAD_ARGUMENTS) {
+                throw refused.rethrown();
+            }
+            failure = Optional.of(refused);
+            return List.of();
+        }
+    }
+
+    /** What people should know of it; empty if it has answered as it should. */
+    String remark() {
+        String name = id.isEmpty() ? address.toString() : id + " (" + address + ")";
+        if (failure.isEmpty()) {
+            return isEnabled ? "" : name + " records nothing: its setting audit.enabled is false";
+        }
+        boolean isOld =
+                failure.filter(why -> why.reason() == Reason.UNIMPLEMENTED).isPresent();
+        return "the records of " + name + " are missing: "
+                + (isOld ? "it runs a version without them" : "it does not answer");
+    }
+
+    @Override
+    public void close() {
+        admin.close();
+    }
+}

@@ -1,0 +1,88 @@
+package io.grove.cli.admin;
+
+import io.grove.Grove;
+import io.grove.cli.GroveCli;
+import io.grove.cli.Output;
+import io.grove.client.ClientConfig;
+import io.grove.client.GroveAdmin;
+import io.grove.client.GroveException;
+import io.grove.client.GroveException.Reason;
+import io.grove.client.MemberAddress;
+import io.grove.client.internal.MemberRoutes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+
+/** Asks all members the same question, and says which answers are missing. Not thread-safe. */
+final class EachMember implements AutoCloseable {
+    private static final Duration ANSWER_MAX = Duration.ofSeconds(3);
+    private static final Set<Reason> NO_ANSWER =
+            Set.of(Reason.REQUEST_TIMEOUT, Reason.NO_LEADER, Reason.TLS_FAILED, Reason.UNIMPLEMENTED);
+
+    private final Map<MemberAddress, GroveAdmin> members = new LinkedHashMap<>();
+    private final List<String> problems;
+
+    /** The members that did not answer the last question. */
+    private final List<MemberAddress> silent = new ArrayList<>();
+
+    EachMember(ClientConfig config) {
+        // The others are shown although one does not answer.
+        Duration given = config.requestTimeout();
+        Duration patience = given.compareTo(ANSWER_MAX) < 0 ? given : ANSWER_MAX;
+        ClientConfig each = config.withRequestTimeout(patience).withLearnMembers(false);
+        MemberRoutes routes = MemberRoutes.of(each);
+        problems = routes.problems();
+        for (MemberAddress member : routes.addresses()) {
+            members.put(member, Grove.admin(each.withMembers(List.of(member))));
+        }
+    }
+
+    /** The answers; fails when no member answers, or when one refuses. */
+    <T> List<T> ask(Function<GroveAdmin, CompletableFuture<T>> question) {
+        Map<MemberAddress, CompletableFuture<T>> asked = new LinkedHashMap<>();
+        members.forEach((address, admin) -> asked.put(address, question.apply(admin)));
+        List<T> answers = new ArrayList<>();
+        List<GroveException> failures = new ArrayList<>();
+        silent.clear();
+        asked.forEach((address, answer) -> {
+            try {
+                answers.add(answer.join());
+            } catch (CompletionException e) {
+                if (!(e.getCause() instanceof GroveException failure)) {
+                    throw e;
+                }
+                failures.add(failure);
+                if (!NO_ANSWER.contains(failure.reason())) {
+                    throw failure.rethrown();
+                }
+                silent.add(address);
+            }
+        });
+        if (answers.isEmpty()) {
+            throw failures.get(0).rethrown();
+        }
+        return answers;
+    }
+
+    /** Says whose {@code things} the last answers lack. */
+    void printMissing(Output output, String things) {
+        problems.forEach(output::incomplete);
+        silent.forEach(address -> output.incomplete(address + " does not answer, so its " + things + " are missing"));
+    }
+
+    /** The exit code for the last answers. */
+    int exitCode() {
+        return silent.isEmpty() && problems.isEmpty() ? 0 : GroveCli.DEGRADED;
+    }
+
+    @Override
+    public void close() {
+        members.values().forEach(GroveAdmin::close);
+    }
+}

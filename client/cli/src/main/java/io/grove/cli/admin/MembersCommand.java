@@ -1,0 +1,240 @@
+package io.grove.cli.admin;
+
+import io.grove.Grove;
+import io.grove.api.internal.health.SizedLimits;
+import io.grove.cli.ConnectedCommand;
+import io.grove.cli.JsonLine;
+import io.grove.cli.Listing;
+import io.grove.cli.admin.SessionsCommand.AdminCommand;
+import io.grove.cli.context.Reachability;
+import io.grove.cli.time.DurationOption;
+import io.grove.client.ChangeOptions;
+import io.grove.client.ClientConfig;
+import io.grove.client.GroveAdmin;
+import io.grove.client.MemberClient;
+import io.grove.client.MemberDescription;
+import io.grove.client.NewMember;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code grove members}: lists and changes the members of the ensemble. */
+@Command(
+        name = "members",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND",
+        description = "Lists and changes the members of the ensemble. Changes need ADMIN on /zookeeper, or the"
+                + " duty members.",
+        subcommands = {
+            MembersCommand.Ls.class,
+            MembersCommand.Add.class,
+            MembersCommand.Promote.class,
+            MembersCommand.Remove.class,
+            MembersCommand.Replace.class,
+            MembersCommand.Transfer.class
+        })
+final class MembersCommand {
+    private MembersCommand() {}
+
+    /** Lists the members. */
+    @Command(
+            name = "list",
+            aliases = "ls",
+            mixinStandardHelpOptions = true,
+            description = "Prints all members. LAG is in log entries, as the leader sees it.")
+    static final class Ls extends AdminCommand {
+        @Override
+        int run(GroveAdmin admin) {
+            print(this, await(admin.members()));
+            return 0;
+        }
+    }
+
+    /** A command that changes the membership. */
+    abstract static class Change extends ConnectedCommand {
+        private static final Duration BEYOND_CATCH_UP = Duration.ofSeconds(45);
+
+        @Option(
+                names = "--catch-up",
+                paramLabel = "SECONDS",
+                description = "Time limit for a new member to catch up, in seconds or with a unit. Default: 60, and as"
+                        + " much again for each 256 MiB of the state.",
+                converter = DurationOption.Seconds.class)
+        private @Nullable Duration givenCatchUp;
+
+        @Option(
+                names = "--force",
+                description = "Do it even if the running voters would then be no majority. The ensemble is unavailable"
+                        + " until there are enough of them again.")
+        private boolean isForced;
+
+        abstract List<MemberDescription> change(GroveAdmin admin, ChangeOptions options);
+
+        /** As the first ready member tells it, because the one to replace may be silent; 0 if none does. */
+        private long stateBytes() {
+            ClientConfig config = connection().clientConfig();
+            List<MemberClient> members = config.members().stream()
+                    .map(address -> Grove.member(address, config.requestTimeout(), config.tls()))
+                    .toList();
+            CompletableFuture<Long> first = new CompletableFuture<>();
+            CompletableFuture<?>[] answers = members.stream()
+                    .map(member -> member.status()
+                            .thenApply(status -> status.notReady().isEmpty()
+                                    && first.complete(status.state().bytes())))
+                    .toArray(CompletableFuture<?>[]::new);
+            var unused = CompletableFuture.allOf(answers).whenComplete((all, failure) -> first.complete(0L));
+            try {
+                return first.join();
+            } finally {
+                members.forEach(MemberClient::close);
+            }
+        }
+
+        @Override
+        public Integer call() {
+            Reachability.require(connection().servers(), connection().waiting());
+            Duration catchUp = givenCatchUp != null ? givenCatchUp : SizedLimits.catchUp(stateBytes());
+            try (GroveAdmin admin =
+                    Grove.admin(connection().clientConfig().withRequestTimeout(catchUp.plus(BEYOND_CATCH_UP)))) {
+                List<MemberDescription> changed = change(admin, new ChangeOptions(catchUp, isForced));
+                print(this, changed);
+                return 0;
+            } catch (IllegalArgumentException e) {
+                throw wrongUsage(String.valueOf(e.getMessage()));
+            }
+        }
+    }
+
+    /** Adds a member. */
+    @Command(
+            name = "add",
+            mixinStandardHelpOptions = true,
+            description = "Adds a member that was started with --join=true. It has no vote until it is promoted.")
+    static final class Add extends Change {
+        @Parameters(
+                index = "0",
+                paramLabel = "MEMBER",
+                description = "host:peer-port, or id=host:client-port:peer-port:raft-port.")
+        private String member = "";
+
+        @Option(names = "--promote", description = "Give it a vote as soon as it has caught up.")
+        private boolean promote;
+
+        @Override
+        List<MemberDescription> change(GroveAdmin admin, ChangeOptions options) {
+            return AdminCommand.await(admin.addMember(NewMember.parse(member), promote, options));
+        }
+    }
+
+    /** Gives a member a vote. */
+    @Command(
+            name = "promote",
+            mixinStandardHelpOptions = true,
+            description = "Gives a member a vote, once it has caught up.")
+    static final class Promote extends Change {
+        @Parameters(index = "0", paramLabel = "ID", description = "Its id.")
+        private String id = "";
+
+        @Override
+        List<MemberDescription> change(GroveAdmin admin, ChangeOptions options) {
+            return AdminCommand.await(admin.promoteMember(id, options));
+        }
+    }
+
+    /** Removes a member. */
+    @Command(
+            name = "remove",
+            aliases = "rm",
+            mixinStandardHelpOptions = true,
+            description = "Removes a member, running or not. A running member stops by itself, with exit code 6.")
+    static final class Remove extends Change {
+        @Parameters(index = "0", paramLabel = "ID", description = "Its id.")
+        private String id = "";
+
+        @Override
+        List<MemberDescription> change(GroveAdmin admin, ChangeOptions options) {
+            return AdminCommand.await(admin.removeMember(id, options));
+        }
+    }
+
+    /** Replaces a member. */
+    @Command(
+            name = "replace",
+            mixinStandardHelpOptions = true,
+            description = "Adds a member and, once it has caught up, replaces another one by it.")
+    static final class Replace extends Change {
+        @Parameters(index = "0", paramLabel = "ID", description = "Id of the member to remove, running or not.")
+        private String id = "";
+
+        @Parameters(
+                index = "1",
+                paramLabel = "MEMBER",
+                description = "The member to add: host:peer-port, or id=host:client-port:peer-port:raft-port.")
+        private String member = "";
+
+        @Override
+        List<MemberDescription> change(GroveAdmin admin, ChangeOptions options) {
+            return AdminCommand.await(admin.replaceMember(id, NewMember.parse(member), options));
+        }
+    }
+
+    /** Transfers leadership to another member. */
+    @Command(
+            name = "transfer",
+            mixinStandardHelpOptions = true,
+            description = "Transfers leadership to the given member, or to the one that follows best.")
+    static final class Transfer extends AdminCommand {
+        @Parameters(index = "0", arity = "0..1", paramLabel = "ID", description = "Id of a voter.")
+        private String id = "";
+
+        @Override
+        int run(GroveAdmin admin) {
+            String leader = await(admin.transferLeadership(id));
+            output().result(new JsonLine().put("leader", leader), leader, leader);
+            return 0;
+        }
+    }
+
+    private static void print(ConnectedCommand command, List<MemberDescription> members) {
+        Listing listing =
+                command.output().listing("MEMBER", "PART", "CLIENT", "PEER", "RAFT", "REACHABLE", "LAG", "ZONE");
+        for (MemberDescription member : members) {
+            listing.add(
+                    fields(member),
+                    member.id(),
+                    member.id(),
+                    part(member),
+                    member.clientAddress(),
+                    member.peerAddress(),
+                    member.raftAddress(),
+                    member.isReachable().map(yes -> yes ? "yes" : "no").orElse("-"),
+                    member.lag().isPresent() ? member.lag().getAsLong() : "-",
+                    member.zone().isEmpty() ? "-" : member.zone());
+        }
+        listing.end();
+    }
+
+    private static String part(MemberDescription member) {
+        if (member.isLeader()) {
+            return "leader";
+        }
+        return member.isVoter() ? "voter" : "listener";
+    }
+
+    private static JsonLine fields(MemberDescription member) {
+        JsonLine line = new JsonLine()
+                .put("member", member.id())
+                .put("voter", member.isVoter())
+                .put("leader", member.isLeader())
+                .put("client_address", member.clientAddress())
+                .put("peer_address", member.peerAddress())
+                .put("raft_address", member.raftAddress());
+        member.isReachable().ifPresent(reachable -> line.put("reachable", reachable));
+        member.lag().ifPresent(lag -> line.put("lag", lag));
+        return member.zone().isEmpty() ? line : line.put("zone", member.zone());
+    }
+}

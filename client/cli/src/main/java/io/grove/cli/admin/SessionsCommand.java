@@ -1,0 +1,188 @@
+package io.grove.cli.admin;
+
+import io.grove.Grove;
+import io.grove.cli.ConnectedCommand;
+import io.grove.cli.GroveCli;
+import io.grove.cli.JsonLine;
+import io.grove.cli.Listing;
+import io.grove.cli.context.Reachability;
+import io.grove.cli.policy.Texts;
+import io.grove.cli.znode.ReaderCommand;
+import io.grove.client.EphemeralsOptions;
+import io.grove.client.GroveAdmin;
+import io.grove.client.GroveException;
+import io.grove.client.GroveException.Reason;
+import io.grove.client.GroveReader;
+import io.grove.client.Page;
+import io.grove.client.SessionDescription;
+import io.grove.client.SessionsOptions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code grove sessions}: lists and closes the sessions of clients, for administrators. */
+@Command(
+        name = "sessions",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND",
+        description = "Lists and kills the sessions of clients. Needs ADMIN on /zookeeper, or the duty"
+                + " observe to list and the duty sessions to kill. Owners of tenants list the sessions of these.",
+        subcommands = {SessionsCommand.Ls.class, SessionsCommand.Ephemerals.class, SessionsCommand.Kill.class})
+final class SessionsCommand {
+    private SessionsCommand() {}
+
+    /** A command for administrators. */
+    abstract static class AdminCommand extends ConnectedCommand {
+        abstract int run(GroveAdmin admin);
+
+        @Override
+        public Integer call() {
+            Reachability.require(connection().servers(), connection().waiting());
+            try (GroveAdmin admin = Grove.admin(connection().clientConfig())) {
+                return run(admin);
+            } catch (IllegalArgumentException e) {
+                throw wrongUsage(String.valueOf(e.getMessage()));
+            }
+        }
+
+        static <T> T await(CompletableFuture<T> future) {
+            try {
+                return future.join();
+            } catch (CompletionException e) {
+                throw e.getCause() instanceof GroveException failure ? failure.rethrown() : e;
+            }
+        }
+    }
+
+    /** Lists the sessions. */
+    @Command(
+            name = "list",
+            aliases = "ls",
+            mixinStandardHelpOptions = true,
+            description = "Prints all sessions; EPOCH is how often a client attached to it, the opening included.")
+    static final class Ls extends AdminCommand {
+        @Option(names = "--tenant", paramLabel = "NAME", description = "Only the sessions of this tenant.")
+        private String tenant = "";
+
+        @Override
+        int run(GroveAdmin admin) {
+            List<SessionDescription> sessions = new ArrayList<>();
+            SessionsOptions options = SessionsOptions.first().ofTenant(tenant);
+            Page<SessionDescription> page;
+            do {
+                page = await(admin.sessions(options));
+                // Members of earlier versions ignore the tenant.
+                page.items().stream()
+                        .filter(session -> tenant.isEmpty() || tenant.equals(session.tenant()))
+                        .forEach(sessions::add);
+                options = options.after(page.nextPageToken());
+            } while (page.hasNextPage());
+            boolean hasTenants =
+                    sessions.stream().anyMatch(session -> !session.tenant().isEmpty());
+            Listing listing = hasTenants
+                    ? output().listing("SESSION", "TIMEOUT", "EPHEMERALS", "EPOCH", "CLIENT", "LABELS", "TENANT")
+                    : output().listing("SESSION", "TIMEOUT", "EPHEMERALS", "EPOCH", "CLIENT", "LABELS");
+            sessions.forEach(session -> add(listing, session, hasTenants));
+            listing.end();
+            return 0;
+        }
+
+        private static void add(Listing listing, SessionDescription session, boolean hasColumn) {
+            JsonLine labels = new JsonLine();
+            new TreeMap<>(session.labels()).forEach(labels::put);
+            List<Object> cells = new ArrayList<>(List.of(
+                    session.id(),
+                    session.timeout().toMillis() + "ms",
+                    session.ephemerals(),
+                    session.attachEpoch(),
+                    session.clientName(),
+                    session.labels().isEmpty() ? "-" : new TreeMap<>(session.labels())));
+            if (hasColumn) {
+                cells.add(session.tenant().isEmpty() ? "-" : session.tenant());
+            }
+            listing.add(
+                    new JsonLine()
+                            .put("session", session.id())
+                            .put("client_name", session.clientName())
+                            .put("labels", labels)
+                            .put("timeout_ms", session.timeout().toMillis())
+                            .put("ephemerals", session.ephemerals())
+                            .put("attach_epoch", session.attachEpoch())
+                            .put("connected_here", session.isConnectedHere())
+                            .put("tenant", session.tenant()),
+                    session.id(),
+                    cells.toArray());
+        }
+    }
+
+    /** Lists the ephemerals of a session. */
+    @Command(
+            name = "ephemerals",
+            mixinStandardHelpOptions = true,
+            description = "Prints the paths of the ephemerals of a session.")
+    static final class Ephemerals extends ReaderCommand {
+        @Parameters(
+                index = "0",
+                paramLabel = "SESSION",
+                description = "Its number.",
+                converter = Texts.SessionNumber.class)
+        private long session;
+
+        @Override
+        int run(GroveReader reader) throws Exception {
+            if (reader.root().isNone()) {
+                return print(reader);
+            }
+            // The session may have ephemerals outside of the root.
+            try (GroveReader whole =
+                    Grove.reader(connection().configWithoutSession().withRoot("/"))) {
+                return print(whole);
+            }
+        }
+
+        private int print(GroveReader reader) throws InterruptedException {
+            EphemeralsOptions options = EphemeralsOptions.of(session);
+            Page<String> page;
+            do {
+                page = reader.blocking().ephemerals(options);
+                page.items().forEach(path -> output().result(new JsonLine().put("path", path), path, path));
+                options = options.after(page.nextPageToken());
+            } while (page.hasNextPage());
+            return 0;
+        }
+    }
+
+    /** Closes a session. */
+    @Command(
+            name = "kill",
+            mixinStandardHelpOptions = true,
+            description = "Closes a session and deletes its ephemerals; its client gets SESSION_EXPIRED.")
+    static final class Kill extends AdminCommand {
+        @Parameters(
+                index = "0",
+                paramLabel = "SESSION",
+                description = "Its number.",
+                converter = Texts.SessionNumber.class)
+        private long session;
+
+        @Override
+        int run(GroveAdmin admin) {
+            try {
+                long zxid = await(admin.killSession(session));
+                output().result(new JsonLine().put("session", session).put("zxid", zxid), "", "");
+                return 0;
+            } catch (GroveException e) {
+                if (e.reason() != Reason.SESSION_EXPIRED) {
+                    throw e;
+                }
+                output().failure(e); // The session of another client, so this is a refusal and not a lost connection.
+                return GroveCli.REFUSED;
+            }
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package io.grove.cli.admin;
+
+import io.grove.cli.ConnectedCommand;
+import io.grove.cli.context.Reachability;
+import io.grove.client.internal.EnsembleSurvey;
+
+/** A command that judges all members of an ensemble. */
+abstract class SurveyCommand extends ConnectedCommand {
+    /** Prints the judgement, and returns the exit code. */
+    abstract int judge(EnsembleSurvey survey);
+
+    @Override
+    public final Integer call() {
+        if (connection().waitingLimit() != null) {
+            try {
+                Reachability.require(connection().servers(), connection().waiting());
+            } catch (Reachability.ConnectionRefused e) {
+                // The judgement says that no member answers.
+            }
+        }
+        EnsembleSurvey survey =
+                EnsembleSurvey.of(connection().clientConfig(), connection().hasServers());
+        int exitCode = judge(survey);
+        for (EnsembleSurvey.Entry member : survey.members()) {
+            if (member.lag().isPresent()) {
+                output().incomplete(member.name() + " answers the leader, but can't be asked from here, so its state is"
+                        + " not checked: " + member.obstacle());
+            }
+        }
+        survey.needless()
+                .forEach(address -> output().remark("grove: note: no member answers at the given address " + address));
+        return exitCode;
+    }
+}

@@ -1,0 +1,49 @@
+package io.grove.cli.admin;
+
+import io.grove.cli.GroveCli;
+import io.grove.cli.JsonLine;
+import io.grove.cli.TextTable;
+import io.grove.client.GroveAdmin;
+import io.grove.client.UpgradeState;
+import java.util.TreeMap;
+import picocli.CommandLine.Command;
+
+/** {@code grove upgrade}: completes a rolling upgrade, for administrators. */
+@Command(
+        name = "upgrade",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND",
+        description = "Finishes a rolling upgrade. Needs ADMIN on /zookeeper, or the duty members.",
+        subcommands = UpgradeCommand.Finish.class)
+final class UpgradeCommand {
+    private UpgradeCommand() {}
+
+    /** Raises the feature level. */
+    @Command(
+            name = "finish",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Raises the feature level of the ensemble to the highest one that all members know. From then on no",
+                "member can return to the previous version. Exit codes: 0 done, 5 a member did not report its level,",
+                "or knows a lower one than another."
+            })
+    static final class Finish extends SessionsCommand.AdminCommand {
+        @Override
+        int run(GroveAdmin admin) {
+            UpgradeState state = await(admin.finishUpgrade());
+            TreeMap<String, Integer> levels = new TreeMap<>(state.knownLevels());
+            JsonLine known = new JsonLine();
+            TextTable table = new TextTable("feature level", String.valueOf(state.featureLevel()));
+            levels.forEach((member, level) -> {
+                known.put(member, level);
+                table.row(member, level == 0 ? "did not say" : "knows " + level);
+            });
+            JsonLine fields = new JsonLine()
+                    .put("feature_level", state.featureLevel())
+                    .put("finished", state.isFinished())
+                    .put("known", known);
+            output().result(fields, state.featureLevel(), table);
+            return state.isFinished() ? 0 : GroveCli.DEGRADED;
+        }
+    }
+}

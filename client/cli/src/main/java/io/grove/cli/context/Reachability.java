@@ -1,0 +1,110 @@
+package io.grove.cli.context;
+
+import io.grove.client.MemberAddress;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/**
+ * Checks that a member accepts connections before a command begins, so that a wrong address is reported immediately.
+ * The client itself would look for members until its timeout, because during the life of a program members come and go.
+ */
+final class Reachability {
+    private static final Duration PROBE_LIMIT = Duration.ofSeconds(1);
+    private static final long PAUSE_MS = 100;
+    private static final Executor THREADS = task -> {
+        Thread thread = new Thread(task, "grove-probe");
+        thread.setDaemon(true);
+        thread.start();
+    };
+
+    private Reachability() {}
+
+    /** No process listens at the address. */
+    static final class ConnectionRefused extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        ConnectionRefused(String message) {
+            super(message);
+        }
+    }
+
+    /**
+     * Returns as soon as a member accepts a connection, or a connection is neither accepted nor refused.
+     *
+     * @param wait how long to repeat the check while all members refuse
+     * @throws ConnectionRefused when all members still refuse after that time
+     */
+    static void require(List<MemberAddress> members, Duration wait) {
+        Executor later = CompletableFuture.delayedExecutor(PAUSE_MS, TimeUnit.MILLISECONDS);
+        long begin = System.nanoTime();
+        String refusals = refusals(members);
+        while (!refusals.isEmpty()) {
+            if (System.nanoTime() - begin >= wait.toNanos()) {
+                throw new ConnectionRefused(refusals + ": is the ensemble running? '--wait 30s' waits for it,"
+                        + " --servers or GROVE_SERVERS sets other members");
+            }
+            refusals = CompletableFuture.supplyAsync(() -> refusals(members), later)
+                    .join();
+        }
+    }
+
+    /** The refusals of all members; empty when one of them does not refuse. */
+    private static String refusals(List<MemberAddress> members) {
+        CompletableFuture<String> accepted = new CompletableFuture<>();
+        List<CompletableFuture<Void>> probes = members.stream()
+                .map(member -> CompletableFuture.runAsync(() -> probe(member), THREADS)
+                        .whenComplete((done, refusal) -> {
+                            if (refusal == null) {
+                                accepted.complete("");
+                            }
+                        }))
+                .toList();
+        CompletableFuture<String> refused = CompletableFuture.allOf(probes.toArray(new CompletableFuture<?>[0]))
+                .handle((done, any) -> probes.stream()
+                        .map(probe -> probe.handle((yes, no) -> no == null ? "" : messageOf(no))
+                                .join())
+                        .distinct()
+                        .collect(Collectors.joining(", ")));
+        return (String) CompletableFuture.anyOf(accepted, refused).join();
+    }
+
+    private static String messageOf(Throwable refusal) {
+        Throwable cause =
+                refusal instanceof CompletionException && refusal.getCause() != null ? refusal.getCause() : refusal;
+        return String.valueOf(cause.getMessage());
+    }
+
+    private static void probe(MemberAddress member) {
+        try {
+            probe(member, InetAddress.getAllByName(member.host()));
+        } catch (UnknownHostException e) {
+            throw new ConnectionRefused("the host of " + member + " is not known");
+        }
+    }
+
+    private static void probe(MemberAddress member, InetAddress[] addresses) {
+        for (InetAddress address : addresses) {
+            try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+                socket.connect(new InetSocketAddress(address, member.port()), (int) PROBE_LIMIT.toMillis());
+                return;
+            } catch (SocketTimeoutException e) {
+                return; // Far away, or behind a firewall that drops packets: the client itself will find out.
+            } catch (IOException e) {
+                // Try the next address.
+            }
+        }
+        throw new ConnectionRefused("connection refused: " + member);
+    }
+}

@@ -1,0 +1,274 @@
+package io.grove.cli.history;
+
+import io.grove.cli.ConnectionOptions;
+import io.grove.cli.GroveCli;
+import io.grove.cli.JsonLine;
+import io.grove.cli.Output;
+import io.grove.cli.StopSignal;
+import io.grove.cli.TextTable;
+import io.grove.cli.admin.SessionsCommand;
+import io.grove.cli.context.Reachability;
+import io.grove.cli.past.PastBackups;
+import io.grove.client.BackupSummary;
+import io.grove.client.ClientConfig;
+import io.grove.client.GroveAdmin;
+import io.grove.client.GroveException;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * {@code grove backup}: writes the whole state at one zxid to a file, which appears only when it is complete and on
+ * disk.
+ */
+@Command(
+        name = "backup",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Writes a backup: the whole state of the ensemble at one zxid. Writes continue meanwhile.",
+            "The file appears when it is complete and on disk. 'grove snapshot verify' checks it, 'grove server' with",
+            "restore.file starts a new ensemble from it. Needs ADMIN on /zookeeper, or the duty backup.",
+            "With --data it needs no ensemble: it reads all data of a stopped member, including its log.",
+            "With --at it takes a past moment. --follow writes a continuous backup, and --from reads one."
+        })
+final class BackupCommand extends SessionsCommand.AdminCommand {
+    /** A member that is silent for longer is left, so that a poll and its repetition stay within 10 s. */
+    private static final Duration FOLLOW_TIMEOUT = Duration.ofSeconds(3);
+
+    private static final long ABOVE_MAX = 1L << 62;
+
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "FILE",
+            description =
+                    "A file that does not exist yet, a pipe, or - for the standard output. With .gz at its end, it"
+                            + " is compressed.")
+    private Path file = Path.of("");
+
+    @Option(names = "--stale", description = "Takes the state of any member, even if the ensemble has no leader.")
+    private boolean isStale;
+
+    @Option(
+            names = "--data",
+            paramLabel = "FOLDER",
+            description =
+                    "Takes the data in this data folder, whose member must be stopped. The folder stays unchanged.")
+    private @Nullable Path data;
+
+    @Option(
+            names = "--incomplete",
+            description = "With --data: takes the data before the damage if the folder is damaged.")
+    private boolean isIncomplete;
+
+    @Option(
+            names = "--from",
+            paramLabel = "SOURCE",
+            description = "Takes the data from the folder of --follow, or from a backup; by default the newest state.")
+    private @Nullable Path from;
+
+    @ArgGroup
+    private HistoryReaderCommand.Point point = new HistoryReaderCommand.Point();
+
+    @Option(
+            names = "--above",
+            paramLabel = "ZXID",
+            description =
+                    "An ensemble that is restored from the backup begins above this zxid, whatever its clocks say.")
+    private long above;
+
+    @Mixin
+    private final FollowOptions following = new FollowOptions();
+
+    @Override
+    public Integer call() {
+        if (has("--follow")) {
+            return follow();
+        }
+        refuse(FollowOptions.DEPENDENT, "%s goes with --follow");
+        if (!spec().commandLine().getParseResult().hasMatchedPositional(0)) {
+            throw wrongUsage("Missing required parameter: 'FILE'");
+        }
+        BackupDestination target = new BackupDestination(file);
+        target.obstacle().ifPresent(obstacle -> {
+            throw wrongUsage(obstacle);
+        });
+        target.remark().ifPresent(output()::remark);
+        if (data == null) {
+            refuse(List.of("--incomplete"), "%s goes with --data");
+        } else {
+            refuse(List.of("--from"), "%s does not go with --data");
+        }
+        if (data != null || from != null) {
+            List<String> ofAnEnsemble = new ArrayList<>(
+                    ConnectionOptions.givenTo(spec().commandLine().getParseResult()));
+            ofAnEnsemble.add("--stale");
+            refuse(
+                    ofAnEnsemble,
+                    (data == null ? "--from" : "--data") + " needs no ensemble, so %s does not go with it");
+        }
+        if (from != null || has("--at") || has("--before") || has("--above")) {
+            return replay(target);
+        }
+        if (data == null) {
+            return super.call();
+        }
+        if (!(source() instanceof GroveCli program) || program.folders() == null) {
+            throw wrongUsage("this program does not contain the server, and can't read --data");
+        }
+        return new FolderBackup(program.folders(), data, isIncomplete, target.resultOutput(output())).write(target);
+    }
+
+    private boolean has(String option) {
+        return spec().commandLine().getParseResult().hasMatchedOption(option);
+    }
+
+    private void refuse(List<String> options, String why) {
+        options.stream().filter(this::has).findFirst().ifPresent(option -> {
+            throw wrongUsage(why.replace("%s", option));
+        });
+    }
+
+    private int follow() {
+        refuse(
+                List.of("--stale", "--data", "--incomplete", "--from", "--at", "--before", "--above"),
+                "%s does not go with --follow");
+        if (spec().commandLine().getParseResult().hasMatchedPositional(0)) {
+            throw wrongUsage("--follow writes into its folder, so it takes no FILE");
+        }
+        PastBackups.Plan plan;
+        try {
+            plan = following.plan().orElseThrow();
+        } catch (IllegalArgumentException e) {
+            throw wrongUsage(String.valueOf(e.getMessage()));
+        }
+        PastBackups backups = histories().backups();
+        ClientConfig config = connection().configWithoutSession();
+        PrintWriter err = output().err();
+        StopSignal signal = source().takeStopSignal();
+        try {
+            backups.follow(
+                    has("--timeout") ? config : config.withRequestTimeout(FOLLOW_TIMEOUT),
+                    plan,
+                    signal.stopped(),
+                    line -> Output.say(err, line));
+            return 0;
+        } finally {
+            signal.finished();
+            source().giveBack(signal);
+        }
+    }
+
+    /** Writes a state that has to be replayed. */
+    private int replay(BackupDestination target) {
+        refuse(List.of("--incomplete"), "%s does not go with --at, --before and --above");
+        if (above < 0 || above > ABOVE_MAX) {
+            throw wrongUsage("--above is a zxid from 0 to " + ABOVE_MAX);
+        }
+        if (data != null && !has("--at") && !has("--before")) {
+            // A replay would leave out the writes that the member did not know as committed.
+            throw wrongUsage("take the backup with --data first, and then another one with --from FILE --above");
+        }
+        Path folder = data == null ? from : data;
+        if (folder != null
+                && !target.isStream()
+                && file.toAbsolutePath()
+                        .normalize()
+                        .startsWith(folder.toAbsolutePath().normalize())) {
+            throw wrongUsage("a backup can't be written into the folder that it is read from: choose another place");
+        }
+        Output output = target.resultOutput(output());
+        PastBackups.State state =
+                find(new PastBackups.Wanted(point.value(), above, line -> Output.say(output.err(), line)));
+        long bytes = FolderBackup.write(target, state.content()::write);
+        JsonLine fields = new JsonLine()
+                .put("file", file.toString())
+                .put("zxid", state.zxid())
+                .put("time_ms", state.timeMs())
+                .put("digest", state.digest())
+                .put("znodes", state.znodes())
+                .put("bytes", bytes);
+        TextTable table = new TextTable("file", file.toString())
+                .row("zxid", state.zxid())
+                .row("last write", Instant.ofEpochMilli(state.timeMs()))
+                .row("digest", state.digest())
+                .row("znodes", state.znodes())
+                .row("bytes", bytes);
+        if (has("--above")) {
+            fields.put("above", above);
+            table.row("restores above", Math.max(above, state.zxid()));
+        }
+        output.result(fields, state.zxid(), table);
+        return 0;
+    }
+
+    private PastBackups.State find(PastBackups.Wanted wanted) {
+        PastBackups backups = histories().backups();
+        if (from != null) {
+            return backups.ofFiles(from, wanted);
+        }
+        if (data != null) {
+            return backups.ofDataFolder(data, wanted);
+        }
+        Reachability.require(connection().servers(), connection().waiting());
+        return backups.ofEnsemble(connection().configWithoutSession(), isStale, wanted);
+    }
+
+    @Override
+    int run(GroveAdmin admin) {
+        BackupDestination target = new BackupDestination(file);
+        print(target.write(out -> backup(admin, out)), target.resultOutput(output()));
+        return 0;
+    }
+
+    /** Throws the failure of the stream, which the client would report as an internal error. */
+    private BackupSummary backup(GroveAdmin admin, OutputStream out) throws IOException {
+        AtomicReference<IOException> failure = new AtomicReference<>();
+        try {
+            return await(admin.backup(isStale, part -> {
+                try {
+                    out.write(part);
+                } catch (IOException e) {
+                    failure.set(e);
+                    throw e;
+                }
+            }));
+        } catch (GroveException e) {
+            IOException notWritten = failure.get();
+            if (notWritten != null) {
+                throw notWritten;
+            }
+            throw e;
+        }
+    }
+
+    private void print(BackupSummary summary, Output output) {
+        JsonLine fields = new JsonLine()
+                .put("file", file.toString())
+                .put("cluster", summary.cluster())
+                .put("member", summary.member())
+                .put("zxid", summary.zxid())
+                .put("digest", summary.digest())
+                .put("znodes", summary.znodes())
+                .put("bytes", summary.bytes());
+        TextTable table = new TextTable("file", file.toString())
+                .row("member", summary.member())
+                .row("zxid", summary.zxid())
+                .row("digest", summary.digest())
+                .row("znodes", summary.znodes())
+                .row("bytes", summary.bytes());
+        output.result(fields, summary.zxid(), table);
+    }
+}

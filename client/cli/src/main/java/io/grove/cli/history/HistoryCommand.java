@@ -1,0 +1,247 @@
+package io.grove.cli.history;
+
+import io.grove.cli.ConnectedCommand;
+import io.grove.cli.GroveCli;
+import io.grove.cli.JsonLine;
+import io.grove.cli.OutputFormat;
+import io.grove.cli.admin.AuditText;
+import io.grove.cli.context.Reachability;
+import io.grove.cli.past.Past;
+import io.grove.cli.past.PastPoint;
+import io.grove.cli.subtree.Change;
+import io.grove.cli.subtree.Omissions;
+import io.grove.cli.subtree.Subtree;
+import io.grove.cli.znode.ChangeText;
+import io.grove.cli.znode.DiffCommand;
+import io.grove.cli.znode.GetCommand;
+import io.grove.cli.znode.TreeDescription;
+import io.grove.cli.znode.TreeText;
+import io.grove.client.Acl;
+import io.grove.client.GroveException;
+import io.grove.client.ScannedZnode;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code grove history}: the past of the tree. */
+@Command(
+        name = "history",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND",
+        description = {
+            "Shows the past of znodes, and brings it back. Members keep it for a day by default.",
+            "Needs ADMIN on /zookeeper, or the duty backup, and as much memory as a member.",
+            "The owner of a tenant needs neither for its subtree."
+        },
+        subcommands = {
+            HistoryCommand.Ls.class,
+            HistoryCommand.Show.class,
+            HistoryCommand.Diff.class,
+            RestoreCommand.class,
+            HistoryCommand.Purge.class
+        })
+final class HistoryCommand {
+    private static final String DEPTH = "Only this number of levels below; 0 for the znode alone. Default: all";
+
+    private HistoryCommand() {}
+
+    private static int checked(int depth, ConnectedCommand command) {
+        if (depth < 0) {
+            throw command.wrongUsage("--depth " + depth + " is negative");
+        }
+        return depth;
+    }
+
+    private static GroveException missing(String path, Past.Then then) {
+        return new GroveException(
+                GroveException.Reason.NO_NODE,
+                path + " did not exist at zxid " + then.zxid() + "; 'grove history list' shows when it did",
+                GroveException.Facts.ofPath(path));
+    }
+
+    @Command(
+            name = "list",
+            aliases = "ls",
+            mixinStandardHelpOptions = true,
+            description =
+                    "Lists the changes, the oldest first: time, zxid, who, and + created, - deleted or ~ changed.",
+            footer = {"", "Exit code 1 also says that a part of the requested time is missing."})
+    static final class Ls extends HistoryReaderCommand implements Past.Timeline {
+        @Option(
+                names = "--since",
+                paramLabel = "WHEN",
+                converter = PastPoint.Text.class,
+                description = "Only from this point on: " + PastPoint.FORMS + ". Default: all that is kept")
+        private @Nullable PastPoint since;
+
+        @Option(
+                names = "--until",
+                paramLabel = "WHEN",
+                converter = PastPoint.Text.class,
+                description = "Only up to this point. Default: now")
+        private PastPoint until = PastPoint.LATEST;
+
+        @Option(names = "--depth", paramLabel = "N", description = DEPTH)
+        private int depth = Integer.MAX_VALUE;
+
+        private boolean hasGap;
+        private boolean hasChange;
+
+        @Override
+        int run(Past past) {
+            if (since != null && (isAfter(since.zxid(), until.zxid()) || isAfter(since.timeMs(), until.timeMs()))) {
+                throw wrongUsage("--since is after --until");
+            }
+            past.changes(path(), checked(depth, this), since == null ? null : since.before(), until, this);
+            if (!hasChange) {
+                output().remark("There are no such changes.");
+            }
+            return hasGap ? GroveCli.REFUSED : 0;
+        }
+
+        private static boolean isAfter(long begin, long end) {
+            return begin != Long.MAX_VALUE && begin > end;
+        }
+
+        @Override
+        public boolean changed(Past.Entry entry) {
+            hasChange = true;
+            JsonLine fields =
+                    new JsonLine().put("time", entry.time().toString()).put("zxid", entry.zxid());
+            output().result(
+                            AuditText.fields(ChangeText.fields(fields, entry.change()), entry.client()),
+                            entry.zxid(),
+                            "%-24s  %d  %s  %s"
+                                    .formatted(
+                                            entry.time(),
+                                            entry.zxid(),
+                                            AuditText.who(entry.client()),
+                                            ChangeText.text(entry.change())));
+            return !output().isReaderGone();
+        }
+
+        @Override
+        public void gap(String what) {
+            hasGap = true;
+            output().incomplete(what);
+        }
+    }
+
+    @Command(
+            name = "show",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Draws a subtree with its data, as it was.",
+                "With -o yaml or json it prints a description for 'grove apply', with -o value the data of the znode."
+            })
+    static final class Show extends HistoryReaderCommand {
+        @ArgGroup
+        private @Nullable Point point;
+
+        @Option(names = "--depth", paramLabel = "N", description = DEPTH)
+        private int depth = Integer.MAX_VALUE;
+
+        @Override
+        int run(Past past) throws IOException {
+            boolean isValue = output().format() == OutputFormat.VALUE;
+            Past.Then then = past.subtree(path(), isValue ? 0 : checked(depth, this), pointOf(point));
+            Subtree subtree = then.subtree();
+            ScannedZnode top = subtree.znodes().get("");
+            if (top == null) {
+                throw missing(path(), then);
+            }
+            if (isValue) {
+                byte[] data = top.data();
+                source().bytesOut().write(GetCommand.forStandardOutput(data == null ? new byte[0] : data));
+                source().bytesOut().flush();
+            } else if (output().format().hasFields()) {
+                Map<String, Acl> lasting = new HashMap<>(then.lists());
+                subtree.znodes().values().stream()
+                        .filter(znode -> !Subtree.isLasting(subtree.root(), znode)
+                                && !znode.path().equals(path()))
+                        .forEach(znode -> lasting.remove(znode.path()));
+                output().result(TreeDescription.of(subtree, lasting), "", "");
+                Omissions.of(subtree, lasting, depth, then.quotas()).forEach(output()::incomplete);
+            } else {
+                output().remark(
+                                then.zxid() == 0
+                                        ? "The state before the first write:"
+                                        : "The state at zxid " + then.zxid() + " of " + then.time() + ":");
+                new TreeText(output(), true).draw(subtree);
+            }
+            return 0;
+        }
+    }
+
+    @Command(
+            name = "diff",
+            mixinStandardHelpOptions = true,
+            description = "Compares a subtree in the past with a later one: + is new, - is deleted, ~ has changed.",
+            footer = {"", "Exit codes: 0 no difference, 8 there are some; others as for all commands."})
+    static final class Diff extends HistoryReaderCommand {
+        @ArgGroup
+        private @Nullable Point point;
+
+        @Option(
+                names = "--to",
+                paramLabel = "WHEN",
+                converter = PastPoint.Text.class,
+                description = "The other point. Default: now")
+        private PastPoint to = PastPoint.LATEST;
+
+        @Override
+        int run(Past past) {
+            Past.Then first = past.subtree(path(), Integer.MAX_VALUE, pointOf(point));
+            Past.Then second;
+            if (isFromFiles() && to.equals(PastPoint.LATEST)) {
+                try (Past members = ofEnsemble()) {
+                    second = members.subtree(path(), Integer.MAX_VALUE, to);
+                }
+            } else {
+                second = past.subtree(path(), Integer.MAX_VALUE, to);
+            }
+            if (first.lists().isEmpty() && second.lists().isEmpty()) {
+                throw missing(path(), first);
+            }
+            List<Change> changes = Change.between(first.subtree(), first.lists(), second.subtree(), second.lists());
+            ChangeText.print(changes, output());
+            return changes.isEmpty() ? 0 : DiffCommand.DIFFERENT;
+        }
+    }
+
+    @Command(
+            name = "purge",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Removes all that was deleted or overwritten from the disks of all members, such as a leaked secret.",
+                "The whole history is lost, and leadership changes once. Needs ADMIN on /zookeeper, or"
+                        + " the duty members."
+            })
+    static final class Purge extends ConnectedCommand {
+        @Option(names = "--yes", description = "Confirms that nothing before now can be undone afterwards.")
+        private boolean isConfirmed;
+
+        @Override
+        public Integer call() {
+            if (!isConfirmed) {
+                throw wrongUsage("this deletes the past of all znodes on all members: confirm it with --yes");
+            }
+            Reachability.require(connection().servers(), connection().waiting());
+            List<String> left = histories().purge(connection().configWithoutSession(), output()::remark);
+            left.forEach(output()::incomplete);
+            if (!left.isEmpty()) {
+                return GroveCli.REFUSED;
+            }
+            output().result(
+                            new JsonLine().put("purged", true),
+                            "",
+                            "All members have purged their past. Backups still have it.");
+            return 0;
+        }
+    }
+}

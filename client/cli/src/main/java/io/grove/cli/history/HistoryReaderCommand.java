@@ -1,0 +1,106 @@
+package io.grove.cli.history;
+
+import io.grove.cli.ConnectedCommand;
+import io.grove.cli.context.Reachability;
+import io.grove.cli.past.Past;
+import io.grove.cli.past.PastPoint;
+import io.grove.client.internal.request.PathRules;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** A command that reads the past of a subtree. */
+abstract class HistoryReaderCommand extends ConnectedCommand {
+    @Parameters(index = "0", paramLabel = "PATH", description = "The znode, with its descendants.")
+    private String path = "";
+
+    @Option(names = "--stale", description = "Reads the past of any member, even if the ensemble has no leader.")
+    private boolean isStale;
+
+    @Option(
+            names = "--from",
+            paramLabel = "SOURCE",
+            description =
+                    "Reads the past from a backup, or from the folder of a continuous one; - is the standard input.")
+    private @Nullable Path from;
+
+    /** One of two ways to name a point. */
+    static final class Point {
+        @Option(
+                names = "--at",
+                paramLabel = "WHEN",
+                converter = PastPoint.Text.class,
+                description = "The state at this point: " + PastPoint.FORMS + ".")
+        private PastPoint at = PastPoint.LATEST;
+
+        @Option(
+                names = "--before",
+                paramLabel = "WHEN",
+                converter = PastPoint.Text.class,
+                description = "The state just before this point, such as the zxid of a mistake.")
+        private PastPoint before = PastPoint.LATEST;
+
+        PastPoint value() {
+            return before.equals(PastPoint.LATEST) ? at : before.before();
+        }
+    }
+
+    /** Runs the command; returns the exit code. */
+    abstract int run(Past past) throws Exception;
+
+    final String path() {
+        return path;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        try {
+            PathRules.check(path);
+        } catch (IllegalArgumentException e) {
+            throw wrongUsage(String.valueOf(e.getMessage()));
+        }
+        try (Past past = open()) {
+            return run(past);
+        }
+    }
+
+    final boolean isStale() {
+        return isStale;
+    }
+
+    /** Whether the past comes from files, which end before the present. */
+    final boolean isFromFiles() {
+        return from != null;
+    }
+
+    /** The given point. Files need none: their newest state is meant. */
+    final PastPoint pointOf(@Nullable Point given) {
+        if (given == null && from == null) {
+            throw wrongUsage("the point in the past is missing: give --at WHEN or --before WHEN");
+        }
+        return given == null ? PastPoint.LATEST : given.value();
+    }
+
+    private Past open() {
+        if (from == null) {
+            return ofEnsemble();
+        }
+        if (isStale) {
+            throw wrongUsage("--stale is for the past of members, not for --from");
+        }
+        if (!from.toString().equals("-") && !Files.exists(from)) {
+            throw wrongUsage("there is no file or folder " + from);
+        }
+        return RootedPast.of(connection().root(), histories().ofFiles(from, output()::remark));
+    }
+
+    /** The past that the members keep. */
+    final Past ofEnsemble() {
+        Reachability.require(connection().servers(), connection().waiting());
+        return RootedPast.of(
+                connection().root(),
+                histories().ofEnsemble(connection().configWithoutSession(), isStale, output()::remark));
+    }
+}

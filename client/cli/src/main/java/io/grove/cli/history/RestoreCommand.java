@@ -1,0 +1,135 @@
+package io.grove.cli.history;
+
+import io.grove.cli.past.Past;
+import io.grove.cli.subtree.Recovery;
+import io.grove.cli.subtree.Subtree;
+import io.grove.cli.subtree.Undelete;
+import io.grove.cli.subtree.Writing;
+import io.grove.cli.znode.ChangeText;
+import io.grove.cli.znode.WritingOptions;
+import io.grove.client.GroveClient;
+import io.grove.client.GroveException;
+import io.grove.client.MemberStatus;
+import io.grove.client.internal.request.PathRules;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code grove history restore}: brings a subtree back with ordinary writes. */
+@Command(
+        name = "restore",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Brings a subtree back as it was, while all clients keep running. Prints what it would change: + created,"
+                    + " ~ set, - deleted. Only --yes writes.",
+            "By default it creates what is missing, with data, access control lists and kinds. Versions and sequence"
+                    + " numbers continue. What it leaves out or leaves alone, such as ephemerals and quotas, is named"
+                    + " on the standard error.",
+            "The writes take effect in one step, and are refused when another client changes the same znodes"
+                    + " meanwhile. After an interruption, the same command continues."
+        })
+final class RestoreCommand extends HistoryReaderCommand {
+    @ArgGroup
+    private @Nullable Point point;
+
+    @Option(names = "--overwrite", description = "Also gives existing znodes their old data and lists.")
+    private boolean isOverwriting;
+
+    @Option(names = "--prune", description = "Also deletes the znodes that did not exist then, except for ephemerals.")
+    private boolean isPruning;
+
+    @Option(names = "--in-parts", description = "Commits changes that are too large for one step piece by piece.")
+    private boolean isInParts;
+
+    @Option(names = "--to", paramLabel = "PATH", description = "Restores the subtree at this path instead of its own.")
+    private @Nullable String to;
+
+    @Option(names = "--other-ensemble", description = "Allows --from with the files of another ensemble.")
+    private boolean mayBeForeign;
+
+    @Option(names = "--yes", description = "Makes the changes.")
+    private boolean isConfirmed;
+
+    @Mixin
+    private final WritingOptions.WithZnodes writing = new WritingOptions.WithZnodes();
+
+    @Override
+    int run(Past past) throws Exception {
+        String top = top();
+        if (isStale()) {
+            throw wrongUsage("a restore needs the present state, and so can't be --stale");
+        }
+        Recovery recovery = past.recovery(path(), top, pointOf(point));
+        if (!recovery.then().znodes().containsKey(top)) {
+            throw new GroveException(
+                    GroveException.Reason.NO_NODE,
+                    path() + " did not exist at zxid " + recovery.zxid() + "; 'grove history list' shows when it did",
+                    GroveException.Facts.ofPath(path()));
+        }
+        GroveClient client = source().take(ownConnection());
+        try {
+            if (isFromFiles() && !mayBeForeign) {
+                recovery.ensemble().map(UUID::toString).ifPresent(this::requireEnsemble);
+            }
+            // The members' history ends with the present, and has it in full, whatever the lists hide from the caller.
+            Recovery.Branch present = isFromFiles() ? recovery.present(client.blocking(), top) : recovery.end();
+            Undelete plan = new Undelete(recovery, present, new Undelete.Choice(top, isOverwriting, isPruning));
+            Writing how = writing.ofZnodes(client, isInParts, this);
+            if (isConfirmed) {
+                plan.run(how);
+            }
+            report(plan, recovery, how.hasFirstNumbers());
+            return 0;
+        } finally {
+            source().giveBack(client);
+        }
+    }
+
+    private void requireEnsemble(String ofFiles) {
+        for (MemberStatus status : statuses()) {
+            if (!status.ensemble().isEmpty() && !status.ensemble().equals(ofFiles)) {
+                throw wrongUsage("--from has the past of the ensemble " + ofFiles + ", but these members are "
+                        + status.ensemble()
+                        + "; --other-ensemble allows that, as after a restore of the whole ensemble");
+            }
+        }
+    }
+
+    private String top() {
+        String top = to == null ? path() : to;
+        try {
+            PathRules.check(top);
+        } catch (IllegalArgumentException e) {
+            throw wrongUsage("--to: " + e.getMessage());
+        }
+        if (Subtree.isOfTheSystem(connection().root(), path())
+                || Subtree.isOfTheSystem(connection().root(), top)) {
+            throw wrongUsage("/zookeeper belongs to the ensemble itself, and is never restored");
+        }
+        return top;
+    }
+
+    private void report(Undelete plan, Recovery recovery, boolean hasFirstNumbers) {
+        ChangeText.print(plan.changes(), output());
+        plan.advance().ifPresent(output()::remark);
+        plan.losses(hasFirstNumbers).forEach(output()::incomplete);
+        if (isFromFiles() && !plan.changes().isEmpty()) {
+            output().incomplete("versions and sequence numbers that were used after zxid " + recovery.endZxid()
+                    + " are unknown, and may repeat");
+        }
+        if (connection().root().whole(path()).equals("/")) {
+            output().incomplete("/zookeeper and the access policy are left alone");
+        }
+        String state = "the state at zxid " + recovery.zxid() + " of " + recovery.time();
+        if (plan.changes().isEmpty() && plan.advance().isEmpty()) {
+            output().remark("There is nothing to restore from " + state + ".");
+        } else if (isConfirmed) {
+            output().remark("Restored from " + state + ".");
+        } else {
+            output().incomplete("nothing was changed: --yes restores this from " + state);
+        }
+    }
+}

@@ -1,0 +1,235 @@
+package io.grove.cli.lock;
+
+import io.grove.Grove;
+import io.grove.cli.ConnectedCommand;
+import io.grove.cli.ConnectionOptions;
+import io.grove.cli.GroveCli;
+import io.grove.cli.program.CannotStartException;
+import io.grove.cli.program.Job;
+import io.grove.cli.program.LeaseGuard;
+import io.grove.cli.program.Program;
+import io.grove.cli.program.SignalRelay;
+import io.grove.cli.program.Supervisor;
+import io.grove.client.ClientConfig;
+import io.grove.client.GroveClient;
+import io.grove.client.GroveException;
+import io.grove.client.recipe.Naming;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** A command that runs a program only while its session holds something, such as a lock. */
+abstract class HoldingCommand extends ConnectedCommand {
+    /** Exit code: what the program relies on was lost, and the program was ended. */
+    static final int LOST = 75;
+
+    /** Exit code: another client holds it, and the program was not started. */
+    static final int TAKEN = 76;
+
+    /** The least that {@link ClientConfig} accepts. */
+    private static final int SESSION_TIMEOUT_MIN_MS = 100;
+
+    /** What {@link ClientConfig} accepts of a client's name after "grove ". */
+    private static final int NAME_MAX = 194;
+
+    @Parameters(index = "0", paramLabel = "PATH")
+    private String path = "";
+
+    @Parameters(index = "1..*", arity = "1..*", paramLabel = "COMMAND", description = "The program and its arguments.")
+    private List<String> words = List.of();
+
+    @Option(
+            names = "--session-timeout",
+            paramLabel = "TIME",
+            description = "How long others have to wait when this machine fails. Default: 10s",
+            converter = ConnectionOptions.Time.class)
+    private Duration sessionTimeout = Duration.ofSeconds(10);
+
+    @Option(
+            names = "--grace",
+            paramLabel = "TIME",
+            description = "Asks the program to end when the session certainly lives only this long;"
+                    + " below two thirds of the session timeout."
+                    + " Default: a fifth of the session timeout",
+            converter = ConnectionOptions.Time.class)
+    private @Nullable Duration grace;
+
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description = "What others see of you. Default: user, host and process")
+    private @Nullable String name;
+
+    @Option(
+            names = "--naming",
+            paramLabel = "grove|curator|kazoo",
+            description = "Names the znode so that programs which use this library wait for it. Default: grove")
+    private Naming naming = Naming.GROVE;
+
+    /**
+     * What the session holds.
+     *
+     * @param fencingToken grows with every holder
+     * @param ended completes when it is over for good
+     */
+    record Holding(long fencingToken, CompletableFuture<Void> ended) {}
+
+    /** The environment variable that tells the program the path. */
+    abstract String pathVariable();
+
+    final String path() {
+        return path;
+    }
+
+    final Naming naming() {
+        return naming;
+    }
+
+    /** Whether the program is to be started, now that all is ready for that. If not, this has said why. */
+    boolean admits(GroveClient client) throws InterruptedException {
+        return true;
+    }
+
+    final String name() {
+        return name != null
+                ? name
+                : System.getProperty("user.name") + "@" + Hosts.own() + " "
+                        + Supervisor.commandProcess().pid();
+    }
+
+    /** A client with a session of its own, which looks for members until it finds one. */
+    final GroveClient connect() {
+        if (sessionTimeout.toMillis() < SESSION_TIMEOUT_MIN_MS) {
+            throw wrongUsage("--session-timeout must be at least " + SESSION_TIMEOUT_MIN_MS + "ms");
+        }
+        if (sessionTimeout.compareTo(Duration.ofDays(1)) > 0) {
+            throw wrongUsage("--session-timeout must be at most 1d");
+        }
+        if (name().length() > NAME_MAX || name().chars().anyMatch(Character::isISOControl)) {
+            throw wrongUsage("--name must be one line of at most " + NAME_MAX + " characters, without tabs");
+        }
+        checkGrace(sessionTimeout, "the session timeout");
+        ClientConfig config = connection().clientConfig();
+        return Grove.connect(config.withSessionTimeout(sessionTimeout).withClientName("grove " + name()));
+    }
+
+    /**
+     * Heartbeats are a third of the timeout apart, so even a healthy session is certain for less than the other two.
+     * The guard shortens a grace that is just below this limit.
+     */
+    private void checkGrace(Duration timeout, String whatItIs) {
+        long certainMs = timeout.toMillis() * 2 / 3;
+        if (grace != null && grace.toMillis() >= certainMs) {
+            throw wrongUsage("--grace must be below " + certainMs + "ms, two thirds of " + whatItIs);
+        }
+    }
+
+    /** Waits for the outcome, which the signal and the limit cancel. Empty when it was cancelled. */
+    final <T> Optional<T> await(CompletableFuture<T> outcome, @Nullable Duration limit, SignalRelay signals) {
+        var unused = signals.stopped().thenRun(() -> outcome.cancel(false));
+        if (limit == null) {
+            var unusedRemark =
+                    CompletableFuture.delayedExecutor(connection().timeout().toMillis(), TimeUnit.MILLISECONDS);
+            unusedRemark.execute(() -> explainWait(outcome));
+        } else {
+            var unusedLimit = CompletableFuture.delayedExecutor(limit.toMillis(), TimeUnit.MILLISECONDS);
+            unusedLimit.execute(() -> outcome.cancel(false));
+        }
+        try {
+            return Optional.of(outcome.join());
+        } catch (CancellationException e) {
+            return Optional.empty();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof GroveException failure ? failure.rethrown() : e;
+        }
+    }
+
+    private void explainWait(CompletableFuture<?> outcome) {
+        if (!outcome.isDone()) {
+            outage().ifPresent(outage -> output().remark("waiting: " + outage));
+        }
+    }
+
+    private Optional<String> outage() {
+        return quickSurvey().outage();
+    }
+
+    /** The exit code when nothing is held: another client may hold it, or no majority can say so. */
+    final int notHeld(SignalRelay signals, String why) {
+        if (signals.stopped().isDone()) {
+            return signals.exitCode();
+        }
+        Optional<String> outage = outage();
+        if (outage.isPresent()) {
+            output().failure("NO_LEADER", outage.get(), Optional.of(path));
+            return GroveCli.NO_CONNECTION;
+        }
+        output().failure("TAKEN", why, Optional.of(path));
+        return TAKEN;
+    }
+
+    /**
+     * A command that is stopped for as long as its session lasts gives up its turn, or it would block all others. This
+     * closes the client then, and returns true when the command is continued.
+     */
+    final boolean missesTurn(GroveClient client) {
+        CompletableFuture<?> runs = Supervisor.commandRuns();
+        boolean isMissed = runs.thenApply(answer -> false)
+                .completeOnTimeout(true, sessionTimeout.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+        if (isMissed) {
+            client.close();
+            runs.join();
+        }
+        return isMissed;
+    }
+
+    /** Runs the program until all its processes have ended: its exit code, or empty when what it relies on was lost. */
+    final OptionalInt run(GroveClient client, Holding holding, SignalRelay signals) throws InterruptedException {
+        if (signals.stopped().isDone()) {
+            return OptionalInt.of(signals.exitCode());
+        }
+        Duration timeout = client.connected().join().timeout();
+        checkGrace(timeout, "the session timeout that the ensemble grants (session.timeout.max)");
+        Duration wanted = grace == null ? LeaseGuard.defaultGrace(timeout) : grace;
+        LeaseGuard guard = LeaseGuard.of(client::leaseRemaining, holding.ended(), timeout, wanted);
+        if (guard.grace().compareTo(wanted) < 0) {
+            output().remark("--grace is shortened to " + guard.grace().toMillis()
+                    + "ms: no more may be left of a healthy session");
+        }
+        Map<String, String> variables =
+                Map.of(pathVariable(), path, "GROVE_FENCING_TOKEN", Long.toString(holding.fencingToken()));
+        try {
+            Program.require(words.get(0));
+            if (!admits(client)) {
+                return OptionalInt.of(TAKEN);
+            }
+            if (guard.isLost()) {
+                return OptionalInt.empty();
+            }
+            try (Job job = Job.start(words, variables, this::explainOutliving)) {
+                signals.runs(job);
+                return guard.await(job);
+            } finally {
+                signals.ended();
+            }
+        } catch (CannotStartException e) {
+            output().failure("NOT_STARTED", String.valueOf(e.getMessage()), Optional.empty());
+            return OptionalInt.of(e.exitCode());
+        }
+    }
+
+    private void explainOutliving(String processes) {
+        output().remark("the program has ended, but " + path + " is not released while processes that it started run: "
+                + processes);
+    }
+}

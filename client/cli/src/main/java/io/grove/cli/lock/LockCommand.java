@@ -1,0 +1,162 @@
+package io.grove.cli.lock;
+
+import io.grove.cli.ConnectionOptions;
+import io.grove.cli.context.Reachability;
+import io.grove.cli.program.SignalRelay;
+import io.grove.client.GroveClient;
+import io.grove.client.GroveException;
+import io.grove.client.GroveException.Reason;
+import io.grove.client.recipe.DistributedLock;
+import io.grove.client.recipe.DistributedLock.Held;
+import io.grove.client.recipe.DistributedReadWriteLock;
+import io.grove.client.recipe.DistributedSemaphore;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code grove lock}: runs a program while this process holds a lock. */
+@Command(
+        name = "lock",
+        mixinStandardHelpOptions = true,
+        customSynopsis = "grove lock [OPTIONS] PATH -- COMMAND [ARGUMENTS]",
+        description = {
+            "Waits for the lock at PATH and runs COMMAND while holding it. Signals reach the program unchanged,"
+                    + " and this command ends with its exit code. The lock is held until all processes that the"
+                    + " program started have ended, too.",
+            "The program is asked to end (SIGTERM) when the session may soon be over, for example when the network"
+                    + " fails, and killed before another client can get the lock. It finds GROVE_LOCK_PATH and"
+                    + " GROVE_FENCING_TOKEN in its environment.",
+            "--wait also limits the wait for the lock; by default that has no limit."
+        },
+        footer = {
+            "",
+            "Exit codes: that of the program; 75 the lock was lost, 76 it was not free in time or --once-within"
+                    + " forbids the run, 126 and 127 the program can't be executed or does not exist; before it starts"
+                    + " also those of other commands."
+        })
+final class LockCommand extends HoldingCommand {
+    @Option(names = "--try", description = "Does not wait: exit code 76 if the lock is taken.")
+    private boolean isTry;
+
+    @Option(names = "--shared", description = "Shares the lock with others that say so, too.")
+    private boolean isShared;
+
+    @Option(
+            names = "--slots",
+            paramLabel = "N",
+            description = "This number of clients may hold the lock at the same time; the same for all of them.")
+    private @Nullable Integer slots;
+
+    @Option(
+            names = "--once-within",
+            paramLabel = "TIME",
+            description = "For cron on several machines: as --try, and exit code 76 also if a command with this option"
+                    + " has started its program less than this time ago.",
+            converter = ConnectionOptions.Time.class)
+    private @Nullable Duration onceWithin;
+
+    @Override
+    public Integer call() throws Exception {
+        if (isShared && slots != null) {
+            throw wrongUsage("--shared and --slots exclude each other");
+        }
+        if (onceWithin != null && (isShared || slots != null)) {
+            throw wrongUsage("--once-within excludes --shared and --slots");
+        }
+        isTry |= onceWithin != null;
+        Reachability.require(connection().servers(), connection().waiting());
+        Duration limit = connection().waitingLimit();
+        if (isTry && limit == null) {
+            limit = connection().timeout();
+        }
+        long begin = System.nanoTime();
+        try (SignalRelay signals = new SignalRelay()) {
+            OptionalInt code;
+            do {
+                code = hold(limit == null ? null : limit.minusNanos(System.nanoTime() - begin), signals);
+            } while (code.isEmpty());
+            return code.getAsInt();
+        }
+    }
+
+    /** One place in the queue, with a session of its own; empty when that expired before the lock was free. */
+    private OptionalInt hold(@Nullable Duration limit, SignalRelay signals) throws InterruptedException {
+        try (GroveClient client = connect()) {
+            Optional<Held> held;
+            try {
+                held = acquire(lock(client).withName(name()), limit, signals);
+            } catch (GroveException e) {
+                if (e.reason() == Reason.SESSION_EXPIRED) {
+                    return OptionalInt.empty();
+                }
+                if (isTry && isOfOtherKind(e)) {
+                    output().failure("TAKEN", String.valueOf(e.getMessage()), Optional.of(path()));
+                    return OptionalInt.of(TAKEN);
+                }
+                throw e;
+            }
+            if (held.isEmpty()) {
+                return OptionalInt.of(notHeld(signals, "the lock is held by another client"));
+            }
+            if (missesTurn(client)) {
+                return OptionalInt.empty();
+            }
+            try (Held lock = held.get()) {
+                OptionalInt code = run(client, new Holding(lock.fencingToken(), lock.ended()), signals);
+                if (code.isEmpty()) {
+                    output().failure("LOCK_LOST", "the program was ended", Optional.of(path()));
+                }
+                return OptionalInt.of(code.orElse(LOST));
+            }
+        }
+    }
+
+    /** Whether the path is in use as another kind of queue. Other bad arguments concern the contender's own znode. */
+    private boolean isOfOtherKind(GroveException failure) {
+        return failure.reason() == Reason.BAD_ARGUMENTS && failure.path().equals(Optional.of(path()));
+    }
+
+    private Optional<Held> acquire(DistributedLock lock, @Nullable Duration limit, SignalRelay signals) {
+        return isTry
+                ? await(lock.tryAcquireAsync(), limit, signals).flatMap(outcome -> outcome)
+                : await(lock.acquireAsync(), limit, signals);
+    }
+
+    /** The record comes before the start, so that a failure of the job or of this process causes no second run. */
+    @Override
+    boolean admits(GroveClient client) throws InterruptedException {
+        RunRecord record = RunRecord.ofLock(path());
+        if (onceWithin == null || record.claim(client, name(), onceWithin)) {
+            return true;
+        }
+        output().failure(
+                        "TAKEN",
+                        "the program was started a short time ago; " + record.path() + " says by whom",
+                        Optional.of(path()));
+        return false;
+    }
+
+    @Override
+    String pathVariable() {
+        return "GROVE_LOCK_PATH";
+    }
+
+    private DistributedLock lock(GroveClient client) {
+        if (isShared) {
+            return new DistributedReadWriteLock(client, path())
+                    .withNaming(naming())
+                    .readLock();
+        }
+        try {
+            DistributedLock lock = slots == null
+                    ? new DistributedLock(client, path())
+                    : new DistributedSemaphore(client, path(), slots).permit();
+            return lock.withNaming(naming());
+        } catch (IllegalArgumentException e) {
+            throw wrongUsage(String.valueOf(e.getMessage()));
+        }
+    }
+}

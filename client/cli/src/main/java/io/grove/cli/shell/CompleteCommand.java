@@ -1,0 +1,58 @@
+package io.grove.cli.shell;
+
+import io.grove.cli.ClientSource;
+import io.grove.cli.shell.Completion.Candidate;
+import io.grove.cli.shell.CompletionCommand.Shell;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/**
+ * {@code grove complete}: the scripts of {@code grove completion} run it at each Tab. It prints a candidate per line;
+ * for bash as it has to stand on the line, for the others after a mark: {@code =} for a finished word, {@code +} else.
+ */
+@Command(name = "complete", hidden = true, description = "Used by the scripts of 'grove completion'.")
+final class CompleteCommand implements Callable<Integer> {
+    @Spec
+    @SuppressWarnings("NullAway.Init") // Picocli sets it before it calls.
+    private CommandSpec spec;
+
+    @Parameters(index = "0")
+    private Shell shell = Shell.BASH;
+
+    /** For bash the line up to the cursor and the part of its last word that bash replaces; for others the words. */
+    @Parameters(index = "1..*")
+    private List<String> words = new ArrayList<>();
+
+    @Override
+    public Integer call() {
+        PrintWriter out = spec.commandLine().getOut();
+        if (shell == Shell.BASH && words.size() == 2) {
+            BashLine line = BashLine.of(words.get(0));
+            for (Candidate candidate : candidates(line.words())) {
+                String end = candidate.isFinished() && line.quote() == ' ' ? " " : "";
+                out.println(line.completed(candidate.text(), words.get(1)) + end);
+            }
+        } else if (shell != Shell.BASH) {
+            candidates(words)
+                    .forEach(candidate -> out.println((candidate.isFinished() ? "=" : "+") + candidate.text()));
+        }
+        out.flush();
+        return 0;
+    }
+
+    /** The first word is the program itself. */
+    private List<Candidate> candidates(List<String> line) {
+        return line.size() < 2
+                ? List.of()
+                : new Completion(
+                                spec.root().commandLine(),
+                                ((ClientSource) spec.root().userObject()).environment())
+                        .of(line.subList(1, line.size()));
+    }
+}

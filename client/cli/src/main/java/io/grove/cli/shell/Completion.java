@@ -1,0 +1,176 @@
+package io.grove.cli.shell;
+
+import io.grove.Grove;
+import io.grove.cli.ConnectedCommand;
+import io.grove.cli.ConnectionOptions;
+import io.grove.cli.context.ContextException;
+import io.grove.cli.context.ContextFile;
+import io.grove.cli.context.Reachability;
+import io.grove.client.ClientConfig;
+import io.grove.client.GroveException;
+import io.grove.client.GroveReader;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.PicocliException;
+
+/** Finds what can follow on a line that begins with these commands. */
+final class Completion {
+    private static final Set<String> CONTEXT_OPTIONS = Set.of("--context", "--with-context");
+    private static final long PATIENCE_MS = 1_000;
+
+    private final Map<String, String> environment;
+    private final List<String> connection = new ArrayList<>();
+
+    // What the words before the last one have led to.
+    private CommandLine command;
+    private int positionals;
+    private @Nullable OptionSpec open;
+    private boolean isProgram;
+
+    /**
+     * A word that fits.
+     *
+     * @param text the whole word
+     * @param isFinished whether a blank can follow
+     */
+    record Candidate(String text, boolean isFinished) {}
+
+    Completion(CommandLine root, Map<String, String> environment) {
+        this.command = root;
+        this.environment = environment;
+    }
+
+    /** What the last of these words can become; none where files may follow, or the ensemble does not answer. */
+    List<Candidate> of(List<String> words) {
+        for (String word : words.subList(0, words.size() - 1)) {
+            follow(word);
+        }
+        String last = words.get(words.size() - 1);
+        int equals = last.indexOf('=');
+        if (isProgram) {
+            return List.of();
+        }
+        if (open != null) {
+            return matching(values(open), last, "");
+        }
+        if (last.startsWith("--") && equals > 0) {
+            OptionSpec option = command.getCommandSpec().findOption(last.substring(0, equals));
+            return option == null
+                    ? List.of()
+                    : matching(values(option), last.substring(equals + 1), last.substring(0, equals + 1));
+        }
+        if (last.startsWith("-")) {
+            return matching(optionNames(), last, "");
+        }
+        if (last.startsWith("/") && command.getCommand() instanceof ConnectedCommand) {
+            return paths(last);
+        }
+        List<String> fitting = new ArrayList<>();
+        if (positionals == 0) {
+            command.getSubcommands().forEach((name, below) -> {
+                if (!below.getCommandSpec().usageMessage().hidden()) {
+                    fitting.add(name);
+                }
+            });
+        }
+        for (PositionalParamSpec parameter : command.getCommandSpec().positionalParameters()) {
+            if (parameter.index().contains(positionals)) {
+                fitting.addAll(values(parameter));
+            }
+        }
+        return matching(fitting, last, "");
+    }
+
+    private void follow(String word) {
+        int equals = word.indexOf('=');
+        if (open != null) {
+            remember(open, word);
+            open = null;
+        } else if (word.equals("--")) {
+            isProgram = true;
+        } else if (word.startsWith("-") && word.length() > 1) {
+            OptionSpec option = command.getCommandSpec().findOption(equals > 0 ? word.substring(0, equals) : word);
+            if (option != null && option.arity().max() > 0) {
+                if (equals > 0) {
+                    remember(option, word.substring(equals + 1));
+                } else {
+                    open = option;
+                }
+            }
+        } else if (positionals == 0 && command.getSubcommands().containsKey(word)) {
+            command = command.getSubcommands().get(word);
+        } else {
+            positionals++;
+        }
+    }
+
+    /** Keeps the options for the connection. */
+    private void remember(OptionSpec option, String value) {
+        if (ConnectionOptions.has(option)) {
+            connection.add(option.longestName());
+            connection.add(value);
+        }
+    }
+
+    private List<String> optionNames() {
+        List<String> names = new ArrayList<>();
+        for (OptionSpec option : command.getCommandSpec().options()) {
+            if (!option.hidden()) {
+                names.add(option.longestName());
+            }
+        }
+        return names;
+    }
+
+    private List<String> values(ArgSpec argument) {
+        List<String> values = new ArrayList<>();
+        if (argument.completionCandidates() != null) {
+            argument.completionCandidates().forEach(value -> values.add(value.toLowerCase(Locale.ROOT)));
+        }
+        boolean isContext = argument instanceof OptionSpec option
+                ? CONTEXT_OPTIONS.contains(option.longestName())
+                : command.getCommandSpec().qualifiedName().matches(".*context (use|remove)");
+        if (isContext) {
+            try {
+                values.addAll(ContextFile.of(environment).read().all().keySet());
+            } catch (ContextException e) {
+                // The command itself will say what is wrong.
+            }
+        }
+        return values;
+    }
+
+    private static List<Candidate> matching(List<String> words, String begin, String before) {
+        return words.stream()
+                .filter(word -> word.startsWith(begin))
+                .sorted()
+                .distinct()
+                .map(word -> new Candidate(before + word, true))
+                .toList();
+    }
+
+    private List<Candidate> paths(String begin) {
+        try {
+            ConnectionOptions options = new ConnectionOptions(environment);
+            new CommandLine(options).parseArgs(connection.toArray(String[]::new));
+            ClientConfig config = options.clientConfig().withRequestTimeout(Duration.ofMillis(PATIENCE_MS));
+            Reachability.require(options.servers(), Duration.ZERO);
+            try (GroveReader reader = Grove.reader(config)) {
+                return PathCandidates.of(reader, begin, PATIENCE_MS).stream()
+                        .map(path -> new Candidate(path, false))
+                        .toList();
+            }
+        } catch (PicocliException | GroveException | Reachability.ConnectionRefused e) {
+            return List.of();
+        }
+    }
+}

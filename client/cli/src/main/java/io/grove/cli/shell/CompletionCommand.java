@@ -1,0 +1,50 @@
+package io.grove.cli.shell;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code grove completion}: prints what a shell needs to complete the words of {@code grove}. */
+@Command(
+        name = "completion",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Prints a script that lets a shell complete commands, options, contexts and the paths of znodes.",
+            "bash: add  source <(grove completion bash)  to ~/.bashrc.",
+            "zsh: the same with zsh in ~/.zshrc, after compinit.",
+            "fish: grove completion fish > ~/.config/fish/completions/grove.fish"
+        })
+final class CompletionCommand implements Callable<Integer> {
+    /** The shells with a script. */
+    enum Shell {
+        BASH,
+        ZSH,
+        FISH
+    }
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // Picocli sets it before it calls.
+    private CommandSpec spec;
+
+    @Parameters(index = "0", paramLabel = "SHELL", description = "bash, zsh or fish.")
+    private Shell shell = Shell.BASH;
+
+    @Override
+    public Integer call() throws IOException {
+        String name = "completion/grove." + shell.name().toLowerCase(Locale.ROOT);
+        try (InputStream script = CompletionCommand.class.getResourceAsStream(name)) {
+            if (script == null) {
+                throw new IOException("the program lacks its file " + name);
+            }
+            spec.commandLine().getOut().print(new String(script.readAllBytes(), StandardCharsets.UTF_8));
+            spec.commandLine().getOut().flush();
+        }
+        return 0;
+    }
+}

@@ -1,0 +1,256 @@
+package io.grove.cli.shell;
+
+import io.grove.cli.ClientSource;
+import io.grove.cli.ConnectionOptions;
+import io.grove.cli.GroveCli;
+import io.grove.cli.JsonLine;
+import io.grove.cli.Listing;
+import io.grove.cli.Output;
+import io.grove.cli.OutputOptions;
+import io.grove.cli.context.Context;
+import io.grove.cli.context.ContextException;
+import io.grove.cli.context.ContextFile;
+import io.grove.cli.context.Contexts;
+import io.grove.client.ClientConfig;
+import io.grove.client.MemberAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code grove context}: names for the connections to several ensembles. */
+@Command(
+        name = "context",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND",
+        description = {
+            "Names connections, for users of several ensembles: servers, certificates and the file of a password.",
+            "--context NAME or GROVE_CONTEXT selects one for a command, 'grove context use' for all commands of this"
+                    + " user that have neither --servers nor a variable that says how to connect.",
+            "They are in $XDG_CONFIG_HOME/grove/contexts.properties, by default in ~/.config."
+        },
+        subcommands = {
+            ContextCommand.Add.class,
+            ContextCommand.Use.class,
+            ContextCommand.Ls.class,
+            ContextCommand.Remove.class
+        })
+final class ContextCommand {
+    private ContextCommand() {}
+
+    /** A step that reports what is wrong in one line. */
+    abstract static class Step implements Callable<Integer> {
+        @Spec
+        @SuppressWarnings("NullAway.Init") // Picocli sets it before it calls.
+        private CommandSpec spec;
+
+        @Mixin
+        private final OutputOptions output = new OutputOptions();
+
+        abstract void run(ContextFile file) throws ContextException;
+
+        @Override
+        public Integer call() {
+            try {
+                run(ContextFile.of(((ClientSource) spec.root().userObject()).environment()));
+                return 0;
+            } catch (ContextException e) {
+                output().failure("BAD_CONTEXT", String.valueOf(e.getMessage()), Optional.empty());
+                return GroveCli.REFUSED;
+            }
+        }
+
+        final Output output() {
+            return output.output();
+        }
+
+        final void print(Contexts contexts, Iterable<Context> which) {
+            Listing listing = output().listing("", "NAME", "SERVERS", "TLS", "CREDENTIALS");
+            for (Context context : which) {
+                boolean isCurrent = context.name().equals(contexts.current());
+                JsonLine fields = new JsonLine().put("name", context.name()).put("current", isCurrent);
+                for (String option : Context.OPTIONS) {
+                    fields.put(option.replace('-', '_'), context.values().get(option));
+                }
+                listing.add(
+                        fields,
+                        context.name(),
+                        isCurrent ? "*" : "",
+                        context.name(),
+                        context.value(Context.SERVERS),
+                        context.value(Context.TLS_CA).isEmpty() ? "no" : "yes",
+                        context.credentials().isEmpty() ? "-" : context.credentials());
+            }
+            listing.end();
+            for (Context context : which) {
+                contexts.twinOf(context.name())
+                        .ifPresent(twin -> output().remark("grove: warning: the names '" + context.name() + "' and '"
+                                + twin + "' differ only in case, and are two contexts"));
+            }
+        }
+    }
+
+    /** {@code add}: adds a context. */
+    @Command(
+            name = "add",
+            mixinStandardHelpOptions = true,
+            description = "Saves a connection under a name. The files are not copied.")
+    static final class Add extends Step {
+        @Parameters(index = "0", paramLabel = "NAME", description = "Its name.")
+        private String name = "";
+
+        @Option(
+                names = "--servers",
+                required = true,
+                paramLabel = "HOST:PORT,...",
+                description = "The members. A root may follow, as in a:4101,b:4101/billing.",
+                converter = ConnectionOptions.Servers.class)
+        @SuppressWarnings("NullAway.Init") // The option is required.
+        private ClientConfig servers;
+
+        @Option(names = "--tls-ca", paramLabel = "FILE", description = "Authority of their certificates.")
+        private @Nullable Path authority;
+
+        @Option(names = "--tls-cert", paramLabel = "FILE", description = "Certificate to show to members.")
+        private @Nullable Path certificate;
+
+        @Option(names = "--tls-key", paramLabel = "FILE", description = "Its private key.")
+        private @Nullable Path key;
+
+        @Option(names = "--tls-ca-password-file", paramLabel = "FILE", description = "Has the trust store's password.")
+        private @Nullable Path authorityPassword;
+
+        @Option(names = "--tls-key-password-file", paramLabel = "FILE", description = "Has the key's password.")
+        private @Nullable Path keyPassword;
+
+        @Option(
+                names = "--auth-file",
+                paramLabel = "FILE",
+                description = "A file with your credentials, such as digest:user:password, one per line.")
+        private @Nullable Path credentials;
+
+        @Option(names = "--token-file", paramLabel = "FILE", description = "A file with your token.")
+        private @Nullable Path tokenFile;
+
+        @Option(names = "--token-command", paramLabel = "COMMAND", description = "A shell command that prints it.")
+        private @Nullable String tokenCommand;
+
+        @Option(names = "--replace", description = "Replaces the one with this name.")
+        private boolean isReplacing;
+
+        @Override
+        void run(ContextFile file) throws ContextException {
+            Context.checkName(name);
+            Map<String, String> values = new HashMap<>();
+            values.put(
+                    Context.SERVERS,
+                    String.join(
+                                    ",",
+                                    servers.members().stream()
+                                            .map(MemberAddress::toString)
+                                            .toList())
+                            + (servers.root().isNone() ? "" : servers.root().path()));
+            put(values, Context.TLS_CA, authority);
+            put(values, Context.TLS_CERT, certificate);
+            put(values, Context.TLS_KEY, key);
+            put(values, Context.TLS_CA_PASSWORD_FILE, authorityPassword);
+            put(values, Context.TLS_KEY_PASSWORD_FILE, keyPassword);
+            put(values, Context.AUTH_FILE, credentials);
+            put(values, Context.TOKEN_FILE, tokenFile);
+            if (Stream.of(credentials, tokenFile, tokenCommand)
+                            .filter(Objects::nonNull)
+                            .count()
+                    > 1) {
+                throw new ContextException("--token-file, --token-command and --auth-file exclude each other");
+            }
+            if (tokenCommand != null) {
+                if (tokenCommand.isBlank()) {
+                    throw new ContextException("--token-command is empty; it takes a command that prints a token");
+                }
+                values.put(Context.TOKEN_COMMAND, tokenCommand.strip());
+            }
+            Context context = new Context(name, values);
+            Contexts after = file.change(before -> {
+                if (before.all().containsKey(name) && !isReplacing) {
+                    throw new ContextException("there is a context '" + name + "'; --replace replaces it");
+                }
+                return before.with(context);
+            });
+            print(after, List.of(context));
+            if (!after.current().equals(name)) {
+                output().remark("'grove context use " + name + "' makes it the default");
+            }
+        }
+
+        /** As an absolute path, because commands run in any folder. */
+        private static void put(Map<String, String> values, String option, @Nullable Path file)
+                throws ContextException {
+            if (file == null) {
+                return;
+            }
+            if (!Files.exists(file) || Files.isDirectory(file)) {
+                throw new ContextException("--" + option + ": there is no file " + file);
+            }
+            values.put(option, file.toAbsolutePath().normalize().toString());
+        }
+    }
+
+    /** {@code use}: selects the context in use. */
+    @Command(name = "use", mixinStandardHelpOptions = true, description = "Makes a context the default of this user.")
+    static final class Use extends Step {
+        @Parameters(
+                index = "0",
+                arity = "0..1",
+                paramLabel = "NAME",
+                description = "Its name; - is the one that was the default before. Without it: no context")
+        private String name = "";
+
+        @Override
+        void run(ContextFile file) throws ContextException {
+            String current = file.change(before -> before.using(name)).current();
+            output().result(
+                            new JsonLine().put("current", current.isEmpty() ? null : current),
+                            current,
+                            current.isEmpty() ? "no context" : current);
+        }
+    }
+
+    /** {@code list}: lists the contexts. */
+    @Command(
+            name = "list",
+            aliases = "ls",
+            mixinStandardHelpOptions = true,
+            description = "Prints all contexts; * marks the default.")
+    static final class Ls extends Step {
+        @Override
+        void run(ContextFile file) throws ContextException {
+            Contexts contexts = file.read();
+            print(contexts, contexts.all().values());
+        }
+    }
+
+    /** {@code remove}: removes a context. */
+    @Command(name = "remove", aliases = "rm", mixinStandardHelpOptions = true, description = "Removes a context.")
+    static final class Remove extends Step {
+        @Parameters(index = "0", paramLabel = "NAME", description = "Its name.")
+        private String name = "";
+
+        @Override
+        void run(ContextFile file) throws ContextException {
+            file.change(before -> before.without(name));
+            output().result(new JsonLine().put("name", name), "", "");
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package io.grove.cli.znode;
+
+import io.grove.api.internal.text.Escapes;
+import io.grove.cli.JsonLine;
+import io.grove.cli.Output;
+import io.grove.cli.subtree.Change;
+import io.grove.client.Acl;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** Changes as commands print them: a line each. */
+final class ChangeText {
+    private static final int DATA_CHARS_MAX = 60;
+
+    /** Number of characters of the common beginning that are shown when the texts differ later. */
+    private static final int COMMON_CHARS = 10;
+
+    private ChangeText() {}
+
+    static void print(List<Change> changes, Output output) {
+        changes.forEach(change -> output.result(fields(new JsonLine(), change), change.path(), text(change)));
+    }
+
+    /** Adds the fields of a change. */
+    static JsonLine fields(JsonLine fields, Change change) {
+        fields.put("change", change.kind().name().toLowerCase(Locale.ROOT)).put("path", change.path());
+        if (change.kind() != Change.Kind.CREATE) {
+            fields.put("before", state(change, change.before(), change.listBefore()));
+        }
+        if (change.kind() != Change.Kind.DELETE) {
+            fields.put("after", state(change, change.after(), change.listAfter()));
+        }
+        return fields;
+    }
+
+    private static JsonLine state(Change change, byte @Nullable [] data, @Nullable Acl list) {
+        JsonLine state = change.kind() == Change.Kind.ACL ? new JsonLine() : Output.forPrograms(new JsonLine(), data);
+        return list == null ? state : state.put("acl", list.toString());
+    }
+
+    static String text(Change change) {
+        String before = text(change.before());
+        String after = text(change.after());
+        return switch (change.kind()) {
+            case CREATE ->
+                "+ " + change.path() + "  " + shortened(after, 0)
+                        + (change.listAfter() == null ? "" : "  acl " + change.listAfter());
+            case ACL -> "~ " + change.path() + "  acl " + change.listBefore() + " -> " + change.listAfter();
+            case DELETE -> "- " + change.path() + "  " + shortened(before, 0);
+            case SET -> {
+                int from = firstDifference(before, after) - COMMON_CHARS;
+                yield "~ " + change.path() + "  " + shortened(before, from) + " -> " + shortened(after, from);
+            }
+        };
+    }
+
+    private static String text(byte @Nullable [] data) {
+        if (data == null) {
+            return "none";
+        }
+        String text = Output.text(data);
+        return text == null ? Output.forPeople(data) : Escapes.TERMINAL.quoted(text);
+    }
+
+    private static int firstDifference(String one, String other) {
+        int at = 0;
+        while (at < one.length() && at < other.length() && one.charAt(at) == other.charAt(at)) {
+            at++;
+        }
+        return at;
+    }
+
+    /** The text, cut to the length that is shown; what is shown of a long text begins at this index. */
+    private static String shortened(String text, int from) {
+        int begin = text.length() <= DATA_CHARS_MAX ? 0 : Math.max(0, from);
+        int end = Math.min(text.length(), begin + DATA_CHARS_MAX);
+        return (begin > 0 ? "..." : "") + text.substring(begin, end) + (end < text.length() ? "..." : "");
+    }
+}

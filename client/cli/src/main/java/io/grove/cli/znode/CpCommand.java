@@ -1,0 +1,173 @@
+package io.grove.cli.znode;
+
+import io.grove.cli.GroveCli;
+import io.grove.cli.JsonLine;
+import io.grove.cli.file.UserPath;
+import io.grove.cli.policy.Texts;
+import io.grove.cli.subtree.Copy;
+import io.grove.cli.subtree.FileTree;
+import io.grove.cli.subtree.FolderRead;
+import io.grove.cli.subtree.Subtree;
+import io.grove.cli.subtree.TreeCopy;
+import io.grove.cli.subtree.Writing;
+import io.grove.client.Acl;
+import io.grove.client.CreateOptions;
+import io.grove.client.CreateParents;
+import io.grove.client.GroveClient;
+import io.grove.client.ReadOptions;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystems;
+import java.nio.file.PathMatcher;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.PatternSyntaxException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code grove cp}: copies znodes, also from and to files. */
+@Command(
+        name = "cp",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Copies a znode to another path, which must not exist, with its access control list, version and"
+                    + " sequence numbers."
+                    + " What the copy lacks, such as ephemerals and quotas, is named on the standard error. After an"
+                    + " interruption, the same command continues.",
+            "file:NAME is a file or folder: a file is a znode with data, a folder one with children. Links are"
+                    + " followed, and a volume of Kubernetes is read in one version."
+        })
+final class CpCommand extends ClientCommand {
+    private static final String FILE = "file:";
+
+    @Parameters(index = "0", paramLabel = "FROM", description = "A path, or file:NAME.")
+    private String from = "";
+
+    @Parameters(index = "1", paramLabel = "TO", description = "A path, or file:NAME.")
+    private String to = "";
+
+    @Option(
+            names = {"-r", "--recursive"},
+            description = "With all descendants, in one step.")
+    private boolean isRecursive;
+
+    @Option(
+            names = {"-p", "--parents"},
+            description = "Creates missing parents, too.")
+    private boolean withParents;
+
+    @Option(names = "--in-parts", description = "Copies a tree that is too large for one step piece by piece.")
+    private boolean isInParts;
+
+    @Option(
+            names = "--acl",
+            paramLabel = "ACL",
+            description = "From files: the access control list of the znodes. Default: everyone may do everything",
+            converter = Texts.AclText.class)
+    private @Nullable Acl acl;
+
+    @Option(
+            names = "--exclude",
+            paramLabel = "PATTERN",
+            description = "From files: leaves out files and folders with such a name, as in '*.tmp'. Repeatable.")
+    private List<String> excluded = new ArrayList<>();
+
+    @Mixin
+    private final WritingOptions.WithZnodes writing = new WritingOptions.WithZnodes();
+
+    @Override
+    int run(GroveClient client) throws Exception {
+        boolean isFromFile = from.startsWith(FILE);
+        boolean isToFile = to.startsWith(FILE);
+        if (isFromFile && isToFile) {
+            throw wrongUsage("one of the two is a znode; 'cp' of the system copies files");
+        }
+        if (from.equals(FILE) || to.equals(FILE)) {
+            throw wrongUsage("the name after " + FILE + " is missing");
+        }
+        if (!isFromFile && (acl != null || !excluded.isEmpty())) {
+            throw wrongUsage("--acl and --exclude are for a copy from " + FILE + "NAME");
+        }
+        try {
+            (isToFile ? toFiles(client) : isFromFile ? fromFiles(client) : betweenZnodes(client))
+                    .forEach(output()::incomplete);
+            return 0;
+        } catch (IOException e) {
+            String why = e instanceof AccessDeniedException ? ": permission denied" : "";
+            output().failure("NOT_COPIED", e.getMessage() + why, Optional.empty());
+            return GroveCli.REFUSED;
+        }
+    }
+
+    /** Copies, and returns what the copy lacks or changes. So do the next two methods. */
+    private List<String> toFiles(GroveClient client) throws IOException, InterruptedException {
+        Subtree subtree = source(client);
+        List<String> losses = new TreeCopy(subtree, client.blocking()).lossesInFiles();
+        FileTree.write(subtree, UserPath.of(to.substring(FILE.length())));
+        print(subtree.znodes().size(), Optional.empty());
+        return losses;
+    }
+
+    private List<String> fromFiles(GroveClient client) throws IOException, InterruptedException {
+        CreateOptions options = CreateOptions.persistent().withParents(parents());
+        FolderRead read = FolderRead.of(
+                UserPath.of(from.substring(FILE.length())),
+                to,
+                new FolderRead.Choice(
+                        excluded.stream().map(this::glob).toList(), acl == null ? options : options.withAcl(acl)));
+        if (read.operations().size() > 1) {
+            requireRecursive(from);
+        }
+        write(Copy.of(to, read.operations()), writing.ofFiles(client, isInParts, output()));
+        return read.losses();
+    }
+
+    private List<String> betweenZnodes(GroveClient client) throws InterruptedException {
+        TreeCopy source = new TreeCopy(source(client), client.blocking());
+        write(source.at(to, parents()), writing.ofZnodes(client, isInParts, this));
+        return source.lossesAt(to);
+    }
+
+    private void write(Copy copy, Writing how) throws InterruptedException {
+        print(copy.creations().size(), Optional.of(copy.write(how)));
+    }
+
+    private CreateParents parents() {
+        return withParents ? CreateParents.PERSISTENT : CreateParents.NO;
+    }
+
+    private PathMatcher glob(String pattern) {
+        if (pattern.contains("/")) {
+            throw wrongUsage("--exclude " + pattern + ": the pattern is for names, and has no /");
+        }
+        try {
+            return FileSystems.getDefault().getPathMatcher("glob:" + pattern);
+        } catch (PatternSyntaxException e) {
+            throw wrongUsage("--exclude " + pattern + ": " + e.getDescription());
+        }
+    }
+
+    private Subtree source(GroveClient client) {
+        Subtree subtree = Subtree.read(client.blocking(), from, ReadOptions.linearizable());
+        if (subtree.znodes().size() > 1) {
+            requireRecursive(from);
+        }
+        return subtree;
+    }
+
+    private void requireRecursive(String what) {
+        if (!isRecursive) {
+            throw wrongUsage(what + " has others below it; -r copies them, too");
+        }
+    }
+
+    private void print(int znodes, Optional<Long> zxid) {
+        JsonLine fields = new JsonLine().put("from", from).put("to", to).put("copied", znodes);
+        zxid.ifPresent(at -> fields.put("zxid", at));
+        output().result(fields, znodes, "copied " + znodes);
+    }
+}

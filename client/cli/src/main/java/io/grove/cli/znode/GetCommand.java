@@ -1,0 +1,98 @@
+package io.grove.cli.znode;
+
+import io.grove.cli.JsonLine;
+import io.grove.cli.Output;
+import io.grove.cli.OutputFormat;
+import io.grove.cli.SafeText;
+import io.grove.cli.file.OwnerOnly;
+import io.grove.cli.program.Terminals;
+import io.grove.client.GroveReader;
+import io.grove.client.Znode;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code grove get}: prints the data of a znode. */
+@Command(
+        name = "get",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Prints the data of a znode: as text, or as hexadecimal digits if it is not text.",
+            "With --output value, --raw or --file a pipe or file gets the exact bytes, without a line end."
+        })
+final class GetCommand extends ReaderCommand {
+    @Mixin
+    private final ReadArguments read = new ReadArguments();
+
+    @Option(names = "--stat", description = "With its metadata.")
+    private boolean withStat;
+
+    @Option(names = "--raw", description = "The same as --output value.")
+    private boolean isRaw;
+
+    @Option(
+            names = "--file",
+            paramLabel = "FILE",
+            description = "Writes the exact bytes to this file; - is the same as --raw.")
+    private @Nullable Path file;
+
+    @Override
+    int run(GroveReader reader) throws Exception {
+        boolean isToFile = file != null && !file.toString().equals("-");
+        OutputFormat format = output().format();
+        boolean isExact = isRaw || file != null || format == OutputFormat.VALUE;
+        if (isExact && (withStat || format.hasFields() || (isRaw && isToFile))) {
+            throw wrongUsage("--raw and --file exclude each other, --stat, and all values of --output but 'value'");
+        }
+        Znode znode = reader.blocking().get(read.path(), read.options());
+        if (isExact) {
+            write(znode.data(), isToFile ? file : null);
+        } else if (format.hasFields()) {
+            JsonLine fields = Output.forPrograms(new JsonLine().put("path", read.path()), znode.data())
+                    .put("zxid", znode.zxid());
+            output().result(withStat ? Output.stat(fields, znode.stat()) : fields, "", "");
+        } else {
+            print(znode);
+        }
+        return 0;
+    }
+
+    private void print(Znode znode) {
+        String text = Output.forPeople(znode.data());
+        // The mark tells the lines of the data from those of the metadata.
+        output().document(withStat && text.contains("\n") ? "| " + text.replace("\n", "\n| ") : text);
+        if (withStat) {
+            output().table(Output.stat(znode.stat()));
+        }
+        if (!SafeText.lines(text).equals(text)) {
+            output().remark("grove: control characters are escaped; --raw gives a pipe or file the exact bytes");
+        }
+    }
+
+    /** The bytes themselves, unless they would control a terminal. */
+    static byte[] forStandardOutput(byte[] bytes) {
+        byte[] shown = SafeText.lines(Output.forPeople(bytes)).getBytes(StandardCharsets.UTF_8);
+        return Arrays.equals(shown, bytes) || Terminals.isOutput() ? shown : bytes;
+    }
+
+    private void write(byte @Nullable [] data, @Nullable Path to) {
+        byte[] bytes = data == null ? new byte[0] : data;
+        try {
+            if (to != null) {
+                OwnerOnly.write(to, bytes);
+            } else {
+                OutputStream out = source().bytesOut();
+                out.write(forStandardOutput(bytes));
+                out.flush();
+            }
+        } catch (IOException e) {
+            throw wrongUsage("can't write " + (to == null ? "the data" : to) + ": " + e.getMessage());
+        }
+    }
+}

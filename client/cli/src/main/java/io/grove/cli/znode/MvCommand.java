@@ -1,0 +1,63 @@
+package io.grove.cli.znode;
+
+import io.grove.cli.JsonLine;
+import io.grove.cli.subtree.Move;
+import io.grove.client.CreateParents;
+import io.grove.client.GroveClient;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code grove mv}: moves a subtree in one commit. */
+@Command(
+        name = "mv",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Moves a znode and all its descendants to another path, which must not exist, in one step: others see it at"
+                    + " one of the two paths. Refused when another client changes it meanwhile.",
+            "Access control lists, versions and sequence numbers are kept. Before feature level 2, versions restart,"
+                    + " and a parent that skips many numbers appears earlier.",
+            "Zxids and times to live restart. Quotas and watches stay with the old path. After an"
+                    + " interruption, the same command continues."
+        })
+final class MvCommand extends ClientCommand {
+    @Parameters(index = "0", paramLabel = "FROM", description = "The znode.")
+    private String from = "";
+
+    @Parameters(index = "1", paramLabel = "TO", description = "Its new path.")
+    private String to = "";
+
+    @Option(
+            names = {"-p", "--parents"},
+            description = "Creates missing parents, too.")
+    private boolean withParents;
+
+    @Mixin
+    private final WritingOptions.WithZnodes writing = new WritingOptions.WithZnodes();
+
+    @Override
+    int run(GroveClient client) throws Exception {
+        if (from.equals("/") || (to + "/").startsWith(from + "/")) {
+            throw wrongUsage(from + " can't be moved into itself");
+        }
+        Move move;
+        try {
+            move = Move.run(
+                    writing.ofZnodes(client, false, this),
+                    from,
+                    to,
+                    withParents ? CreateParents.PERSISTENT : CreateParents.NO);
+        } catch (IllegalArgumentException e) {
+            throw wrongUsage(String.valueOf(e.getMessage()));
+        }
+        JsonLine fields = new JsonLine()
+                .put("from", from)
+                .put("to", to)
+                .put("moved", move.moved())
+                .put("zxid", move.zxid());
+        output().result(fields, move.moved(), "moved " + move.moved());
+        move.losses().forEach(output()::incomplete);
+        return 0;
+    }
+}

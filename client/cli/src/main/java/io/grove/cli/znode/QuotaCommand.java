@@ -1,0 +1,164 @@
+package io.grove.cli.znode;
+
+import io.grove.cli.JsonLine;
+import io.grove.cli.Listing;
+import io.grove.cli.Output;
+import io.grove.cli.subtree.Gaps;
+import io.grove.client.GroveClient;
+import io.grove.client.GroveReader;
+import io.grove.client.Page;
+import io.grove.client.Quota;
+import io.grove.client.QuotaUsage;
+import io.grove.client.QuotasOptions;
+import io.grove.client.ReadOptions;
+import io.grove.client.ScanOptions;
+import java.util.List;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code grove quota}: the limits of parts of the tree. */
+@Command(
+        name = "quota",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND",
+        description =
+                "Limits how many znodes and bytes of data a part of the tree may have. The quotas of all ancestors"
+                        + " apply, too.",
+        subcommands = {QuotaCommand.Get.class, QuotaCommand.Ls.class, QuotaCommand.Set.class, QuotaCommand.Rm.class})
+final class QuotaCommand {
+    private QuotaCommand() {}
+
+    private static void print(Output output, List<QuotaUsage> quotas) {
+        Listing listing = output.listing("ZNODES", "SOFT", "HARD", "BYTES", "SOFT", "HARD", "PATH");
+        for (QuotaUsage usage : quotas) {
+            Quota quota = usage.quota();
+            listing.add(
+                    fields(usage),
+                    usage.path(),
+                    usage.count(),
+                    text(quota.softCount()),
+                    text(quota.hardCount()),
+                    usage.bytes(),
+                    text(quota.softBytes()),
+                    text(quota.hardBytes()),
+                    usage.path());
+        }
+        listing.end();
+    }
+
+    private static Object text(OptionalLong limit) {
+        return limit.isPresent() ? limit.getAsLong() : "-";
+    }
+
+    private static JsonLine fields(QuotaUsage usage) {
+        JsonLine line = new JsonLine()
+                .put("path", usage.path())
+                .put("count", usage.count())
+                .put("bytes", usage.bytes());
+        usage.quota().softCount().ifPresent(limit -> line.put("soft_count", limit));
+        usage.quota().hardCount().ifPresent(limit -> line.put("hard_count", limit));
+        usage.quota().softBytes().ifPresent(limit -> line.put("soft_bytes", limit));
+        usage.quota().hardBytes().ifPresent(limit -> line.put("hard_bytes", limit));
+        return line;
+    }
+
+    /** Reads a quota. */
+    @Command(name = "get", mixinStandardHelpOptions = true, description = "Prints the quota of a path and its use.")
+    static final class Get extends ReaderCommand {
+        @Mixin
+        private final ReadArguments read = new ReadArguments();
+
+        @Override
+        int run(GroveReader reader) throws Exception {
+            print(output(), List.of(reader.blocking().getQuota(read.path(), read.options())));
+            return 0;
+        }
+    }
+
+    /** Lists quotas. */
+    @Command(
+            name = "ls",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Prints all quotas at and below a path.",
+                "Reads all znodes there, and ends with 1 if you may not read some of them: their quotas are hidden."
+            })
+    static final class Ls extends ReaderCommand {
+        @Parameters(index = "0", arity = "0..1", paramLabel = "PATH", description = "Default: ${DEFAULT-VALUE}")
+        private String path = "/";
+
+        @Override
+        int run(GroveReader reader) throws Exception {
+            QuotasOptions options = new QuotasOptions(path, 0, "", ReadOptions.linearizable());
+            Page<QuotaUsage> page;
+            do {
+                page = reader.blocking().quotas(options);
+                print(output(), page.items());
+                options = options.after(page.nextPageToken());
+            } while (page.hasNextPage());
+            if (reader.blocking().whoAmI().stream()
+                    .anyMatch(identity -> identity.scheme().equals("super"))) {
+                return 0;
+            }
+            // The answer does not say whether quotas were left out.
+            Gaps gaps = Gaps.below(reader.blocking(), path, ScanOptions.all(), output()::isReaderGone)
+                    .outsideTheSystem();
+            return output().unread(gaps.failures(reader.blocking(), "quotas may be missing"), 0);
+        }
+    }
+
+    /** Sets a quota. */
+    @Command(
+            name = "set",
+            mixinStandardHelpOptions = true,
+            description = "Sets the quota of a path, which need not exist. Writes beyond a hard limit are refused.")
+    static final class Set extends ClientCommand {
+        @Parameters(index = "0", paramLabel = "PATH", description = "The path.")
+        private String path = "";
+
+        @Option(names = "--count", paramLabel = "N", description = "Largest number of znodes, the top one included.")
+        private @Nullable Long hardCount;
+
+        @Option(names = "--bytes", paramLabel = "N", description = "Largest number of bytes of data.")
+        private @Nullable Long hardBytes;
+
+        @Option(names = "--soft-count", paramLabel = "N", description = "More znodes than this are reported.")
+        private @Nullable Long softCount;
+
+        @Option(names = "--soft-bytes", paramLabel = "N", description = "More bytes of data than this are reported.")
+        private @Nullable Long softBytes;
+
+        @Override
+        int run(GroveClient client) throws Exception {
+            Quota quota = new Quota(
+                    Output.optional(softCount),
+                    Output.optional(softBytes),
+                    Output.optional(hardCount),
+                    Output.optional(hardBytes));
+            if (quota.equals(Quota.none())) {
+                throw wrongUsage("no limit is given; 'grove quota rm' removes a quota");
+            }
+            long zxid = client.blocking().setQuota(path, quota);
+            output().result(new JsonLine().put("path", path).put("zxid", zxid), "", "");
+            return 0;
+        }
+    }
+
+    /** Removes a quota. */
+    @Command(name = "rm", mixinStandardHelpOptions = true, description = "Removes the quota of a path.")
+    static final class Rm extends ClientCommand {
+        @Parameters(index = "0", paramLabel = "PATH", description = "The path.")
+        private String path = "";
+
+        @Override
+        int run(GroveClient client) throws Exception {
+            long zxid = client.blocking().setQuota(path, Quota.none());
+            output().result(new JsonLine().put("path", path).put("zxid", zxid), "", "");
+            return 0;
+        }
+    }
+}

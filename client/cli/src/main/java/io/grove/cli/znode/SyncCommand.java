@@ -1,0 +1,20 @@
+package io.grove.cli.znode;
+
+import io.grove.cli.JsonLine;
+import io.grove.client.GroveReader;
+import picocli.CommandLine.Command;
+
+/** {@code grove sync}: waits until a member has caught up. */
+@Command(
+        name = "sync",
+        mixinStandardHelpOptions = true,
+        description =
+                "Waits until the member has applied everything that was acknowledged before, and prints the zxid.")
+final class SyncCommand extends ReaderCommand {
+    @Override
+    int run(GroveReader reader) throws Exception {
+        long zxid = reader.blocking().sync();
+        output().result(new JsonLine().put("zxid", zxid), zxid, "zxid " + zxid);
+        return 0;
+    }
+}

@@ -1,0 +1,71 @@
+package io.grove.cli.znode;
+
+import io.grove.cli.JsonLine;
+import io.grove.cli.OutputFormat;
+import io.grove.cli.subtree.AccessLists;
+import io.grove.cli.subtree.Omissions;
+import io.grove.cli.subtree.Subtree;
+import io.grove.client.Acl;
+import io.grove.client.BlockingReader;
+import io.grove.client.GroveReader;
+import io.grove.client.ScanOptions;
+import io.grove.client.ScannedZnode;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code grove tree}: draws a part of the tree, or describes it for {@code grove apply}. */
+@Command(
+        name = "tree",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Draws a znode and its descendants, as they are at one zxid.",
+            "With --output yaml or json it prints a description for 'grove apply', with all data and the access control"
+                    + " lists that are not open. What a description cannot hold, such as ephemerals and quotas, is"
+                    + " named on the standard error.",
+            "If you may not read everything, it says so and ends with 1; it then prints no description."
+        })
+final class TreeCommand extends ReaderCommand {
+    @Mixin
+    private final ReadArguments read = new ReadArguments();
+
+    @Option(names = "--depth", paramLabel = "N", description = "Only this number of levels below. Default: all")
+    private int depth = Integer.MAX_VALUE;
+
+    @Option(names = "--data", description = "With their data.")
+    private boolean withData;
+
+    @Override
+    int run(GroveReader reader) throws InterruptedException {
+        if (depth < 0) {
+            throw wrongUsage("--depth " + depth + " is negative");
+        }
+        Subtree subtree =
+                Subtree.read(reader.blocking(), read.path(), ScanOptions.all().toDepth(depth), read.options());
+        if (output().format().hasFields()) {
+            // With a part of a description, 'apply --prune' would delete the rest.
+            subtree.gaps().outsideTheSystem().refuse(reader.blocking(), "a description has to be complete");
+            describe(subtree, reader.blocking());
+            return 0;
+        }
+        if (output().format() == OutputFormat.VALUE) {
+            subtree.znodes().values().forEach(znode -> output().result(new JsonLine(), znode.path(), ""));
+        } else {
+            new TreeText(output(), withData).draw(subtree);
+        }
+        return output().unread(subtree.gaps().failures(reader.blocking(), "the tree is incomplete"), 0);
+    }
+
+    private void describe(Subtree subtree, BlockingReader reader) throws InterruptedException {
+        List<ScannedZnode> described = subtree.znodes().values().stream()
+                .filter(znode ->
+                        Subtree.isLasting(subtree.root(), znode) || znode.path().equals(subtree.top()))
+                .toList();
+        Map<String, Acl> lists = AccessLists.read(reader, described, read.options());
+        List<String> omissions = Omissions.of(subtree, lists, depth, reader);
+        output().result(TreeDescription.of(subtree, lists), "", "");
+        omissions.forEach(output()::incomplete);
+    }
+}

@@ -1,0 +1,188 @@
+package io.grove.cli.znode;
+
+import io.grove.cli.JsonLine;
+import io.grove.cli.Output;
+import io.grove.cli.StopSignal;
+import io.grove.cli.subtree.Gaps;
+import io.grove.cli.znode.LastingWatch.Target;
+import io.grove.client.ClientConfig;
+import io.grove.client.GroveClient;
+import io.grove.client.GroveException;
+import io.grove.client.ScanOptions;
+import io.grove.client.WatchEvent;
+import io.grove.client.WatchListener;
+import io.grove.client.WatchMode;
+import io.grove.client.WatchOptions;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code grove watch}: prints the events of a znode as they happen. */
+@Command(
+        name = "watch",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Prints the events of a znode as they happen, until Ctrl-C. The znode need not exist.",
+            "When its session expires, it resumes after the last event in a new one.",
+            "With --exec it runs a program at each event instead, never two at a time and without a shell. The program"
+                    + " finds GROVE_EVENT_TYPE, GROVE_EVENT_PATH and GROVE_EVENT_ZXID in its environment, and the data"
+                    + " of the znode on its standard input. GROVE_EVENT_DATA says which data that is: event, current"
+                    + " (read later, because the event has none) or none (there is no znode)."
+        })
+final class WatchCommand extends ClientCommand {
+    private static final long OUTPUT_CHECK_MS = 500;
+
+    @Parameters(index = "0", paramLabel = "PATH", description = "The znode.")
+    private String path = "";
+
+    @Option(names = "--recursive", description = "Also the events of all its descendants.")
+    private boolean isRecursive;
+
+    @Option(
+            names = "--types",
+            paramLabel = "TYPE,...",
+            split = ",",
+            description = "Only created, deleted, data_changed, children_changed. Default: all")
+    private Set<WatchEvent.Type> types = Set.of();
+
+    @Option(names = "--depth", paramLabel = "N", description = "With --recursive: only this number of levels below.")
+    private @Nullable Integer depth;
+
+    @Option(names = "--data", description = "With the data after each event.")
+    private boolean withData;
+
+    @Option(
+            names = "--from-zxid",
+            paramLabel = "ZXID",
+            description = "First the events after this zxid; RESYNC if they are no longer kept.")
+    private @Nullable Long fromZxid;
+
+    @Option(names = "--count", paramLabel = "N", description = "Ends after this number of events.")
+    private long count = Long.MAX_VALUE;
+
+    @Parameters(
+            index = "1..*",
+            paramLabel = "ARGUMENT",
+            description = "With --exec: arguments of the program, after --.")
+    private List<String> arguments = List.of();
+
+    @Mixin
+    private final WatchedProgram program = new WatchedProgram();
+
+    @Override
+    int run(GroveClient client) throws Exception {
+        if (count < 1) {
+            throw wrongUsage("--count " + count + " is below 1");
+        }
+        program.misuse(arguments, withData || fromZxid != null || count != Long.MAX_VALUE)
+                .ifPresent(why -> {
+                    throw wrongUsage(why);
+                });
+        Target target = new Target(path, mode(), options());
+        if (program.isGiven()) {
+            return program.run(this, client, target, arguments);
+        }
+        StopSignal signal = source().takeStopSignal();
+        Printer printer = new Printer();
+        try (LastingWatch watch = watch(client, target, printer)) {
+            watch.begin();
+            JsonLine begin =
+                    new JsonLine().put("type", "WATCHING").put("path", path).put("zxid", client.lastZxidSeen());
+            output().result(begin, "", "");
+            output().remark("watching " + path + "; Ctrl-C ends it");
+            CompletableFuture<?> end = CompletableFuture.anyOf(signal.stopped(), printer.done);
+            endWithOutput(printer.done);
+            warnOfUnreadable(client, end::isDone);
+            watch.keep(end);
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof GroveException cause ? cause.rethrown() : e;
+        } finally {
+            printer.done.complete(null);
+            source().giveBack(signal);
+        }
+        return 0;
+    }
+
+    /** In the shell, the watch ends with the session that all commands share. */
+    LastingWatch watch(GroveClient client, Target target, WatchListener listener) {
+        ClientConfig renewal = source().isSessionShared() ? null : connection().clientConfig();
+        return new LastingWatch(client, renewal, target, listener, output()::remark);
+    }
+
+    /** Completes this future when the output can't be written, even if no further event comes. */
+    private void endWithOutput(CompletableFuture<Void> done) {
+        if (done.isDone() || output().isReaderGone() || OutputPipe.hasNoReader()) {
+            done.complete(null);
+        } else {
+            CompletableFuture.delayedExecutor(OUTPUT_CHECK_MS, TimeUnit.MILLISECONDS)
+                    .execute(() -> endWithOutput(done));
+        }
+    }
+
+    /** The ensemble sends no events of znodes that the caller may not read. The watch continues: lists can change. */
+    void warnOfUnreadable(GroveClient client, BooleanSupplier isStopped) throws InterruptedException {
+        ScanOptions levels = !isRecursive || depth != null
+                ? ScanOptions.all().toDepth(depth == null ? 0 : depth)
+                : ScanOptions.all();
+        try {
+            Gaps gaps = Gaps.below(client.blocking(), path, levels, isStopped);
+            gaps.failures(client.blocking(), "events are missing")
+                    .forEach(gap -> output().incomplete(String.valueOf(gap.getMessage())));
+        } catch (GroveException e) {
+            output().incomplete("events may be missing, because " + path + " could not be read: " + e.getMessage());
+        }
+    }
+
+    private WatchMode mode() {
+        return isRecursive ? WatchMode.PERSISTENT_RECURSIVE : WatchMode.PERSISTENT;
+    }
+
+    private WatchOptions options() {
+        try {
+            return new WatchOptions(
+                    types,
+                    depth == null ? OptionalInt.empty() : OptionalInt.of(depth),
+                    withData ? WatchOptions.Detail.DATA : WatchOptions.Detail.PATH,
+                    Output.optional(fromZxid),
+                    false);
+        } catch (IllegalArgumentException e) {
+            throw wrongUsage(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private final class Printer implements WatchListener {
+        private final CompletableFuture<Void> done = new CompletableFuture<>();
+        private long printed;
+
+        @Override
+        public void changed(WatchEvent event) {
+            if (printed >= count) {
+                return;
+            }
+            JsonLine fields = new JsonLine()
+                    .put("type", event.type().name())
+                    .put("path", event.path())
+                    .put("zxid", event.zxid());
+            event.node()
+                    .ifPresent(node ->
+                            Output.forPrograms(fields.put("version", node.stat().version()), node.data()));
+            String data = event.node()
+                    .map(node -> "  " + Output.forPeople(node.data()))
+                    .orElse("");
+            String text = String.format("%8d  %-16s  %s%s", event.zxid(), event.type(), event.path(), data);
+            output().result(fields, event.path(), text);
+            if (++printed == count || output().isReaderGone()) {
+                done.complete(null);
+            }
+        }
+    }
+}

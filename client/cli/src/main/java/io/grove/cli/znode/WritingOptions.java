@@ -1,0 +1,43 @@
+package io.grove.cli.znode;
+
+import io.grove.cli.ConnectedCommand;
+import io.grove.cli.Output;
+import io.grove.cli.subtree.Writing;
+import io.grove.client.GroveClient;
+import picocli.CommandLine.Option;
+
+/** The options of the commands that create whole subtrees. */
+class WritingOptions {
+    @Option(
+            names = "--skip-max",
+            paramLabel = "N",
+            description = "Where a parent has to skip the used sequence numbers to continue them, it skips up to this"
+                    + " number in all. Default: 1000000")
+    private long skipsMax = 1_000_000;
+
+    /** For files. Only names hint at their sequence numbers, and may end with other numbers, so none is refused. */
+    Writing ofFiles(GroveClient client, boolean isInParts, Output output) {
+        return writing(client, new Writing.Limits(isInParts, skipsMax, true), output, false);
+    }
+
+    private static Writing writing(GroveClient client, Writing.Limits limits, Output output, boolean hasFirstNumbers) {
+        return new Writing(client.blocking(), limits, output::remark, output::incomplete, hasFirstNumbers);
+    }
+
+    /** Those of the commands whose source may be znodes, which know their sequence numbers. */
+    static final class WithZnodes extends WritingOptions {
+        @Option(
+                names = "--restart-numbers",
+                description = "Lets sequence numbers of znodes beyond --skip-max restart, instead of a refusal. A"
+                        + " queue can then lose its order, or jam.")
+        private boolean mayRestart;
+
+        Writing ofZnodes(GroveClient client, boolean isInParts, ConnectedCommand command) {
+            return writing(
+                    client,
+                    new Writing.Limits(isInParts, super.skipsMax, mayRestart),
+                    command.output(),
+                    command.hasFirstNumbers());
+        }
+    }
+}

@@ -1,0 +1,144 @@
+package io.grove.cli.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grove.cli.GroveCli;
+import io.grove.cli.certs.CertificateFolder;
+import io.grove.cli.certs.Holder;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** {@code grove certs}: output, exit codes and one line for each mistake. */
+class CertsCommandTest {
+    @TempDir
+    private Path temporary;
+
+    private Path folder;
+    private String out = "";
+    private String err = "";
+
+    @BeforeEach
+    void init() {
+        folder = temporary.resolve("my certs");
+        assertThat(grove("init", "--members", "m1=grove-0.grove,grove_1"))
+                .as(err)
+                .isZero();
+    }
+
+    private int grove(String... arguments) {
+        List<String> all = new ArrayList<>(List.of("certs"));
+        all.addAll(List.of(arguments));
+        if (!arguments[0].equals("show")) {
+            all.add("--folder=" + folder);
+        }
+        StringWriter output = new StringWriter();
+        StringWriter errors = new StringWriter();
+        CommandLine line = GroveCli.commandLine();
+        line.setOut(new PrintWriter(output));
+        line.setErr(new PrintWriter(errors));
+        int code = line.execute(all.toArray(String[]::new));
+        out = output.toString();
+        err = errors.toString();
+        return code;
+    }
+
+    private void assertFails(int code, String line, String... arguments) {
+        assertThat(grove(arguments)).as(err).isEqualTo(code);
+        assertThat(err).startsWith("grove: ").contains(line).hasLineCount(1);
+        assertThat(out).isEmpty();
+    }
+
+    @Test
+    void initSaysWhatItMadeAndHowToUseIt() {
+        assertThat(out.lines()).hasSize(5);
+        assertThat(out).containsPattern("m1\\.crt +CN=m1 +grove-0\\.grove,localhost,127\\.0\\.0\\.1,::1 +CN=Grove CA ");
+        assertThat(err)
+                .contains(
+                        "client.tls.client.auth=required",
+                        "export GROVE_TLS_CA='" + folder.resolve("ca.crt") + "'",
+                        "export GROVE_TLS_KEY='" + folder.resolve("client.key") + "'");
+        assertFails(1, "EXISTS", "init", "--members=m1");
+        assertFails(2, "--members", "init");
+    }
+
+    @Test
+    void addMakesMembersAndClients() {
+        assertThat(grove("add", "m4", "--host", "grove-3.grove,10.0.0.4", "--host=::4"))
+                .as(err)
+                .isZero();
+        assertThat(out).contains("grove-3.grove,10.0.0.4,::4,localhost").hasLineCount(2);
+        assertThat(grove("add", "billing", "--client", "--json", "--days=7")).isZero();
+        assertThat(out).contains("\"name\":\"CN=billing\",\"use\":\"client\",\"hosts\":\"\"");
+        assertFails(1, "EXISTS", "add", "m4");
+        assertFails(1, "WRONG_NAME", "add", "a/b");
+        assertFails(1, "WRONG_NAME", "add", "m5", "--host=two hosts");
+        assertFails(2, "does not go with --client", "add", "m5", "--client", "--host=m5");
+        assertFails(2, "--days is 1 to 3650", "add", "m5", "--days=0");
+    }
+
+    @Test
+    void renewReplacesWhatIsDueAndWhatIsNamed() throws Exception {
+        String key = Files.readString(folder.resolve("m1.key"));
+        assertThat(grove("renew")).isZero();
+        assertThat(err).contains("No certificate has to be renewed yet");
+        assertThat(folder.resolve("m1.key")).hasContent(key);
+        CertificateFolder lastYear =
+                new CertificateFolder(folder, Clock.offset(Clock.systemUTC(), Duration.ofDays(-365)));
+        lastYear.add("old", Holder.client("old"), 300);
+
+        assertThat(grove("show", "--folder", folder.toString())).isZero();
+        assertThat(grove("show", folder.toString())).isZero();
+        assertThat(err).isEqualToIgnoringNewLines("grove: " + folder.resolve("old.crt") + " has ended");
+        assertThat(grove("renew")).as(err).isZero();
+        assertThat(out).contains("old.crt").hasLineCount(2);
+        assertThat(grove("renew", "--all")).isZero();
+        assertThat(out).hasLineCount(5);
+        assertThat(folder.resolve("m1.key")).content().isNotEqualTo(key);
+        assertFails(1, "m7.crt does not exist", "renew", "m7");
+        assertFails(2, "does not go with --all", "renew", "m1", "--all");
+    }
+
+    @Test
+    void showReadsFilesAndFolders() throws Exception {
+        assertThat(grove("show", folder.resolve("grove_1.crt").toString())).isZero();
+        assertThat(out).contains("grove_1,localhost").hasLineCount(2);
+        assertFails(
+                1,
+                "does not hold certificates",
+                "show",
+                folder.resolve("m1.key").toString());
+        assertFails(
+                1,
+                "reads the file or folder that you name",
+                "show",
+                folder.resolve("none").toString());
+        Path empty = Files.createDirectory(temporary.resolve("empty"));
+        assertFails(1, "has no files *.crt", "show", empty.toString());
+    }
+
+    @Test
+    void theAuthorityIsReplacedInThreeSteps() {
+        assertThat(grove("authority", "renew")).isZero();
+        assertThat(out).as("both authorities").hasLineCount(3);
+        assertFails(1, "TOO_EARLY", "authority", "finish");
+        assertThat(grove("renew", "--all")).isZero();
+        assertThat(grove("authority", "finish")).isZero();
+        assertThat(out).hasLineCount(2);
+    }
+
+    @Test
+    void aFolderThatCannotBeWrittenIsNamed() throws Exception {
+        folder = Files.writeString(temporary.resolve("file"), "x");
+        assertFails(1, "can't be made", "init", "--members=m1");
+    }
+}

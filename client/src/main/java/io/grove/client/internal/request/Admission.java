@@ -1,0 +1,67 @@
+package io.grove.client.internal.request;
+
+import io.grove.client.ClientLimits;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Counts pending requests against {@link ClientLimits}. Patient requests are counted separately, against the same
+ * limits, so that other requests never cause their refusal. Thread-safe.
+ */
+final class Admission {
+    private final ClientLimits limits;
+    private final Room ordinary = new Room();
+    private final Room patient = new Room();
+
+    Admission(ClientLimits limits) {
+        this.limits = limits;
+    }
+
+    /** Counts a request, unless a limit is reached. */
+    boolean tryEnter(PendingRequest<?> request) {
+        return !request.isOfProgram() || roomOf(request).tryEnter(request.bytes());
+    }
+
+    /** Counts an ordinary request of this size, unless a limit is reached. */
+    boolean tryEnter(int size) {
+        return ordinary.tryEnter(size);
+    }
+
+    /** Stops counting a request that was counted. */
+    void leave(PendingRequest<?> request) {
+        if (request.isOfProgram()) {
+            roomOf(request).leave(request.bytes());
+        }
+    }
+
+    /** Stops counting an ordinary request of this size that was counted. */
+    void leave(int size) {
+        ordinary.leave(size);
+    }
+
+    private Room roomOf(PendingRequest<?> request) {
+        return request.isPatient() ? patient : ordinary;
+    }
+
+    private final class Room {
+        private final AtomicInteger requests = new AtomicInteger();
+        private final AtomicLong bytes = new AtomicLong();
+
+        boolean tryEnter(int size) {
+            if (requests.incrementAndGet() > limits.requestsPendingMax()) {
+                requests.decrementAndGet();
+                return false;
+            }
+            if (bytes.addAndGet(size) > limits.bytesPendingMax()) {
+                leave(size);
+                return false;
+            }
+            return true;
+        }
+
+        void leave(int size) {
+            requests.decrementAndGet();
+            bytes.addAndGet(-size);
+        }
+    }
+}

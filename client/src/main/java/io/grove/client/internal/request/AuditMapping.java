@@ -1,0 +1,56 @@
+package io.grove.client.internal.request;
+
+import io.grove.api.v1.ListAuditRecordsRequest;
+import io.grove.api.v1.ListAuditRecordsResponse;
+import io.grove.client.AuditOptions;
+import io.grove.client.AuditPage;
+import io.grove.client.AuditRecord;
+import java.time.Instant;
+import java.util.List;
+
+/** Converts records of who did what between the protocol and the library. */
+final class AuditMapping {
+    private AuditMapping() {}
+
+    static ListAuditRecordsRequest request(AuditOptions options) {
+        return ListAuditRecordsRequest.newBuilder()
+                .setPath(options.path())
+                .setSinceMs(options.since().map(Instant::toEpochMilli).orElse(0L))
+                .setUntilMs(options.until().map(Instant::toEpochMilli).orElse(0L))
+                .setUser(options.user())
+                .addAllTenants(options.tenant().isEmpty() ? List.of() : List.of(options.tenant()))
+                .addAllOperations(options.operations())
+                .setOnlyRefused(options.isRefused())
+                .setPageSize(options.pageSize())
+                .setPageToken(options.pageToken())
+                .setAfterToken(options.afterToken())
+                .build();
+    }
+
+    static AuditPage page(ListAuditRecordsResponse answer) {
+        return new AuditPage(
+                answer.getHeader().getMember(),
+                answer.getEnabled(),
+                answer.getRecordsList().stream().map(AuditMapping::record).toList(),
+                answer.getNextPageToken(),
+                answer.getNewestToken());
+    }
+
+    private static AuditRecord record(io.grove.api.v1.AuditRecord record) {
+        return new AuditRecord(
+                Instant.ofEpochMilli(record.getTimeMs()),
+                record.getZxid(),
+                record.getMember(),
+                new AuditRecord.Client(
+                        ReadAnswers.identities(record.getIdentitiesList()),
+                        record.getAddress(),
+                        record.getSessionId(),
+                        record.getClientName(),
+                        record.getByService()),
+                record.getOperation(),
+                record.getPathsList(),
+                record.getOutcome(),
+                record.getDetail(),
+                record.getTenantsList());
+    }
+}

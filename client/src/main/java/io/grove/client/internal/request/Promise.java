@@ -1,0 +1,70 @@
+package io.grove.client.internal.request;
+
+import io.grove.client.GroveException;
+import io.grove.client.GroveException.Reason;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * The future of one call of the program. Only this class completes such futures. The program's own code may depend on
+ * them, so it must run in {@link CallbackQueue}: this class returns callbacks to post there, and completes only futures
+ * that the program does not have yet. Thread-safe.
+ */
+final class Promise<T> {
+    private final CompletableFuture<T> future;
+    private final CallTrace trace;
+
+    /** A future that this queue completes. */
+    Promise(CallbackQueue queue) {
+        this(queue, CallTrace.NONE);
+    }
+
+    /** The same for a call whose span ends before the program learns the outcome. */
+    Promise(CallbackQueue queue, CallTrace trace) {
+        this.future = new CallbackFuture<>(queue);
+        this.trace = trace;
+    }
+
+    /** Uses an existing future, which others may complete, too. */
+    Promise(CompletableFuture<T> future) {
+        this.future = future;
+        this.trace = CallTrace.NONE;
+    }
+
+    CallTrace trace() {
+        return trace;
+    }
+
+    CompletableFuture<T> future() {
+        return future;
+    }
+
+    /** The callback with a value. If the value cannot be created, the future fails, so that it always completes. */
+    Runnable kept(Supplier<? extends T> value) {
+        return () -> {
+            try {
+                T made = value.get();
+                trace.end(null);
+                future.complete(made);
+            } catch (RuntimeException | Error e) {
+                fail(new GroveException(Reason.INTERNAL, "the member's answer makes no sense: " + e.getMessage()));
+            }
+        };
+    }
+
+    /** The callback with a failure. */
+    Runnable broken(GroveException error) {
+        return () -> fail(error);
+    }
+
+    /** Fails immediately. Only for a call that has not returned yet, so that nothing can depend on its future. */
+    CompletableFuture<T> refused(GroveException error) {
+        fail(error);
+        return future;
+    }
+
+    private void fail(GroveException error) {
+        trace.end(error.reason());
+        future.completeExceptionally(error);
+    }
+}

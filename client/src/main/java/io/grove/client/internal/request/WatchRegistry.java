@@ -1,0 +1,316 @@
+package io.grove.client.internal.request;
+
+import io.grove.api.v1.Opened;
+import io.grove.api.v1.Response;
+import io.grove.api.v1.Turn;
+import io.grove.client.GroveException;
+import io.grove.client.WatchEvent;
+import io.grove.client.WatchListener;
+import io.grove.client.WatchMode;
+import io.grove.client.WatchOptions;
+import io.grove.client.internal.request.PendingRequest.Lifetime;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * The watches of a client, one-shot and persistent, with the zxid from which each has to resume after a reconnect.
+ *
+ * <p>NO_MISSED_EVENT. All events up to {@code completeZxid} have been received: an answer or heartbeat at z comes after
+ * all events up to z, an event at z after all events before z. An event does not prove more, because several events may
+ * have the same zxid and the stream may break between them. So a watch resumes from there, and skips as many events of
+ * the next zxid as it has already delivered. If the new stream breaks, too, before the AddWatch of a moved watch is
+ * answered, that watch resumes from its own last zxid, since answers to other requests prove nothing about it yet.
+ *
+ * <p>Used on the loop, except where a method says otherwise.
+ */
+final class WatchRegistry {
+    private static final Pattern CONTENDER = Pattern.compile("(lock-|candidate-|latch-|__(r?lock|READ|WRIT)__)$");
+
+    private boolean memberSeesAllContenders;
+    private final Map<Long, Entry> entries = new ConcurrentHashMap<>();
+    private final AtomicLong ids = new AtomicLong();
+    private long completeZxid;
+
+    /** One watch. */
+    static final class Entry {
+        final long id;
+        final String path;
+        final WatchMode mode;
+        final WatchOptions options;
+        final WatchListener listener;
+
+        /** The view of the client that registered the watch: removing all watches means those of the same view. */
+        final Lifetime owner;
+
+        /** Set from any thread; the callback thread checks it before it calls the listener. */
+        volatile boolean removed;
+
+        /** Whether the request that registers it creates the znode, see {@link io.grove.client.TurnWatch}. */
+        private final boolean isOfTurn;
+
+        private boolean left;
+        private boolean beingCarriedOver;
+        private long fromZxid;
+        private long eventZxid;
+        private int eventsAtZxid;
+        private int eventsToSkip;
+
+        /** A watch for the turn of a znode, which belongs to one stream. */
+        Entry(long id, String path, WatchListener listener, Lifetime owner) {
+            this(id, path, WatchMode.ONE_SHOT_DATA, WatchOptions.all(), listener, owner, true);
+        }
+
+        Entry(long id, String path, WatchMode mode, WatchOptions options, WatchListener listener, Lifetime owner) {
+            this(id, path, mode, options, listener, owner, false);
+        }
+
+        private Entry(
+                long id,
+                String path,
+                WatchMode mode,
+                WatchOptions options,
+                WatchListener listener,
+                Lifetime owner,
+                boolean isOfTurn) {
+            this.isOfTurn = isOfTurn;
+            this.id = id;
+            this.path = path;
+            this.mode = mode;
+            this.options = options;
+            this.listener = listener;
+            this.owner = owner;
+        }
+
+        /**
+         * Events up to this zxid that arrive from now on are delivered again; the program's next read already includes
+         * them.
+         */
+        private void resyncedAt(long zxid) {
+            eventZxid = zxid + 1;
+            eventsAtZxid = 0;
+            eventsToSkip = 0;
+        }
+    }
+
+    /** Creates a watch, which is not registered at a member yet. From any thread. */
+    Entry register(String path, WatchMode mode, WatchOptions options, WatchListener listener, Lifetime owner) {
+        Entry entry = new Entry(ids.incrementAndGet(), path, mode, options, listener, owner);
+        entries.put(entry.id, entry);
+        return entry;
+    }
+
+    /** Creates the watch for the turn of a znode that does not exist yet. From any thread. */
+    Entry registerTurn(String path, WatchListener listener, Lifetime owner) {
+        Entry entry = new Entry(ids.incrementAndGet(), path, listener, owner);
+        entries.put(entry.id, entry);
+        return entry;
+    }
+
+    /** The watches of this owner that match and that it can remove. From any thread. */
+    List<Entry> find(Lifetime owner, Predicate<Entry> which) {
+        return entries.values().stream()
+                .filter(e -> e.owner == owner && !e.removed && !e.isOfTurn)
+                .filter(which)
+                .toList();
+    }
+
+    /** Whether this watch is still active. From any thread. */
+    boolean holds(Entry entry) {
+        return entries.containsKey(entry.id);
+    }
+
+    /** The request that registers or moves a watch was answered. */
+    void answered(Entry entry, boolean success) {
+        if (success) {
+            entry.left = true;
+            entry.beingCarriedOver = false;
+        } else {
+            drop(entry);
+        }
+    }
+
+    /** A watch may not be moved to the new stream; returns the callback that notifies its listener. */
+    Runnable refused(Entry entry, GroveException why) {
+        boolean wasActive = holds(entry);
+        drop(entry);
+        return () -> {
+            if (wasActive && !entry.removed) {
+                entry.listener.ended(why);
+            }
+        };
+    }
+
+    /** A stream was opened. Members of earlier releases give a contender its turn although others are before it. */
+    void opened(Opened answer) {
+        memberSeesAllContenders = answer.hasConfirmationLimit();
+    }
+
+    /** The request that creates a znode was answered; returns the callbacks for the watch of its turn. */
+    List<Runnable> created(Entry entry, Response response) {
+        Turn turn = response.getCreate().getTurn();
+        boolean isIncomplete =
+                !memberSeesAllContenders && CONTENDER.matcher(entry.path).find();
+        if (isIncomplete || (turn != Turn.TURN_OF_OTHERS && turn != Turn.TURN_COME)) {
+            drop(entry);
+            return List.of();
+        }
+        entry.left = true;
+        List<Runnable> calls = new ArrayList<>();
+        calls.add(call(entry, WatchEvent.Type.CREATED, response));
+        if (turn == Turn.TURN_COME) {
+            calls.add(call(entry, WatchEvent.Type.TURN, response));
+        }
+        return calls;
+    }
+
+    private static Runnable call(Entry entry, WatchEvent.Type type, Response response) {
+        WatchEvent event = new WatchEvent(type, response.getCreate().getPath(), response.getZxid());
+        return () -> call(entry, event);
+    }
+
+    /** A request has failed, so the watch that it would have registered is dropped. From any thread. */
+    void forget(PendingRequest<?> request) {
+        if (request.watch() != null && !request.template().hasRemoveWatch()) {
+            drop(request.watch());
+        }
+    }
+
+    /** The watch has ended. */
+    void drop(Entry entry) {
+        entries.remove(entry.id);
+    }
+
+    /** All events up to this zxid have been received. */
+    void completeUpTo(long zxid) {
+        completeZxid = Math.max(completeZxid, zxid);
+    }
+
+    /** The zxid up to which all events have been received. */
+    long completeZxid() {
+        return completeZxid;
+    }
+
+    /** Processes an event for some watches; returns the callbacks. */
+    List<Runnable> take(WatchEvent event, List<Long> watchIds) {
+        boolean isResync = event.type() == WatchEvent.Type.RESYNC;
+        if (!isResync) {
+            completeUpTo(event.zxid() - 1);
+        }
+        List<Runnable> calls = new ArrayList<>();
+        for (long id : watchIds) {
+            Entry entry = entries.get(id);
+            if (entry != null && (isResync || !wasDelivered(entry, event.zxid()))) {
+                if (isResync) {
+                    entry.resyncedAt(event.zxid());
+                }
+                if (entry.mode.isOneShot() && event.type() != WatchEvent.Type.TURN) {
+                    drop(entry);
+                }
+                calls.add(() -> call(entry, event));
+            }
+        }
+        return calls;
+    }
+
+    private static boolean wasDelivered(Entry entry, long zxid) {
+        if (zxid < entry.eventZxid) {
+            return true; // Delivered again, because the request that registered the watch was sent again.
+        }
+        if (entry.eventZxid == zxid && entry.eventsToSkip > 0) {
+            entry.eventsToSkip--;
+            return true;
+        }
+        if (entry.eventZxid == zxid) {
+            entry.eventsAtZxid++;
+        } else {
+            entry.eventZxid = zxid;
+            entry.eventsAtZxid = 1;
+            entry.eventsToSkip = 0;
+        }
+        return false;
+    }
+
+    private static void call(Entry entry, WatchEvent event) {
+        if (!entry.removed) {
+            entry.listener.changed(event);
+        }
+    }
+
+    /**
+     * The watches to move to a new stream, each with the zxid from which it resumes, in the order of their
+     * registration.
+     */
+    List<CarryOver> carryOver() {
+        return entries.values().stream()
+                .filter(e -> e.left && !e.removed && !e.isOfTurn)
+                .sorted(Comparator.comparingLong(e -> e.id))
+                .map(this::carryOver)
+                .toList();
+    }
+
+    private CarryOver carryOver(Entry entry) {
+        entry.fromZxid = entry.beingCarriedOver ? Math.max(entry.fromZxid, entry.eventZxid - 1) : completeZxid;
+        entry.eventsToSkip = entry.eventZxid > entry.fromZxid ? entry.eventsAtZxid : 0;
+        entry.beingCarriedOver = true;
+        return new CarryOver(entry, entry.fromZxid);
+    }
+
+    /**
+     * A watch and the zxid from which it resumes.
+     *
+     * @param entry the watch
+     * @param fromZxid it needs the events after this one
+     */
+    record CarryOver(Entry entry, long fromZxid) {}
+
+    /**
+     * The stream has broken. A watch that starts from a zxid, and whose request is not answered
+     * yet, will be registered from there again, so the events that it has delivered must be skipped. Watches for turns
+     * end with the stream, unless the znode is not known to be created yet; returns their callbacks.
+     */
+    List<Runnable> broken() {
+        entries.values().stream().filter(e -> !e.left).forEach(e -> e.eventsToSkip = e.eventsAtZxid);
+        List<Runnable> calls = new ArrayList<>();
+        for (Entry entry : entries.values()) {
+            if (entry.isOfTurn && entry.left) {
+                drop(entry);
+                WatchEvent event = new WatchEvent(WatchEvent.Type.RESYNC, entry.path, completeZxid);
+                calls.add(() -> call(entry, event));
+            }
+        }
+        return calls;
+    }
+
+    /** The callbacks that report up to which zxid all events have arrived. */
+    List<Runnable> progress() {
+        long zxid = completeZxid;
+        return entries.values().stream()
+                .filter(e -> e.left && !e.beingCarriedOver && e.options.isReportingProgress() && !e.mode.isOneShot())
+                .<Runnable>map(e -> () -> {
+                    if (!e.removed) {
+                        e.listener.progressed(zxid);
+                    }
+                })
+                .toList();
+    }
+
+    /** The session has ended: removes all watches, and returns the callbacks that notify their listeners. */
+    List<Runnable> end(GroveException why) {
+        List<Runnable> calls = new ArrayList<>();
+        entries.values().stream().sorted(Comparator.comparingLong(e -> e.id)).forEach(entry -> {
+            calls.add(() -> {
+                if (!entry.removed) {
+                    entry.listener.ended(why);
+                }
+            });
+        });
+        entries.clear();
+        return calls;
+    }
+}

@@ -1,0 +1,26 @@
+package io.grove.client.internal.session;
+
+import io.grove.client.internal.transport.Dialer;
+import io.grove.client.internal.transport.Loop;
+import java.util.Random;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+
+/**
+ * The environment of a connection: all time, threads, network and random numbers come from here, so that a test can
+ * simulate them.
+ *
+ * @param loop owns all mutable state
+ * @param dialer opens streams
+ * @param callbacks runs the program's callbacks; serial
+ * @param random for order and delays
+ * @param observer receives every step of the session's life
+ * @param release frees loop, dialer and callbacks when the client is closed, after all callbacks have run
+ */
+record ClientRuntime(
+        Loop loop,
+        Dialer dialer,
+        Executor callbacks,
+        Random random,
+        BiConsumer<SessionLife.State, SessionLife.Event> observer,
+        Runnable release) {}

@@ -1,0 +1,144 @@
+package io.grove.client.internal.session;
+
+import io.grove.client.internal.transport.Moment;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The heartbeats of one open stream: when the next one is due, what an answer means for the {@link Lease}, and when to
+ * leave the member. Used on the loop.
+ *
+ * <p>A member that has a confirmation limit answers a heartbeat only after a leader has confirmed it. A member of an
+ * earlier version answers at once, and reports when it has lost contact with the ensemble.
+ */
+final class Heartbeats {
+    private static final long CONTACT_GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final Lease lease;
+    private final long limitNanos;
+    private final Deque<Moment> unanswered = new ArrayDeque<>();
+    private Moment lastSent;
+    private long receivedNanos;
+    private long listeningSinceNanos;
+    private boolean wasSilent;
+    private boolean areAnswersValid = true;
+    private @Nullable Long outOfContactSinceNanos;
+
+    /**
+     * Begins when the member has opened or attached the session.
+     *
+     * @param limitNanos the member's confirmation limit; 0 if it has none
+     * @param asked when the first frame of the stream was sent
+     */
+    Heartbeats(Lease lease, long limitNanos, Moment asked, long nowNanos) {
+        this.lease = lease;
+        this.limitNanos = limitNanos;
+        this.lastSent = asked;
+        this.receivedNanos = nowNanos;
+        this.listeningSinceNanos = nowNanos;
+    }
+
+    /** Whether to send a heartbeat now; if so, it counts as sent. Other frames do not replace it. */
+    boolean takeDue(Moment now) {
+        boolean isDue = now.nanosSince(lastSent) >= periodNanos();
+        if (isDue) {
+            lastSent = now;
+            unanswered.add(now);
+        }
+        return isDue;
+    }
+
+    /** The member has answered the oldest heartbeat. */
+    void answered() {
+        Moment sent = unanswered.poll();
+        if (sent != null && areAnswersValid) {
+            lease.confirmed(sent);
+        }
+    }
+
+    /** Something has arrived from the member. */
+    void received(long nowNanos) {
+        receivedNanos = nowNanos;
+    }
+
+    /** The stream says that the member has lost or regained contact, which applies to the answers that follow. */
+    void contactChanged(boolean isInContact, long nowNanos) {
+        areAnswersValid = isInContact;
+        probed(isInContact, nowNanos);
+    }
+
+    /** The member has said so outside the stream. That proves nothing about the answers that wait in the stream. */
+    void probed(boolean isInContact, long nowNanos) {
+        if (isInContact) {
+            outOfContactSinceNanos = null;
+        } else if (outOfContactSinceNanos == null) {
+            outOfContactSinceNanos = nowNanos;
+        }
+    }
+
+    /** The member has answered a heartbeat outside the stream, which was sent at that moment. */
+    void keptAlive(Moment sent) {
+        if (limitNanos > 0) {
+            lease.confirmed(sent);
+        }
+    }
+
+    /** This client does not read the stream, so an answer may have been sent long ago. */
+    void notListening(long nowNanos) {
+        listeningSinceNanos = nowNanos;
+    }
+
+    /** This process was paused: it gets time to read what the member has sent meanwhile. */
+    void paused(long nowNanos) {
+        notListening(nowNanos);
+        receivedNanos = Math.max(receivedNanos, nowNanos - periodNanos());
+    }
+
+    /** Whether nothing has arrived for as long as lies between two heartbeats. */
+    boolean isQuiet(long nowNanos) {
+        return nowNanos - receivedNanos >= periodNanos();
+    }
+
+    /**
+     * Whether the member counts as dead. To be called at each tick: it takes two ticks in a row, because after a short
+     * pause of this process the first may come before the member's frames are read.
+     */
+    boolean checkSilence(long nowNanos) {
+        boolean wasBefore = wasSilent;
+        wasSilent = nanosToSilence(nowNanos) <= 0;
+        return wasBefore && wasSilent;
+    }
+
+    /** Nothing may arrive for two thirds of the timeout, or for the confirmation limit while a heartbeat waits. */
+    private long nanosToSilence(long nowNanos) {
+        long quietNanos = nowNanos - receivedNanos;
+        long anyMember = 2 * periodNanos() - quietNanos;
+        Moment oldest = unanswered.peek();
+        if (oldest == null || limitNanos == 0) {
+            return anyMember;
+        }
+        long waitedNanos = Math.min(nowNanos - oldest.nanos(), nowNanos - listeningSinceNanos);
+        return Math.min(anyMember, limitNanos - Math.min(quietNanos, waitedNanos));
+    }
+
+    /**
+     * Whether to leave the member because it has no contact with the ensemble. It reports that only after its staleness
+     * bound, and perhaps still does when there is a leader again; waiting long would risk the session.
+     */
+    boolean isMemberUseless(long nowNanos) {
+        return outOfContactSinceNanos != null
+                && nowNanos - outOfContactSinceNanos > Math.min(periodNanos(), CONTACT_GRACE_NANOS);
+    }
+
+    /** The time in which none of the above can become due. */
+    long calmNanos(Moment now) {
+        long least = Math.min(periodNanos() - now.nanosSince(lastSent), nanosToSilence(now.nanos()));
+        return outOfContactSinceNanos == null ? Math.max(0, least) : 0;
+    }
+
+    private long periodNanos() {
+        return lease.timeoutNanos() / 3;
+    }
+}

@@ -1,0 +1,121 @@
+package io.grove.client.internal.session;
+
+import io.grove.api.v1.Item;
+import io.grove.api.v1.Items;
+import io.grove.api.v1.Response;
+import io.grove.client.GroveException;
+import io.grove.client.Root;
+import io.grove.client.internal.request.Admission;
+import io.grove.client.internal.request.CredentialStore;
+import io.grove.client.internal.request.ErrorMapping;
+import io.grove.client.internal.request.PendingRequest;
+import io.grove.client.internal.request.ResponseMapping;
+import io.grove.client.internal.request.RootMapping;
+import io.grove.client.internal.request.WatchRegistry;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Processes answers and events: updates window and watches, and collects the callbacks. Used on the loop. */
+final class ItemIntake {
+    private final Root root;
+    private final RequestWindow window;
+    private final WatchRegistry watches;
+    private final SessionStatus status;
+    private final Admission admission;
+    private final CredentialStore credentials;
+    private final @Nullable StreamTokens tokens;
+
+    ItemIntake(
+            Root root,
+            RequestWindow window,
+            WatchRegistry watches,
+            SessionStatus status,
+            Admission admission,
+            CredentialStore credentials,
+            @Nullable StreamTokens tokens) {
+        this.root = root;
+        this.tokens = tokens;
+        this.credentials = credentials;
+        this.window = window;
+        this.watches = watches;
+        this.status = status;
+        this.admission = admission;
+    }
+
+    /**
+     * Processes the items in order.
+     *
+     * @param calls receives the callbacks
+     * @return null, or the answer that ends the stream; neither it nor the items after it are processed
+     */
+    @Nullable GroveException take(Items items, List<Runnable> calls) {
+        for (Item item : RootMapping.relative(root, items).getItemsList()) {
+            switch (item.getItemCase()) {
+                case RESPONSE -> {
+                    GroveException problem = take(item.getResponse(), calls);
+                    if (problem != null) {
+                        return problem;
+                    }
+                }
+                case EVENT -> {
+                    status.saw(item.getEvent().getZxid());
+                    calls.addAll(watches.take(
+                            ResponseMapping.event(item.getEvent()),
+                            item.getEvent().getWatchIdsList()));
+                }
+                case ITEM_NOT_SET -> {} // An item of a later version.
+            }
+        }
+        return null;
+    }
+
+    private @Nullable GroveException take(Response response, List<Runnable> calls) {
+        PendingRequest<?> request = window.find(response.getXid());
+        if (request == null) {
+            if (tokens != null) {
+                tokens.take(response);
+            }
+            return null; // Otherwise the request was abandoned.
+        }
+        if (response.hasError() && endsStream(request, response)) {
+            return ErrorMapping.exception(response.getError(), response.getZxid());
+        }
+        window.answered(request);
+        admission.leave(request);
+        status.saw(response.getZxid());
+        watches.completeUpTo(response.getZxid());
+        if (request.template().hasAuthenticate()) {
+            credentials.answered(request.template(), response);
+        }
+        if (request.watch() != null) {
+            if (request.template().hasRemoveWatch()) {
+                watches.drop(request.watch());
+            } else if (request.template().hasCreate()) {
+                calls.addAll(watches.created(request.watch(), response));
+            } else if (request.isOfStream() && response.hasError()) {
+                calls.add(watches.refused(
+                        request.watch(), ErrorMapping.exception(response.getError(), response.getZxid())));
+            } else {
+                watches.answered(request.watch(), !response.hasError());
+            }
+        }
+        calls.add(request.completion(response));
+        return null;
+    }
+
+    /**
+     * Whether an answer concerns the session or the stream, not the request. The request is then sent again on the next
+     * stream; a write keeps its number, so that it does not block later ones.
+     */
+    private static boolean endsStream(PendingRequest<?> request, Response response) {
+        // A write beyond the limit of a tenant has used its number.
+        boolean isRepeated = request.isWrite() && !response.getError().containsMetadata("tenant");
+        return switch (ErrorMapping.reason(response.getError().getReason())) {
+            case SESSION_EXPIRED -> !request.template().hasListEphemerals(); // The request may name another one.
+            case SESSION_MOVED, WRITE_OUT_OF_ORDER -> true;
+            case OVERLOADED, NO_LEADER, OUTCOME_UNKNOWN -> isRepeated || request.isOfStream();
+            case NO_AUTH -> request.isOfStream() && request.watch() == null; // A watch that has lost its grant ends.
+            default -> request.isOfStream();
+        };
+    }
+}

@@ -1,0 +1,150 @@
+package io.grove.client.internal.session;
+
+import io.grove.api.v1.ZoneAdvice;
+import io.grove.client.ClientConfig;
+import io.grove.client.GroveException;
+import io.grove.client.GroveException.Reason;
+import io.grove.client.MemberAddress;
+import io.grove.client.internal.transport.MemberRotation;
+import io.grove.client.internal.transport.Moment;
+import io.grove.client.internal.transport.StreamEnd;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The search of a session for a member: where to try, for how long, and what the failed attempts prove. Used on the
+ * loop.
+ *
+ * <p>A learned address may lead to another ensemble, for example behind a port forward. That one does not know the
+ * session and says that it has expired. Its name shows the mistake, unless both ensembles have the same name; therefore
+ * such an answer counts only when nothing contradicts it, see {@link #isSessionGone}.
+ */
+final class MemberSearch {
+    private final MemberRotation rotation;
+    private final Lease lease;
+    private final boolean isLearning;
+
+    /** What became of each address since a member has served the session. */
+    private final Map<MemberAddress, String> outcomes = new LinkedHashMap<>();
+
+    private String cluster = "";
+    private long retryAfterMs;
+    private int tlsFailuresInARow;
+
+    /** Failed attempts since a learned address first said that the session is gone, that one included. */
+    private int attemptsInDoubt;
+
+    MemberSearch(ClientConfig config, Random random, Lease lease) {
+        this.rotation = new MemberRotation(config.members(), random);
+        this.lease = lease;
+        this.isLearning = config.learnMembers();
+    }
+
+    MemberAddress current() {
+        return rotation.current();
+    }
+
+    /** See {@link MemberRotation#round}. */
+    int round() {
+        return rotation.round();
+    }
+
+    /** The current member has named all members; an empty list says nothing. */
+    void learned(List<MemberAddress> members) {
+        if (isLearning && !members.isEmpty()) {
+            rotation.learned(members);
+        }
+    }
+
+    /** See {@link MemberRotation#advised}. */
+    boolean advised(ZoneAdvice advice, Moment now) {
+        return rotation.advised(advice, lease.timeoutNanos(), now.nanos());
+    }
+
+    /**
+     * An attempt begins at the current address; returns its time limits. They shrink with the lease, and grow only
+     * after it: a balancer may lead to a silent member repeatedly, and several attempts have to fit into the lease.
+     */
+    StreamAttempt.Limits begun(boolean hasSession, Moment now) {
+        outcomes.putIfAbsent(current(), "member " + current() + " has not answered yet");
+        long timeoutMs = TimeUnit.NANOSECONDS.toMillis(lease.timeoutNanos());
+        long leaseMs = TimeUnit.NANOSECONDS.toMillis(lease.remainingNanos(now));
+        if (leaseMs > 0) {
+            return new StreamAttempt.Limits(
+                    Math.max(timeoutMs / 12, Math.min(timeoutMs / 6, leaseMs / 3)),
+                    Math.max(timeoutMs / 6, Math.min(timeoutMs / 3, leaseMs / 2)));
+        }
+        long mostMs = timeoutMs / 3 * 2;
+        return hasSession
+                ? new StreamAttempt.Limits(
+                        rotation.limitMs(timeoutMs / 6, mostMs), rotation.limitMs(timeoutMs / 3, mostMs))
+                : new StreamAttempt.Limits(
+                        rotation.limitMs(timeoutMs / Math.max(3, rotation.size()), timeoutMs), mostMs);
+    }
+
+    /** Whether the current address, which gives this name of its ensemble, leads to another ensemble. */
+    boolean isForeign(String name) {
+        return !rotation.isConfigured(current()) && !name.isEmpty() && !name.equals(cluster);
+    }
+
+    /** The current member, of the ensemble with this name, serves the session. */
+    void served(String name) {
+        cluster = name;
+        rotation.succeeded();
+        outcomes.clear();
+        tlsFailuresInARow = 0;
+        attemptsInDoubt = 0;
+    }
+
+    /** The current member serves the session, but has accepted no token yet; with the cause, if one is known. */
+    void waitsForToken(@Nullable GroveException why) {
+        outcomes.put(
+                current(), "member " + current() + " waits for a token" + (why == null ? "" : ": " + why.getMessage()));
+    }
+
+    /** The attempt at the current address has run out of time; {@link #failed} follows. */
+    void timedOut() {
+        rotation.timedOut();
+    }
+
+    /** The stream to the current address has ended; the error names the member. */
+    void failed(StreamEnd end) {
+        GroveException problem = end.error();
+        outcomes.put(current(), String.valueOf(problem.getMessage()));
+        retryAfterMs = end.retryAfterMs();
+        tlsFailuresInARow = problem.reason() == Reason.TLS_FAILED ? tlsFailuresInARow + 1 : 0;
+        attemptsInDoubt += attemptsInDoubt > 0 || end.deniesSession() ? 1 : 0;
+    }
+
+    /** Whether no address offers a secure connection, so that waiting would not help. */
+    boolean isTlsHopeless() {
+        return tlsFailuresInARow >= round();
+    }
+
+    /**
+     * Whether to believe the current address, which has refused to attach because the session is gone. A learned one is
+     * believed only after the lease, and after every other address had the chance to serve the session.
+     */
+    boolean isSessionGone(Moment now) {
+        return rotation.isConfigured(current()) || (attemptsInDoubt > round() && lease.remainingNanos(now) <= 0);
+    }
+
+    /** Moves to the next address; returns the delay before the attempt, which is short while the lease lasts. */
+    long next(Moment now) {
+        long delayMs = rotation.failed();
+        if (lease.remainingNanos(now) > 0) {
+            delayMs = Math.min(delayMs, TimeUnit.NANOSECONDS.toMillis(lease.timeoutNanos()) / 24);
+        }
+        return Math.max(delayMs, retryAfterMs);
+    }
+
+    /** The addresses that were tried, with the outcomes. */
+    @Override
+    public String toString() {
+        return outcomes.isEmpty() ? "no member was tried yet" : String.join("; ", outcomes.values());
+    }
+}

@@ -1,0 +1,286 @@
+package io.grove.client.internal.session;
+
+import io.grove.api.v1.Requests;
+import io.grove.client.GroveException;
+import io.grove.client.GroveException.Reason;
+import io.grove.client.internal.request.ErrorMapping;
+import io.grove.client.internal.request.PendingRequest;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The requests that wait to be sent and those that wait for their answer, in the order of the calls (SESSION_FIFO). A
+ * write gets its number when it is first sent. When a stream breaks, the requests in flight return to the front, with
+ * their numbers, so that the next stream sends the same writes in the same order (APPLIED_ONCE). Used on the loop.
+ */
+final class RequestWindow {
+    /** Small enough for any member's limit on frames, large enough to spread its cost over many requests. */
+    private static final int FRAME_BYTES_MAX = 256 << 10;
+
+    /** A member queues as many reads as writes, so its limit may be lower. */
+    private static final int READS_IN_FLIGHT_MAX = 1_000;
+
+    private final ArrayDeque<PendingRequest<?>> outgoing = new ArrayDeque<>();
+    private final Map<Long, PendingRequest<?>> inFlight = new LinkedHashMap<>();
+    private final Deque<PendingRequest<?>> unansweredWrites = new ArrayDeque<>();
+    private long lastXid;
+    private long lastWriteNumber;
+    private int writesInFlight;
+    private int writesInFlightMax = 1;
+
+    /** For reads and writes alike. Decreases when a member reports an overload, and grows again with each answer. */
+    private int inFlightMax = Integer.MAX_VALUE;
+
+    private int dataBytesMax = Integer.MAX_VALUE;
+    private int requestBytesMax = Integer.MAX_VALUE;
+
+    /** Sets the limits that a member has reported. */
+    void allow(int writesMax, int dataMax, int requestMax) {
+        writesInFlightMax = Math.max(1, writesMax);
+        dataBytesMax = dataMax > 0 ? dataMax : Integer.MAX_VALUE;
+        requestBytesMax = requestMax > 0 ? requestMax : Integer.MAX_VALUE;
+    }
+
+    /** Adds a request at the end. */
+    void add(PendingRequest<?> request) {
+        outgoing.add(request);
+    }
+
+    /** Adds requests before all others, in this order. */
+    void addFirst(List<PendingRequest<?>> requests) {
+        for (int i = requests.size() - 1; i >= 0; i--) {
+            outgoing.addFirst(requests.get(i));
+        }
+    }
+
+    /**
+     * Takes the requests that may be sent now, up to the size of a frame.
+     *
+     * @param refuse receives requests that can never be sent, with the reason
+     * @return null when nothing may be sent
+     */
+    @Nullable Requests nextFrame(BiConsumer<PendingRequest<?>, GroveException> refuse) {
+        Requests.Builder frame = Requests.newBuilder();
+        int bytes = 0;
+        for (PendingRequest<?> next = outgoing.peek(); next != null; next = outgoing.peek()) {
+            boolean full = bytes > 0 && bytes + next.bytes() > FRAME_BYTES_MAX;
+            if (full || !hasPlaceFor(next)) {
+                break;
+            }
+            outgoing.remove();
+            if (next.dataBytesMax() > dataBytesMax && !next.wasSent()) {
+                refuse.accept(next, ErrorMapping.tooLarge("the data", next.dataBytesMax(), dataBytesMax));
+                continue;
+            }
+            if (next.bytes() > requestBytesMax && !next.wasSent()) {
+                refuse.accept(next, ErrorMapping.tooLarge("the request", next.bytes(), requestBytesMax));
+                continue;
+            }
+            number(next);
+            inFlight.put(next.xid, next);
+            writesInFlight += next.isWrite() ? 1 : 0;
+            bytes += next.bytes();
+            frame.addRequests(next.numbered());
+        }
+        return bytes == 0
+                ? null
+                : frame.setAcknowledgedWriteNumber(acknowledged()).build();
+    }
+
+    /**
+     * The requests in flight, or their answers, exceed a limit of the member: the next stream begins with half as many.
+     * Otherwise it would end in the same way, and so would all later ones.
+     */
+    void overloaded() {
+        if (!inFlight.isEmpty()) {
+            inFlightMax = Math.max(1, Math.min(inFlightMax, inFlight.size()) / 2);
+        }
+    }
+
+    private boolean hasPlaceFor(PendingRequest<?> next) {
+        if (inFlight.size() >= inFlightMax) {
+            return false;
+        }
+        return next.isWrite()
+                ? writesInFlight < writesInFlightMax
+                : inFlight.size() - writesInFlight < Math.min(READS_IN_FLIGHT_MAX, writesInFlightMax);
+    }
+
+    private void number(PendingRequest<?> request) {
+        if (request.wasSent()) {
+            return;
+        }
+        request.xid = ++lastXid;
+        if (request.isWrite()) {
+            request.writeNumber = ++lastWriteNumber;
+            unansweredWrites.add(request);
+        }
+    }
+
+    /** An xid for a request that is sent past this window. */
+    long takeXid() {
+        return ++lastXid;
+    }
+
+    /** The session belonged to another client, whose last write had this number. */
+    void continueAfter(long writeNumber) {
+        lastWriteNumber = writeNumber;
+    }
+
+    /** Number of the last write that was sent. */
+    long lastWriteNumber() {
+        return lastWriteNumber;
+    }
+
+    /** Removes the first request in flight that proves an identity, if there is one. */
+    @Nullable PendingRequest<?> takeAuthenticate() {
+        for (PendingRequest<?> request : inFlight.values()) {
+            if (request.template().hasAuthenticate()) {
+                inFlight.remove(request.xid);
+                return request;
+            }
+        }
+        return null;
+    }
+
+    /** All answers up to this write number have arrived. */
+    long acknowledged() {
+        PendingRequest<?> first = unansweredWrites.peek();
+        return first == null ? lastWriteNumber : first.writeNumber - 1;
+    }
+
+    /** The request in flight with this xid, if there is one. */
+    @Nullable PendingRequest<?> find(long xid) {
+        return inFlight.get(xid);
+    }
+
+    /** A request in flight was answered. */
+    void answered(PendingRequest<?> request) {
+        inFlight.remove(request.xid);
+        request.answered = true;
+        inFlightMax += inFlightMax < Integer.MAX_VALUE ? 1 : 0;
+        writesInFlight -= request.isWrite() ? 1 : 0;
+        for (PendingRequest<?> w = unansweredWrites.peek(); w != null && w.answered; w = unansweredWrites.peek()) {
+            unansweredWrites.remove();
+        }
+    }
+
+    /**
+     * The requests in flight that add a watch, and that a write follows. When the stream breaks, that write may have
+     * been applied, and is not applied again after the watch is added on the next stream.
+     */
+    List<PendingRequest<?>> overtakenWatches() {
+        List<PendingRequest<?>> overtaken = new ArrayList<>();
+        List<PendingRequest<?>> sinceWrite = new ArrayList<>();
+        for (PendingRequest<?> request : inFlight.values()) {
+            if (request.isWrite()) {
+                overtaken.addAll(sinceWrite);
+                sinceWrite.clear();
+            } else if (request.template().hasAddWatch()) {
+                sinceWrite.add(request);
+            }
+        }
+        return overtaken;
+    }
+
+    /**
+     * The stream has broken: the requests in flight wait again, before all others.
+     *
+     * @return the requests that need not be sent again
+     */
+    List<PendingRequest<?>> broken() {
+        List<PendingRequest<?>> again = new ArrayList<>();
+        List<PendingRequest<?>> dropped = new ArrayList<>();
+        for (PendingRequest<?> request : inFlight.values()) {
+            boolean isUseless = request.isOfStream() || (request.abandoned && !request.isWrite());
+            (isUseless ? dropped : again).add(request);
+        }
+        inFlight.clear();
+        writesInFlight = 0;
+        outgoing.removeIf(PendingRequest::isOfStream);
+        addFirst(again);
+        return dropped;
+    }
+
+    /**
+     * Fails the requests whose timeout is over.
+     *
+     * @param giveUp receives each with its error; the request is then dropped, unless it is in flight or a numbered
+     *     write
+     */
+    void giveUpLate(long nowNanos, Supplier<String> detail, BiConsumer<PendingRequest<?>, GroveException> giveUp) {
+        for (PendingRequest<?> request : inFlight.values()) {
+            if (request.hasNoDeadline() || request.abandoned) {
+                continue;
+            }
+            if (nowNanos - request.deadlineNanos < 0) {
+                break;
+            }
+            request.abandoned = true;
+            giveUp.accept(request, late(request, detail.get()));
+        }
+        for (Iterator<PendingRequest<?>> i = outgoing.iterator(); i.hasNext(); ) {
+            PendingRequest<?> request = i.next();
+            if (request.hasNoDeadline() || request.abandoned) {
+                continue;
+            }
+            if (nowNanos - request.deadlineNanos < 0) {
+                break;
+            }
+            request.abandoned = true;
+            if (request.writeNumber == 0) {
+                i.remove();
+            }
+            giveUp.accept(request, late(request, detail.get()));
+        }
+    }
+
+    /** Whether the window still contains this request after its timeout. */
+    boolean holds(PendingRequest<?> request) {
+        return request.writeNumber != 0 ? !request.answered : inFlight.containsKey(request.xid);
+    }
+
+    private static GroveException late(PendingRequest<?> request, String detail) {
+        return request.writeNumber != 0
+                ? new GroveException(Reason.OUTCOME_UNKNOWN, "no answer within the request timeout" + detail)
+                : new GroveException(
+                        Reason.REQUEST_TIMEOUT,
+                        (request.wasSent() ? "no answer" : "not sent") + " within the request timeout" + detail);
+    }
+
+    /** Removes all requests, in order. */
+    List<PendingRequest<?>> clear() {
+        List<PendingRequest<?>> all = new ArrayList<>(inFlight.values());
+        all.addAll(outgoing);
+        inFlight.clear();
+        outgoing.clear();
+        unansweredWrites.clear();
+        writesInFlight = 0;
+        return all;
+    }
+
+    /** Whether no request waits or is in flight. */
+    boolean isEmpty() {
+        return inFlight.isEmpty() && outgoing.isEmpty();
+    }
+
+    /** Whether the program waits for an answer. */
+    boolean isWaitedFor() {
+        return Stream.concat(inFlight.values().stream(), outgoing.stream())
+                .anyMatch(request -> request.isOfProgram() && !request.abandoned);
+    }
+
+    /** Whether no request waits to be sent. */
+    boolean isAllSent() {
+        return outgoing.isEmpty();
+    }
+}

@@ -1,0 +1,414 @@
+package io.grove.client.internal.session;
+
+import io.grove.api.v1.HeartbeatAck;
+import io.grove.api.v1.Items;
+import io.grove.api.v1.Opened;
+import io.grove.client.ClientConfig;
+import io.grove.client.GroveException;
+import io.grove.client.GroveException.Reason;
+import io.grove.client.SessionEvent;
+import io.grove.client.SessionHandover;
+import io.grove.client.SessionInfo;
+import io.grove.client.SessionState;
+import io.grove.client.internal.request.CallbackQueue;
+import io.grove.client.internal.request.ErrorMapping;
+import io.grove.client.internal.request.PendingRequest;
+import io.grove.client.internal.request.Promise;
+import io.grove.client.internal.request.ResponseMapping;
+import io.grove.client.internal.request.WatchRegistry;
+import io.grove.client.internal.session.SessionLife.Event;
+import io.grove.client.internal.session.SessionLife.State;
+import io.grove.client.internal.transport.Loop;
+import io.grove.client.internal.transport.StreamEnd;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One session, kept across streams and members.
+ *
+ * <p>{@link SessionLife} declares its states. All methods run on the client's {@link Loop}, unless they say otherwise,
+ * so nothing needs a lock. An abandoned stream cannot interfere, because its {@link StreamAttempt} has been dropped.
+ *
+ * <p>{@link SessionStreams} connects to the members, and {@link SessionTraffic} holds the requests and watches.
+ *
+ * <p>SESSION_MOVED on the current stream means that an earlier Attach of this client, abandoned as too slow, was
+ * applied after the one that succeeded, because no other client has the secret. So it is handled like a broken stream.
+ */
+final class SessionConnection implements StreamAttempt.Owner {
+    private static final Logger LOG = LoggerFactory.getLogger(SessionConnection.class);
+
+    private final ClientConfig config;
+    private final ClientRuntime runtime;
+    private final Loop loop;
+    private final CallbackQueue callbackQueue;
+    private final SessionLife life;
+    private final SessionStatus status;
+    private final Lease lease;
+    private final Ticks ticks;
+    private final SessionHandshake handshake;
+    private final SessionStreams streams;
+    private final SessionTraffic traffic;
+    private final Closing closing = new Closing();
+    private final FirstConnection opened;
+    private final Promise<@Nullable Void> closed;
+
+    private GroveException lastProblem = new GroveException(Reason.REQUEST_TIMEOUT, "no member has answered yet");
+    private GroveException end = lastProblem;
+
+    SessionConnection(ClientConfig config, ClientRuntime runtime, WatchRegistry watches, SessionStatus status) {
+        this.config = config;
+        this.runtime = runtime;
+        this.loop = runtime.loop();
+        this.callbackQueue = new CallbackQueue(runtime.callbacks());
+        this.closed = new Promise<>(callbackQueue);
+        this.lease = new Lease(config.sessionTimeout().toNanos());
+        this.handshake = new SessionHandshake(config);
+        this.streams = new SessionStreams(config, runtime, lease, callbackQueue, handshake, closing);
+        this.opened = new FirstConnection(loop, callbackQueue, config.requestTimeout(), streams.search());
+        this.life = new SessionLife(runtime.observer());
+        this.status = status;
+        this.ticks = new Ticks(loop, lease, this::tick);
+        this.traffic = new SessionTraffic(config, loop, watches, status, callbackQueue, this::takeSubmissions);
+        loop.onDefect(this::defect);
+    }
+
+    /** Starts the client. From any thread, once. */
+    void start() {
+        loop.execute(() -> {
+            step(Event.START);
+            ticks.start();
+        });
+    }
+
+    /** Sets how to learn the members from one that does not name them. Before {@link #start}. */
+    void followMembers(MemberListRefresher.Source source) {
+        streams.followMembers(source);
+    }
+
+    /** Sends a request when its turn comes. From any thread. */
+    void submit(PendingRequest<?> request) {
+        traffic.submit(request);
+    }
+
+    /** Completes when the session is open. */
+    FirstConnection opened() {
+        return opened;
+    }
+
+    /** Closes the client. From any thread; may be called repeatedly. */
+    CompletableFuture<Void> close() {
+        return close(null);
+    }
+
+    /** Closes the client and keeps the session for a successor. From any thread. */
+    CompletableFuture<SessionHandover> leave(Duration time) {
+        return close(time).thenApply(done -> {
+            SessionHandover handover = handshake.handover();
+            if (handover == null) {
+                throw new GroveException(Reason.CLOSED, "no member has agreed to keep the session");
+            }
+            return handover;
+        });
+    }
+
+    private CompletableFuture<Void> close(@Nullable Duration lingering) {
+        loop.execute(() -> {
+            if (life.state() == State.EXPIRED) {
+                release();
+            } else if (closing.ask()) {
+                handshake.setLinger(lingering);
+                loop.after(closeTimeoutMs(), this::closeNow);
+                continueClosing();
+            }
+        });
+        return closed.future();
+    }
+
+    /** How long the session certainly lives. From any thread. */
+    long leaseRemainingNanos() {
+        return lease.remainingNanos(loop.now());
+    }
+
+    /** The program's callbacks. From any thread. */
+    CallbackQueue callbackQueue() {
+        return callbackQueue;
+    }
+
+    /** Continues to close the client, once a member serves the session, or when none can be reached. */
+    private void continueClosing() {
+        if (!closing.isAsked() || status.isOver() || life.state() == State.CLOSING) {
+            return;
+        }
+        boolean isWaitedFor = handshake.hasSession() || traffic.window().isWaitedFor();
+        if (life.state() == State.CONNECTED
+                || !isWaitedFor
+                || !closing.isWorthTrying(streams.search().round())) {
+            step(Event.CLOSE_ASKED);
+        }
+    }
+
+    /** The time limit for closing is over. */
+    private void closeNow() {
+        if (!status.isOver()) {
+            step(life.state() == State.CLOSING ? Event.CLOSE_LATE : Event.CLOSE_ASKED);
+        }
+    }
+
+    private void step(Event event) {
+        LOG.debug("event=session_step client={} state={} step={}", config.clientName(), life.state(), event);
+        ticks.resume();
+        switch (life.take(event)) {
+            case DIAL -> streams.dial(status.lastZxidSeen(), this);
+            case BACK_OFF -> backOff();
+            case BEGIN -> begin();
+            case SUSPEND -> suspend();
+            case RESUME -> resume();
+            case DRAIN -> pump();
+            case EXPIRE -> expire();
+            case FINISH -> finish();
+        }
+    }
+
+    private void backOff() {
+        streams.backOff(() -> step(Event.DIAL_DUE));
+    }
+
+    private void begin() {
+        traffic.begin();
+        pump();
+    }
+
+    private void suspend() {
+        closing.streamEnded();
+        LOG.info("event=session_suspended client={} reason=\"{}\"", config.clientName(), lastProblem.getMessage());
+        List<Runnable> calls = streams.isLeaving() ? List.of() : status.suspend();
+        if (streams.isLeaving()) {
+            loop.after(TimeUnit.NANOSECONDS.toMillis(lease.timeoutNanos()) / 6, this::suspendUnlessServed);
+        }
+        traffic.broken();
+        callbackQueue.post(calls);
+        backOff();
+    }
+
+    /** A move to the client's zone is reported only if it takes long, because programs give up work at a suspension. */
+    private void suspendUnlessServed() {
+        if (!isServed() || !traffic.isAdmitted()) {
+            callbackQueue.post(status.suspend());
+        }
+    }
+
+    private void resume() {
+        traffic.resume();
+        pump();
+    }
+
+    private void expire() {
+        status.become(SessionState.EXPIRED);
+        lease.ended();
+        LOG.info("event=session_expired client={} reason=\"{}\"", config.clientName(), lastProblem.getMessage());
+        end = new GroveException(Reason.SESSION_EXPIRED, "the session has expired: " + lastProblem.getMessage());
+        endEverything(SessionEvent.EXPIRED);
+        if (closing.isAsked()) {
+            release();
+        }
+    }
+
+    private void finish() {
+        if (handshake.hasSession() && !closing.wasSent()) {
+            LOG.info("event=session_left_to_expire client={} tried=\"{}\"", config.clientName(), streams.search());
+        }
+        status.become(SessionState.CLOSED);
+        lease.ended();
+        if (end.reason() == Reason.REQUEST_TIMEOUT) {
+            end = new GroveException(Reason.CLOSED, "the client is closed");
+        }
+        endEverything(SessionEvent.CLOSED);
+        release();
+    }
+
+    /** Whatever state it has left behind: the client ends, and with it all that waits. */
+    private void defect(Throwable defect) {
+        if (!status.isOver()) {
+            end = ErrorMapping.defect(defect);
+            finish();
+        }
+    }
+
+    private void endEverything(SessionEvent event) {
+        streams.drop();
+        List<Runnable> calls = traffic.end(end);
+        calls.addAll(status.notifyListeners(event));
+        calls.add(opened.failure(end));
+        callbackQueue.post(calls);
+    }
+
+    private void release() {
+        callbackQueue.post(List.of(closed.kept(() -> null)), runtime.release());
+    }
+
+    private void takeSubmissions() {
+        ticks.resume();
+        traffic.takeSubmissions(closing.isAsked());
+        pump();
+    }
+
+    /** Sends what waits, and after that the end of the session if it is due. */
+    private void pump() {
+        StreamAttempt present = streams.attempt();
+        if (present == null || streams.isLeaving() || !isServed() || closing.isSentOnStream()) {
+            return;
+        }
+        GroveException refusal = traffic.refusal();
+        if (refusal != null) {
+            refuse(refusal);
+            return;
+        }
+        if (!traffic.isAdmitted()) {
+            streams.search().waitsForToken(traffic.obstacle());
+        } else if (status.state() != SessionState.CONNECTED) {
+            // For the program, a stream counts from when it has its token.
+            LOG.debug(
+                    "event=session_served client={} member={}",
+                    config.clientName(),
+                    streams.search().current());
+            callbackQueue.post(status.connect(opened));
+        }
+        traffic.send(present);
+        if (life.state() == State.CLOSING && traffic.isDrained()) {
+            closing.sent();
+            lease.ended();
+            present.send(handshake.last());
+        }
+    }
+
+    private void refuse(GroveException why) {
+        end = why;
+        step(life.state() == State.CLOSING ? Event.CLOSE_LATE : Event.REFUSED);
+    }
+
+    private boolean isServed() {
+        return life.state() == State.CONNECTED || life.state() == State.CLOSING;
+    }
+
+    private void tick() {
+        if (status.isOver()) {
+            return;
+        }
+        long now = loop.nowNanos();
+        boolean wasPaused = ticks.lateNanos() > lease.timeoutNanos() / 6;
+        streams.delivery().giveRoom();
+        traffic.giveUpLate(
+                now, () -> life.state() == State.CONNECTED && traffic.isAdmitted() ? "" : "; " + streams.search());
+        if (ticks.takeProgress(now)) {
+            traffic.reportProgress();
+        }
+        streams.tick(wasPaused);
+        ticks.next(calmNanos());
+    }
+
+    /** The time in which no tick is needed; only an idle client has any, also while it looks for a member. */
+    private long calmNanos() {
+        return life.state() != State.CLOSING && traffic.window().isEmpty() ? streams.calmNanos() : 0;
+    }
+
+    private long closeTimeoutMs() {
+        // A caller that waits for the end waits for the request timeout, and should see the end.
+        long waitedMs = config.requestTimeout().toMillis() * 9 / 10;
+        return Math.min(waitedMs, TimeUnit.NANOSECONDS.toMillis(lease.timeoutNanos()));
+    }
+
+    @Override
+    public boolean isForeign(String cluster) {
+        return streams.search().isForeign(cluster);
+    }
+
+    @Override
+    public void timedOut() {
+        streams.search().timedOut();
+    }
+
+    @Override
+    public void opened(Opened answer) {
+        streams.opened(answer);
+        Duration timeout = ResponseMapping.duration(answer.getTimeout());
+        traffic.opened(answer);
+        status.saw(answer.getHeader().getZxid());
+        status.servedAs(new SessionInfo(
+                handshake.opened(answer), timeout, streams.search().current()));
+        step(Event.OPENED);
+        continueClosing();
+        streams.leaveIfDue();
+    }
+
+    @Override
+    public void items(Items items) {
+        List<Runnable> calls = new ArrayList<>(items.getItemsCount());
+        GroveException problem = traffic.take(items, calls);
+        streams.delivery().deliver(calls);
+        if (!streams.delivery().isAmple()) {
+            ticks.resume();
+        }
+        if (problem == null) {
+            pump();
+        } else {
+            ended(new StreamEnd(problem));
+        }
+    }
+
+    @Override
+    public void acknowledged(HeartbeatAck answer) {
+        status.saw(answer.getZxid());
+        traffic.completeUpTo(answer.getZxid());
+        streams.learned(answer.getMembersList(), answer.getZoneAdvice());
+        ticks.restLonger(calmNanos());
+        streams.leaveIfDue();
+    }
+
+    @Override
+    public void closed() {
+        handshake.closed(status.lastZxidSeen(), traffic.window().lastWriteNumber());
+        step(life.state() == State.CLOSING ? Event.CLOSE_DONE : Event.GONE);
+    }
+
+    @Override
+    public void ended(StreamEnd streamEnd) {
+        lastProblem = streamEnd.error();
+        streams.search().failed(streamEnd);
+        if (streamEnd.error().reason() == Reason.OVERLOADED) {
+            traffic.window().overloaded();
+        }
+        if (!isServed()) {
+            closing.failed(lastProblem);
+        }
+        boolean isFatal = lastProblem.reason() == Reason.AUTH_FAILED
+                && traffic.isFatal(lastProblem, life.state() == State.CONNECTED, isServed());
+        Event event = isFatal ? Event.REFUSED : streams.meaning(streamEnd, isServed());
+        if (event == Event.REFUSED) {
+            refuse(lastProblem);
+        } else {
+            step(event);
+        }
+        continueClosing();
+    }
+
+    @Override
+    public void contactChanged() {
+        ticks.resume();
+    }
+
+    @Override
+    public void room() {
+        pump();
+    }
+
+    @Override
+    public long acknowledgedWriteNumber() {
+        return traffic.window().acknowledged();
+    }
+}

@@ -1,0 +1,86 @@
+package io.grove.client.internal.session;
+
+import io.grove.client.SessionEvent;
+import io.grove.client.SessionInfo;
+import io.grove.client.SessionListener;
+import io.grove.client.SessionState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+
+/** The public state of the session. The loop writes it, and any thread reads it. */
+final class SessionStatus {
+    private final List<SessionListener> listeners = new CopyOnWriteArrayList<>();
+    private volatile SessionState state = SessionState.CONNECTING;
+    private volatile @Nullable SessionInfo info;
+    private volatile long lastZxidSeen;
+
+    SessionState state() {
+        return state;
+    }
+
+    @Nullable SessionInfo info() {
+        return info;
+    }
+
+    long lastZxidSeen() {
+        return lastZxidSeen;
+    }
+
+    boolean isOver() {
+        SessionState now = state;
+        return now == SessionState.CLOSED || now == SessionState.EXPIRED;
+    }
+
+    void addListener(SessionListener listener) {
+        listeners.add(listener);
+    }
+
+    void removeListener(SessionListener listener) {
+        listeners.remove(listener);
+    }
+
+    void become(SessionState next) {
+        state = next;
+    }
+
+    /** A member serves the session; returns the callbacks that report it. */
+    List<Runnable> connect(FirstConnection first) {
+        boolean isFirst = state == SessionState.CONNECTING;
+        state = SessionState.CONNECTED;
+        List<Runnable> calls =
+                new ArrayList<>(notifyListeners(isFirst ? SessionEvent.CONNECTED : SessionEvent.RECONNECTED));
+        if (isFirst) {
+            calls.add(first.completion(Objects.requireNonNull(info, "it is served")));
+        }
+        return calls;
+    }
+
+    /** The stream is lost; returns the callbacks that report it, none if the program has not learned of the stream. */
+    List<Runnable> suspend() {
+        if (state != SessionState.CONNECTED) {
+            return List.of();
+        }
+        state = SessionState.SUSPENDED;
+        return notifyListeners(SessionEvent.SUSPENDED);
+    }
+
+    void servedAs(SessionInfo session) {
+        info = session;
+    }
+
+    /** Only the loop calls this method, so that reading and writing need not be atomic. */
+    @SuppressWarnings("NonAtomicVolatileUpdate")
+    void saw(long zxid) {
+        lastZxidSeen = Math.max(lastZxidSeen, zxid);
+    }
+
+    /** The callbacks that notify the listeners. */
+    List<Runnable> notifyListeners(SessionEvent event) {
+        return listeners.stream()
+                .<Runnable>map(listener -> () -> listener.sessionChanged(event))
+                .toList();
+    }
+}

@@ -1,0 +1,133 @@
+package io.grove.client.internal.session;
+
+import io.grove.api.v1.Opened;
+import io.grove.api.v1.ZoneAdvice;
+import io.grove.client.ClientConfig;
+import io.grove.client.internal.request.CallbackQueue;
+import io.grove.client.internal.request.ResponseMapping;
+import io.grove.client.internal.session.SessionLife.Event;
+import io.grove.client.internal.transport.Loop;
+import io.grove.client.internal.transport.StreamEnd;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The streams of one session, one at a time, and the search for a member that serves it. Used on the loop. */
+final class SessionStreams {
+    private final ClientRuntime runtime;
+    private final Loop loop;
+    private final Lease lease;
+    private final SessionHandshake handshake;
+    private final MemberSearch search;
+    private final StreamEndPolicy endPolicy;
+    private final DeliveryWindow inDelivery;
+    private final Closing closing;
+
+    private @Nullable StreamAttempt attempt;
+    private Loop.Timer dialTimer = () -> {};
+    private @Nullable MemberListRefresher refresher;
+    private boolean isLeaving;
+
+    SessionStreams(
+            ClientConfig config,
+            ClientRuntime runtime,
+            Lease lease,
+            CallbackQueue callbackQueue,
+            SessionHandshake handshake,
+            Closing closing) {
+        this.runtime = runtime;
+        this.loop = runtime.loop();
+        this.lease = lease;
+        this.handshake = handshake;
+        this.closing = closing;
+        this.search = new MemberSearch(config, runtime.random(), lease);
+        this.endPolicy = new StreamEndPolicy(search, handshake, closing);
+        this.inDelivery = new DeliveryWindow(loop, callbackQueue, this::takeMore);
+    }
+
+    MemberSearch search() {
+        return search;
+    }
+
+    DeliveryWindow delivery() {
+        return inDelivery;
+    }
+
+    /** The present stream; null between two of them. */
+    @Nullable StreamAttempt attempt() {
+        return attempt;
+    }
+
+    void followMembers(MemberListRefresher.Source source) {
+        refresher = new MemberListRefresher(loop, source, search::learned);
+    }
+
+    void dial(long lastZxidSeen, StreamAttempt.Owner owner) {
+        attempt = new StreamAttempt(search.current(), runtime, lease, inDelivery, owner);
+        attempt.begin(handshake.first(lastZxidSeen), search.begun(handshake.hasSession(), loop.now()));
+    }
+
+    /** Drops the stream, and runs a task when the next one is due. */
+    void backOff(Runnable due) {
+        drop();
+        dialTimer = loop.after(search.next(loop.now()), due);
+    }
+
+    void drop() {
+        dialTimer.cancel();
+        isLeaving = false;
+        if (attempt != null) {
+            attempt.drop();
+            attempt = null;
+        }
+    }
+
+    void opened(Opened answer) {
+        search.served(answer.getHeader().getCluster());
+        learned(answer.getMembersList(), answer.getZoneAdvice());
+        if (refresher != null && !answer.hasConfirmationLimit()) {
+            refresher.start();
+        }
+    }
+
+    /** The member has named the members, and those of the client's zone; {@link #leaveIfDue} follows. */
+    void learned(List<String> members, ZoneAdvice advice) {
+        search.learned(ResponseMapping.addresses(members));
+        isLeaving = search.advised(advice, loop.now()) && !closing.isAsked();
+    }
+
+    /** Whether the stream is about to be left for the client's zone, and so takes no requests. */
+    boolean isLeaving() {
+        return isLeaving;
+    }
+
+    void leaveIfDue() {
+        if (isLeaving && attempt != null) {
+            attempt.end("is outside of the client's zone");
+        }
+    }
+
+    /** As {@link StreamEndPolicy#meaning}. */
+    Event meaning(StreamEnd end, boolean wasServed) {
+        return endPolicy.meaning(end, wasServed, loop.now());
+    }
+
+    void tick(boolean wasPaused) {
+        if (attempt != null) {
+            attempt.tick(wasPaused);
+        }
+    }
+
+    /** The time in which the stream needs no tick. */
+    long calmNanos() {
+        if (!inDelivery.isAmple()) {
+            return 0;
+        }
+        return attempt == null ? Long.MAX_VALUE : attempt.calmNanos();
+    }
+
+    private void takeMore() {
+        if (attempt != null) {
+            attempt.takeMore();
+        }
+    }
+}

@@ -1,0 +1,230 @@
+package io.grove.client.internal.session;
+
+import io.grove.api.v1.ConnectRequest;
+import io.grove.api.v1.Items;
+import io.grove.api.v1.Opened;
+import io.grove.api.v1.Requests;
+import io.grove.client.ClientConfig;
+import io.grove.client.GroveException;
+import io.grove.client.GroveException.Reason;
+import io.grove.client.Root;
+import io.grove.client.internal.request.Admission;
+import io.grove.client.internal.request.CallbackQueue;
+import io.grove.client.internal.request.CredentialStore;
+import io.grove.client.internal.request.PendingRequest;
+import io.grove.client.internal.request.RequestMapping;
+import io.grove.client.internal.request.WatchRegistry;
+import io.grove.client.internal.transport.Loop;
+import io.grove.client.internal.transport.TokenFetcher;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The requests and watches of one session, across its streams. Used on the loop, except for {@link #submit}.
+ *
+ * <p>The path of a request: the calling thread adds it to {@code submissions}; the loop moves these to the
+ * {@link RequestWindow}, which numbers them; whenever the stream can send, as many as fit leave in one frame. The
+ * answer removes the request from the window and completes its future on the callback thread ({@link CallbackQueue}),
+ * in stream order with the events. When the stream breaks, the next one begins with Attach, followed by the watches
+ * ({@link WatchRegistry}), the requests that were in flight with their old numbers, and the rest.
+ */
+final class SessionTraffic {
+    private final WatchRegistry watches;
+    private final SessionStatus status;
+    private final CallbackQueue callbackQueue;
+    private final Admission admission;
+    private final SubmissionQueue submissions;
+    private final RequestWindow window = new RequestWindow();
+    private final CredentialStore credentials;
+    private final @Nullable StreamTokens tokens;
+    private final ItemIntake intake;
+    private final Root root;
+
+    /** With the task that runs on the loop when there is something to send, and calls {@link #takeSubmissions}. */
+    SessionTraffic(
+            ClientConfig config,
+            Loop loop,
+            WatchRegistry watches,
+            SessionStatus status,
+            CallbackQueue callbackQueue,
+            Runnable arrived) {
+        this.root = config.root();
+        this.watches = watches;
+        this.status = status;
+        this.callbackQueue = callbackQueue;
+        this.admission = new Admission(config.limits());
+        this.submissions = new SubmissionQueue(config, loop, admission, watches, status, callbackQueue, arrived);
+        this.credentials = new CredentialStore(config.identity().credentials());
+        this.tokens = config.identity()
+                .token()
+                .map(source -> new StreamTokens(new TokenFetcher(source, loop, config.requestTimeout()), loop, arrived))
+                .orElse(null);
+        this.intake = new ItemIntake(root, window, watches, status, admission, credentials, tokens);
+        config.identity().session().ifPresent(session -> {
+            status.saw(session.zxid());
+            window.continueAfter(session.lastWriteNumber());
+        });
+    }
+
+    void submit(PendingRequest<?> request) {
+        submissions.add(request);
+    }
+
+    void takeSubmissions(boolean isClosing) {
+        submissions.begin();
+        if (status.isOver()) {
+            callbackQueue.post(submissions.fail());
+            return;
+        }
+        for (PendingRequest<?> next = submissions.next(); next != null; next = submissions.next()) {
+            if (isClosing) {
+                watches.forget(next);
+                admission.leave(next);
+                callbackQueue.post(next.end(new GroveException(Reason.CLOSED, "the client is being closed")));
+            } else {
+                window.add(next);
+            }
+        }
+    }
+
+    /** Sends as much as stream and window allow. */
+    void send(StreamAttempt present) {
+        while (present.isReady()) {
+            Requests frame = nextFrame();
+            if (frame == null) {
+                break;
+            }
+            present.send(ConnectRequest.newBuilder().setRequests(frame).build());
+        }
+    }
+
+    private @Nullable Requests nextFrame() {
+        if (tokens == null) {
+            return window.nextFrame(this::giveUp);
+        }
+        Requests token = tokens.nextFrame(window);
+        return token != null || !tokens.isAccepted() || tokens.isUnanswered() ? token : window.nextFrame(this::giveUp);
+    }
+
+    /** Whether the stream has its token, or needs none. */
+    boolean isAdmitted() {
+        return tokens == null || tokens.isAccepted();
+    }
+
+    /** As {@link StreamTokens#obstacle}. */
+    @Nullable GroveException obstacle() {
+        return tokens == null ? null : tokens.obstacle();
+    }
+
+    /** As {@link StreamTokens#refusal}. */
+    @Nullable GroveException refusal() {
+        return tokens == null ? null : tokens.refusal();
+    }
+
+    /** Whether the end of the session may be sent: all requests were, or they wait for a token that does not come. */
+    boolean isDrained() {
+        return window.isAllSent() || (!isAdmitted() && (obstacle() != null || !window.isWaitedFor()));
+    }
+
+    /** As {@link ItemIntake#take}. */
+    @Nullable GroveException take(Items items, List<Runnable> calls) {
+        return intake.take(items, calls);
+    }
+
+    /** A member serves the session, with the limits of its answer. */
+    void opened(Opened answer) {
+        watches.opened(answer);
+        if (tokens != null) {
+            tokens.opened();
+        }
+        window.allow(answer.getWritesInFlightMax(), answer.getDataBytesMax(), answer.getRequestBytesMax());
+    }
+
+    /** The first stream is open. */
+    void begin() {
+        window.addFirst(credentials.carryOver());
+        watches.completeUpTo(status.lastZxidSeen());
+    }
+
+    /** The stream is lost. */
+    void broken() {
+        if (tokens != null) {
+            tokens.broken();
+        }
+        callbackQueue.post(watches.broken());
+        window.overtakenWatches().forEach(request -> request.watchFrom(watches.completeZxid()));
+        for (PendingRequest<?> dropped : window.broken()) {
+            admission.leave(dropped);
+        }
+    }
+
+    /** A later stream is open. */
+    void resume() {
+        window.addFirst(watches.carryOver().stream()
+                .<PendingRequest<?>>map(watch -> RequestMapping.carryOver(watch, root))
+                .toList());
+        window.addFirst(credentials.carryOver());
+    }
+
+    /** Ends all requests and watches; returns their callbacks, in a list that may be extended. */
+    List<Runnable> end(GroveException end) {
+        if (tokens != null) {
+            tokens.end();
+        }
+        List<Runnable> calls = new ArrayList<>();
+        for (PendingRequest<?> request : window.clear()) {
+            admission.leave(request);
+            calls.add(request.end(end));
+        }
+        submissions.ended(end);
+        calls.addAll(submissions.fail());
+        calls.addAll(watches.end(end));
+        return calls;
+    }
+
+    void giveUpLate(long nowNanos, Supplier<String> detail) {
+        window.giveUpLate(nowNanos, detail, this::giveUp);
+    }
+
+    private void giveUp(PendingRequest<?> request, GroveException error) {
+        watches.forget(request);
+        if (!window.holds(request)) {
+            admission.leave(request);
+        }
+        callbackQueue.post(request.failure(error));
+    }
+
+    /**
+     * Handles AUTH_FAILED. A new credential fails only the caller's request. The client ends for an earlier one, for a
+     * token, for a secret that was removed, and at a member that requires an identity which the client lacks.
+     */
+    boolean isFatal(GroveException refusal, boolean isConnected, boolean isServed) {
+        PendingRequest<?> refused = window.takeAuthenticate();
+        if (refused == null) {
+            return isServed && !credentials.wasRefusalAnswered() && (tokens == null || !tokens.forgetFallback());
+        }
+        admission.leave(refused);
+        if (refused.isOfStream() && isConnected) {
+            return true;
+        }
+        callbackQueue.post(refused.failure(refusal));
+        return false;
+    }
+
+    /** A heartbeat was answered. That proves nothing before the token is accepted: no watch is added yet. */
+    void completeUpTo(long zxid) {
+        if (isAdmitted()) {
+            watches.completeUpTo(zxid);
+        }
+    }
+
+    void reportProgress() {
+        callbackQueue.post(watches.progress());
+    }
+
+    RequestWindow window() {
+        return window;
+    }
+}

@@ -1,0 +1,275 @@
+package io.grove.client.internal.session;
+
+import io.grove.api.v1.ConnectRequest;
+import io.grove.api.v1.ConnectResponse;
+import io.grove.api.v1.Heartbeat;
+import io.grove.api.v1.HeartbeatAck;
+import io.grove.api.v1.Items;
+import io.grove.api.v1.Opened;
+import io.grove.client.MemberAddress;
+import io.grove.client.internal.request.ResponseMapping;
+import io.grove.client.internal.transport.Dialer;
+import io.grove.client.internal.transport.Loop;
+import io.grove.client.internal.transport.Moment;
+import io.grove.client.internal.transport.StreamEnd;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One stream to one member, from opening to end: time limits, heartbeats and flow control. Used on the loop. Once
+ * dropped it ignores all events, so that an abandoned stream cannot interfere with the next one.
+ *
+ * <p>Flow control: the member may send only as many frames as the {@link DeliveryWindow} allows. While the window is
+ * full, this client reads nothing, and so does not notice the end of the connection either. Then it does not treat
+ * silence as a failure, but probes the member outside the stream, which has to answer within the usual time. The probe
+ * is a heartbeat, and extends the lease while the answers to the others wait in the stream.
+ */
+final class StreamAttempt implements Dialer.Listener {
+    private static final long LIMIT_MIN_MS = 200;
+
+    private final MemberAddress member;
+    private final ClientRuntime runtime;
+    private final Lease lease;
+    private final Owner owner;
+    private final DeliveryWindow callbackQueue;
+    private long openMs;
+    private Loop.Timer limit = () -> {};
+    private Dialer.Permit permit = () -> {};
+    private Dialer.@Nullable MemberStream stream;
+    private Moment asked = new Moment(0, 0);
+    private boolean connected;
+    private boolean isAsked;
+
+    /** Null until the member has opened or attached the session. */
+    private @Nullable Heartbeats heartbeats;
+
+    /**
+     * Time limits for the member.
+     *
+     * @param connectMs for the connection
+     * @param openMs after that, to open or attach the session
+     */
+    record Limits(long connectMs, long openMs) {}
+
+    /** Receives the events of the stream. */
+    interface Owner {
+        /** Whether the member, which gives this name of its ensemble, belongs to another one. */
+        boolean isForeign(String cluster);
+
+        /** The member has not accepted the connection or the session in time; {@link #ended} follows. */
+        void timedOut();
+
+        /** The member has opened or attached the session. */
+        void opened(Opened answer);
+
+        /** Answers and events have arrived. The member may send a further frame when {@link #takeMore} is called. */
+        void items(Items items);
+
+        /** The member has answered a heartbeat. */
+        void acknowledged(HeartbeatAck answer);
+
+        /** The member has closed the session. */
+        void closed();
+
+        /** The stream has ended, or is useless; the owner has to drop it. */
+        void ended(StreamEnd end);
+
+        /** The member has lost or regained contact with the ensemble. */
+        void contactChanged();
+
+        /** The stream can send frames. */
+        void room();
+
+        /** All answers up to this write number have arrived. */
+        long acknowledgedWriteNumber();
+    }
+
+    StreamAttempt(MemberAddress member, ClientRuntime runtime, Lease lease, DeliveryWindow callbackQueue, Owner owner) {
+        this.member = member;
+        this.runtime = runtime;
+        this.lease = lease;
+        this.callbackQueue = callbackQueue;
+        this.owner = owner;
+    }
+
+    /** Opens the stream with this frame, as soon as the dialer permits it. */
+    void begin(ConnectRequest first, Limits limits) {
+        openMs = Math.max(LIMIT_MIN_MS, limits.openMs());
+        permit = runtime.dialer().permit(limits.connectMs() / 4, () -> dial(first, limits));
+    }
+
+    private void dial(ConnectRequest first, Limits limits) {
+        asked = runtime.loop().now();
+        stream = runtime.dialer().dial(member, this, callbackQueue.firstFrames());
+        stream.send(first);
+        limit(Math.max(LIMIT_MIN_MS, limits.connectMs()), "can't be connected to");
+    }
+
+    private void limit(long delayMs, String what) {
+        limit.cancel();
+        limit = runtime.loop().after(delayMs, () -> {
+            owner.timedOut();
+            end(what + " within " + delayMs + " ms");
+        });
+    }
+
+    void drop() {
+        limit.cancel();
+        permit.end();
+        if (stream != null) {
+            stream.cancel();
+            stream = null;
+        }
+    }
+
+    boolean isReady() {
+        return stream != null && stream.isReady();
+    }
+
+    /** Allows the member to send one more frame. */
+    void takeMore() {
+        if (stream != null) {
+            stream.takeMore();
+        }
+    }
+
+    void send(ConnectRequest frame) {
+        if (stream != null) {
+            stream.send(frame);
+        }
+    }
+
+    @Override
+    public void ready() {
+        if (stream == null) {
+            return;
+        }
+        if (!connected) {
+            connected = true;
+            if (heartbeats == null) {
+                limit(openMs, "has not opened the session");
+            }
+        }
+        owner.room();
+    }
+
+    @Override
+    public void frame(ConnectResponse frame) {
+        Dialer.MemberStream present = stream;
+        if (present == null) {
+            return;
+        }
+        long now = runtime.loop().nowNanos();
+        if ((heartbeats != null) == frame.hasOpened()) {
+            end("has sent a frame out of place: " + frame.getFrameCase());
+            return;
+        }
+        if (heartbeats == null) {
+            opened(frame.getOpened(), now);
+            return;
+        }
+        heartbeats.received(now);
+        if (frame.hasItems()) {
+            callbackQueue.received();
+            owner.items(frame.getItems());
+            return;
+        }
+        present.takeMore();
+        switch (frame.getFrameCase()) {
+            case HEARTBEAT_ACK -> {
+                heartbeats.answered();
+                owner.acknowledged(frame.getHeartbeatAck());
+            }
+            case CONTACT_CHANGED -> {
+                heartbeats.contactChanged(frame.getContactChanged().getInContact(), now);
+                owner.contactChanged();
+            }
+            case CLOSED -> owner.closed();
+            case OPENED, ITEMS, FRAME_NOT_SET -> {} // A frame of a later version.
+        }
+    }
+
+    private void opened(Opened answer, long nowNanos) {
+        String cluster = answer.getHeader().getCluster();
+        if (owner.isForeign(cluster)) {
+            ended(StreamEnd.ofForeign(cluster));
+            return;
+        }
+        limit.cancel();
+        permit.end();
+        lease.granted(ResponseMapping.duration(answer.getTimeout()).toNanos(), asked);
+        long limitNanos =
+                ResponseMapping.duration(answer.getConfirmationLimit()).toNanos();
+        heartbeats = new Heartbeats(lease, limitNanos, asked, nowNanos);
+        owner.opened(answer);
+    }
+
+    @Override
+    public void ended(StreamEnd end) {
+        if (stream != null) {
+            owner.ended((owner.isForeign(end.cluster()) ? StreamEnd.ofForeign(end.cluster()) : end).at(member));
+        }
+    }
+
+    /**
+     * Checks the timers of an open session: sends a heartbeat, or ends the stream.
+     *
+     * @param wasPaused whether this process has not run for a while
+     */
+    void tick(boolean wasPaused) {
+        Dialer.MemberStream present = stream;
+        Heartbeats beats = heartbeats;
+        if (present == null || beats == null) {
+            return;
+        }
+        Moment now = runtime.loop().now();
+        if (wasPaused) {
+            beats.paused(now.nanos());
+        }
+        if (callbackQueue.isFull()) {
+            if (present.isLost()) {
+                end("has broken the connection");
+                return;
+            }
+            beats.notListening(now.nanos());
+            askPast(present, beats, now.nanos());
+        }
+        if (beats.checkSilence(now.nanos())) {
+            end("is silent");
+        } else if (beats.isMemberUseless(now.nanos())) {
+            end("is out of contact with the ensemble");
+        } else if (beats.takeDue(now)) {
+            send(ConnectRequest.newBuilder()
+                    .setHeartbeat(Heartbeat.newBuilder().setAcknowledgedWriteNumber(owner.acknowledgedWriteNumber()))
+                    .build());
+        }
+    }
+
+    /** The time in which {@link #tick} has nothing to do. The limits for opening have timers of their own. */
+    long calmNanos() {
+        return heartbeats == null
+                ? Long.MAX_VALUE
+                : heartbeats.calmNanos(runtime.loop().now());
+    }
+
+    private void askPast(Dialer.MemberStream present, Heartbeats beats, long nowNanos) {
+        if (isAsked || !beats.isQuiet(nowNanos)) {
+            return;
+        }
+        isAsked = true;
+        Moment sent = runtime.loop().now();
+        present.ask(isInContact -> {
+            isAsked = false;
+            long now = runtime.loop().nowNanos();
+            beats.received(now);
+            isInContact.ifPresent(contact -> beats.probed(contact, now));
+            if (isInContact.orElse(false)) {
+                beats.keptAlive(sent);
+            }
+        });
+    }
+
+    /** Ends the stream, because of what the member is or does. */
+    void end(String what) {
+        ended(StreamEnd.ofNetwork(what));
+    }
+}

@@ -1,0 +1,44 @@
+package io.grove.client.internal.session;
+
+import io.grove.client.internal.session.SessionLife.Event;
+import io.grove.client.internal.transport.Moment;
+import io.grove.client.internal.transport.StreamEnd;
+
+/** Decides what the end of a stream means for the session. Used on the loop. */
+final class StreamEndPolicy {
+    private final MemberSearch search;
+    private final SessionHandshake handshake;
+    private final Closing closing;
+
+    StreamEndPolicy(MemberSearch search, SessionHandshake handshake, Closing closing) {
+        this.search = search;
+        this.handshake = handshake;
+        this.closing = closing;
+    }
+
+    /**
+     * The event for this end, of which the search has been notified.
+     *
+     * @param wasServed whether the member had opened or attached the session
+     */
+    Event meaning(StreamEnd end, boolean wasServed, Moment now) {
+        return switch (end.error().reason()) {
+            case SESSION_EXPIRED, WRONG_SECRET -> wasServed ? Event.GONE : attachDenied(now);
+            case BAD_ARGUMENTS -> refused();
+            case TLS_FAILED -> search.isTlsHopeless() ? refused() : Event.BROKEN;
+            default -> Event.BROKEN;
+        };
+    }
+
+    private Event attachDenied(Moment now) {
+        if (!handshake.hasSession() || !search.isSessionGone(now)) {
+            return Event.BROKEN;
+        }
+        return closing.wasSent() ? Event.CLOSE_ASKED : Event.GONE;
+    }
+
+    /** Without a session this is the end; an existing session may still be continued at another member. */
+    private Event refused() {
+        return handshake.hasSession() ? Event.BROKEN : Event.REFUSED;
+    }
+}

@@ -1,0 +1,108 @@
+package io.grove.client.internal.session;
+
+import io.grove.client.ClientConfig;
+import io.grove.client.GroveException;
+import io.grove.client.GroveException.Reason;
+import io.grove.client.SessionState;
+import io.grove.client.internal.request.Admission;
+import io.grove.client.internal.request.CallbackQueue;
+import io.grove.client.internal.request.ErrorMapping;
+import io.grove.client.internal.request.PendingRequest;
+import io.grove.client.internal.request.WatchRegistry;
+import io.grove.client.internal.transport.Loop;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/** Requests on their way from the program's threads to the loop. Thread-safe. */
+final class SubmissionQueue {
+    private final ClientConfig config;
+    private final Loop loop;
+    private final Admission admission;
+    private final WatchRegistry watches;
+    private final SessionStatus status;
+    private final CallbackQueue callbackQueue;
+    private final Runnable take;
+    private volatile String overMessage = "the session is over";
+    private final Queue<PendingRequest<?>> queue = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean isTakeDue = new AtomicBoolean();
+
+    /** With the task that takes them on the loop, by {@link #begin} and {@link #next}. */
+    SubmissionQueue(
+            ClientConfig config,
+            Loop loop,
+            Admission admission,
+            WatchRegistry watches,
+            SessionStatus status,
+            CallbackQueue callbackQueue,
+            Runnable take) {
+        this.config = config;
+        this.loop = loop;
+        this.admission = admission;
+        this.watches = watches;
+        this.status = status;
+        this.callbackQueue = callbackQueue;
+        this.take = take;
+    }
+
+    /** Adds a request, or refuses it immediately. */
+    void add(PendingRequest<?> request) {
+        request.deadlineNanos = loop.nowNanos() + config.requestTimeout().toNanos();
+        int bytesMax = config.limits().requestBytesMax();
+        if (request.bytes() > bytesMax) {
+            refuse(request, ErrorMapping.tooLarge("the request", request.bytes(), bytesMax));
+        } else if (!admission.tryEnter(request)) {
+            refuse(
+                    request,
+                    new GroveException(
+                            Reason.OVERLOADED,
+                            "the client has as many unanswered requests as it may have: " + config.limits()));
+        } else {
+            queue.add(request);
+            if (isTakeDue.compareAndSet(false, true)) {
+                loop.execute(take);
+            }
+            if (status.isOver()) {
+                callbackQueue.post(fail()); // The loop may have stopped without taking this one.
+            }
+        }
+    }
+
+    private void refuse(PendingRequest<?> request, GroveException why) {
+        watches.forget(request);
+        request.refuse(why);
+    }
+
+    /** From now on a new request schedules the task again. */
+    void begin() {
+        isTakeDue.set(false);
+    }
+
+    /** Takes one request. */
+    @Nullable PendingRequest<?> next() {
+        return queue.poll();
+    }
+
+    /** The session has ended for this reason, which later requests name. */
+    void ended(GroveException why) {
+        if (why.reason() != Reason.CLOSED && why.reason() != Reason.SESSION_EXPIRED) {
+            overMessage = "the session is over: " + why.getMessage();
+        }
+    }
+
+    /** Takes the requests that came too late, once the session has ended; returns the callbacks of their failure. */
+    List<Runnable> fail() {
+        Reason reason = status.state() == SessionState.EXPIRED ? Reason.SESSION_EXPIRED : Reason.CLOSED;
+        GroveException over = new GroveException(reason, overMessage);
+        List<Runnable> failures = new ArrayList<>();
+        for (PendingRequest<?> request = next(); request != null; request = next()) {
+            watches.forget(request);
+            admission.leave(request);
+            failures.add(request.end(over));
+        }
+        return failures;
+    }
+}

@@ -1,0 +1,122 @@
+package io.grove.client.internal.transport;
+
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Runs the callbacks of all clients in a process. As many threads as there are processors take turns, because waking
+ * one for each client costs more than most callbacks do. But callbacks may block, even until another one has run; so
+ * when none completes for a moment although some wait, there are more threads. Not so while the callbacks compute: then
+ * they lack processors, which more threads would only divide. Thread-safe.
+ */
+final class CallbackThreads implements Executor {
+    private static final long IDLE_SECONDS = 5;
+    private static final long PATIENCE_MS = 10;
+
+    /** Checks after which a callback counts as blocked even if it seems to compute, as while it reads from a socket. */
+    private static final int CHECKS_MAX = 20;
+
+    private final int few;
+    private final ThreadPoolExecutor pool;
+    private final Executor later = CompletableFuture.delayedExecutor(PATIENCE_MS, TimeUnit.MILLISECONDS, Runnable::run);
+    private final AtomicBoolean isWatched = new AtomicBoolean();
+    private final Set<Thread> running = ConcurrentHashMap.newKeySet();
+
+    // One check runs at a time.
+    /** Number of completed callbacks at the last check. */
+    private long doneBefore;
+    /** Number of checks since a callback completed. */
+    private int checksInVain;
+
+    /** With this number of threads as long as no callback blocks. */
+    CallbackThreads(int few, ThreadFactory threads) {
+        this.few = few;
+        pool = new ThreadPoolExecutor(
+                few,
+                few,
+                IDLE_SECONDS,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                task -> threads.newThread(() -> runCounted(task)));
+        pool.allowCoreThreadTimeOut(true);
+    }
+
+    private void runCounted(Runnable task) {
+        running.add(Thread.currentThread());
+        try {
+            task.run();
+        } finally {
+            running.remove(Thread.currentThread());
+        }
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        try {
+            pool.execute(task);
+        } catch (OutOfMemoryError noThread) {
+            // The system allows no further thread at the moment. A lost callback would be a future that stays open.
+            pool.getQueue().add(task);
+        }
+        watch();
+    }
+
+    private void watch() {
+        if (!pool.getQueue().isEmpty() && isWatched.compareAndSet(false, true)) {
+            later.execute(this::check);
+        }
+    }
+
+    private void check() {
+        try {
+            checkOnce();
+        } catch (OutOfMemoryError noThread) {
+            later.execute(this::check);
+        }
+    }
+
+    private void checkOnce() {
+        long done = pool.getCompletedTaskCount();
+        if (pool.getQueue().isEmpty()) {
+            if (pool.getActiveCount() == 0) {
+                resize(few);
+            }
+            isWatched.set(false);
+            watch(); // For the callbacks that have arrived since.
+            return;
+        }
+        pool.prestartCoreThread(); // One that could not be started before may be missing.
+        checksInVain = done == doneBefore ? checksInVain + 1 : 0;
+        doneBefore = done;
+        if (checksInVain > 0) {
+            int blocked = checksInVain < CHECKS_MAX ? blocked() : pool.getCorePoolSize();
+            resize(Math.max(pool.getCorePoolSize(), blocked + Math.max(few, blocked / 2)));
+        }
+        later.execute(this::check);
+    }
+
+    /** Threads that wait within a callback: while callbacks wait for a thread, none waits for a callback. */
+    private int blocked() {
+        return (int) running.stream()
+                .filter(thread -> thread.getState() != Thread.State.RUNNABLE)
+                .count();
+    }
+
+    /** Both sizes are the same, because the queue is unbounded. */
+    private void resize(int threads) {
+        if (threads > pool.getCorePoolSize()) {
+            pool.setMaximumPoolSize(threads);
+            pool.setCorePoolSize(threads);
+        } else if (threads < pool.getCorePoolSize()) {
+            pool.setCorePoolSize(threads);
+            pool.setMaximumPoolSize(threads);
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package io.grove.client.internal.transport;
+
+import io.grove.api.v1.ConnectRequest;
+import io.grove.api.v1.ConnectResponse;
+import io.grove.client.MemberAddress;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Opens streams to members. All methods are called on the loop, and so are all listeners. */
+interface Dialer {
+    /**
+     * Opens a stream. The listener gets the outcome, never before this method has returned.
+     *
+     * @param frames number of frames that the member may send before {@link MemberStream#takeMore}
+     */
+    MemberStream dial(MemberAddress member, Listener listener, int frames);
+
+    /**
+     * Waits until a stream may be opened, because other clients may open theirs.
+     *
+     * @param mostMs longest time for which others may have to wait for this one
+     * @param begin opens the stream; may run before this method returns
+     */
+    default Permit permit(long mostMs, Runnable begin) {
+        begin.run();
+        return () -> {};
+    }
+
+    /** Allows one stream to be opened. */
+    interface Permit {
+        /** The stream is open, or no longer wanted; harmless when repeated. */
+        void end();
+    }
+
+    /** One stream to one member. */
+    interface MemberStream {
+        /** Whether a frame can be sent now without being buffered. */
+        boolean isReady();
+
+        /** Sends a frame; ignored when the stream has ended. */
+        void send(ConnectRequest frame);
+
+        /** Allows the member to send one more frame. */
+        void takeMore();
+
+        /**
+         * Whether the connection is lost. The listener learns of the end only after all earlier frames, and so not
+         * while no frame may arrive.
+         */
+        boolean isLost();
+
+        /**
+         * Asks the member whether it can keep the session alive, ahead of all frames that may not arrive yet. There may
+         * be no answer, and an empty one means only that the member is running.
+         */
+        void ask(Consumer<Optional<Boolean>> answered);
+
+        /** Ends the stream and frees its resources. The listener is not called. */
+        void cancel();
+    }
+
+    /** Receives the events of a stream. */
+    interface Listener {
+        /** The stream is open, and {@link MemberStream#isReady} has become true. */
+        void ready();
+
+        /** A frame has arrived. */
+        void frame(ConnectResponse frame);
+
+        /** The stream has ended; this is the last call. */
+        void ended(StreamEnd end);
+    }
+}

@@ -1,0 +1,117 @@
+package io.grove.client.internal.transport;
+
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionService;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+/**
+ * Finds the present addresses of a name. Thread-safe.
+ *
+ * <p>The Java VM remembers an answer for 30 s, which is longer than most sessions live without a member, and only
+ * settings of the whole process change that. But it remembers the answer under the exact spelling of the name, while
+ * name servers and most hosts files (see {@link HostsFile}) ignore the case of letters. So this class asks for another
+ * spelling each time. Unlike a DNS library, it thereby keeps the system's rules: hosts files, search domains, and
+ * resolvers that the program has installed. A VM that ignored the case, too, would merely give its remembered answer.
+ */
+final class HostLookup {
+    private static final long REMEMBERED_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    /** Limits the spellings of a name, and with them the VM's entries and the queries of many clients. */
+    private static final int LETTERS_MAX = 12;
+
+    /** A slow name server must not keep a client from an address that the VM still knows. */
+    private static final long PATIENCE_MS = 250;
+
+    private final Names names;
+    private final HostsFile hostsFile;
+
+    /** The VM's resolver. */
+    interface Names {
+        /** Blocks until the addresses are known. */
+        InetAddress[] find(String name) throws UnknownHostException;
+    }
+
+    HostLookup(Names names, HostsFile hostsFile) {
+        this.names = names;
+        this.hostsFile = hostsFile;
+    }
+
+    /**
+     * The addresses of a host, in the system's order; blocks. If the new spelling is not found, or not soon, the answer
+     * for the name as it is counts, too.
+     *
+     * @param nowNanos the time by the monotonic clock
+     * @param threads start a task at once, even if others block
+     * @return an empty list if the host is not known
+     */
+    List<InetAddress> find(String host, long nowNanos, Executor threads) throws InterruptedException {
+        List<InetAddress> listed = hostsFile.find(host);
+        if (!listed.isEmpty()) {
+            return listed;
+        }
+        CompletionService<List<InetAddress>> answers = new ExecutorCompletionService<>(threads);
+        Future<?> unused = answers.submit(query(host, spelling(host, nowNanos)));
+        Future<List<InetAddress>> soon = answers.poll(PATIENCE_MS, TimeUnit.MILLISECONDS);
+        List<InetAddress> found = soon == null ? List.of() : addresses(soon);
+        if (found.isEmpty()) {
+            unused = answers.submit(query(host, host));
+            for (int open = soon == null ? 2 : 1; open > 0 && found.isEmpty(); open--) {
+                found = addresses(answers.take());
+            }
+        }
+        return found;
+    }
+
+    private Callable<List<InetAddress>> query(String host, String spelling) {
+        return () -> {
+            List<InetAddress> found = new ArrayList<>();
+            for (InetAddress address : names.find(spelling)) {
+                // Error messages show the name of an address; only the original has its zone.
+                boolean hasZone = address instanceof Inet6Address six && six.getScopeId() != 0;
+                found.add(hasZone ? address : InetAddress.getByAddress(host, address.getAddress()));
+            }
+            return found;
+        };
+    }
+
+    private static List<InetAddress> addresses(Future<List<InetAddress>> done) throws InterruptedException {
+        try {
+            return done.get();
+        } catch (ExecutionException notKnown) {
+            return List.of();
+        }
+    }
+
+    /**
+     * The spelling for this time. The spellings take turns so slowly that the VM has forgotten each when it comes
+     * again; a name with few letters therefore keeps one for longer.
+     */
+    static String spelling(String host, long nowNanos) {
+        char[] name = host.toCharArray();
+        int[] letters = IntStream.range(0, name.length)
+                .filter(i -> name[i] < 128 && Character.isLetter(name[i]))
+                .limit(LETTERS_MAX)
+                .toArray();
+        int others = Math.max(1, (1 << letters.length) - 1);
+        long turnNanos = REMEMBERED_NANOS / Math.max(1, others - 1) + 1;
+        int changed = 1 + Math.floorMod(Math.floorDiv(nowNanos, turnNanos), others);
+        for (int bit = 0; bit < letters.length; bit++) {
+            if ((changed >> bit & 1) == 1) {
+                char letter = name[letters[bit]];
+                name[letters[bit]] =
+                        Character.isLowerCase(letter) ? Character.toUpperCase(letter) : Character.toLowerCase(letter);
+            }
+        }
+        return new String(name);
+    }
+}

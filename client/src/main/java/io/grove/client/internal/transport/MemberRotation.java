@@ -1,0 +1,151 @@
+package io.grove.client.internal.transport;
+
+import com.google.common.net.InetAddresses;
+import io.grove.api.v1.ZoneAdvice;
+import io.grove.client.MemberAddress;
+import io.grove.client.internal.request.ResponseMapping;
+import java.net.InetAddress;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Decides which address to try next, and when. Configured addresses and those that were only learned from the ensemble
+ * take turns, because either kind may be unreachable from here; each kind has a random but fixed order. The delay grows
+ * with each round of failures and is random, so that the clients of a failed member do not all connect to the next one
+ * at once. After a member that has named some of the client's zone, one of these has the first turn.
+ */
+final class MemberRotation {
+    private static final long FIRST_DELAY_MS = 50;
+    private static final long DELAY_MAX_MS = 1_000;
+    private static final int DOUBLINGS_MAX = 10;
+
+    private final Random random;
+
+    // Each begins with the address whose turn is next.
+    private final Deque<MemberAddress> configured;
+    private Deque<MemberAddress> learned = new ArrayDeque<>();
+
+    private final ZoneReturn zoneReturn;
+    private List<MemberAddress> near = List.of();
+
+    private MemberAddress current;
+    private int failures;
+    private int timeouts;
+
+    MemberRotation(List<MemberAddress> members, Random random) {
+        this.random = random;
+        this.zoneReturn = new ZoneReturn(random);
+        this.configured = shuffled(new LinkedHashSet<>(members));
+        this.current = takeTurn(configured);
+    }
+
+    private Deque<MemberAddress> shuffled(Set<MemberAddress> addresses) {
+        List<MemberAddress> order = new ArrayList<>(addresses);
+        Collections.shuffle(order, random);
+        return new ArrayDeque<>(order);
+    }
+
+    private static MemberAddress takeTurn(Deque<MemberAddress> addresses) {
+        MemberAddress next = addresses.remove();
+        addresses.add(next);
+        return next;
+    }
+
+    MemberAddress current() {
+        return current;
+    }
+
+    /** Whether the program has named this address. Any other one may lead to another ensemble. */
+    boolean isConfigured(MemberAddress member) {
+        return configured.contains(member);
+    }
+
+    /**
+     * Replaces the learned addresses with those that the current member names. An address that means "this machine" is
+     * useful only if that member runs here, too.
+     */
+    void learned(List<MemberAddress> members) {
+        Set<MemberAddress> others = new LinkedHashSet<>(members);
+        others.removeIf(this::isConfigured);
+        if (!isLocal(current, InetAddress::isLoopbackAddress)) {
+            others.removeIf(member -> isLocal(member, ip -> ip.isLoopbackAddress() || ip.isAnyLocalAddress()));
+        }
+        if (!others.equals(Set.copyOf(learned))) {
+            learned = shuffled(others);
+            if (learned.remove(current)) {
+                learned.add(current);
+            }
+        }
+    }
+
+    /**
+     * Takes what the current member says about the client's zone, after its member list. Returns whether the client is
+     * to leave that member now, by {@link #failed}.
+     */
+    boolean advised(ZoneAdvice advice, long timeoutNanos, long nowNanos) {
+        near = ResponseMapping.addresses(advice.getMembersList()).stream()
+                .filter(member -> isConfigured(member) || learned.contains(member))
+                .toList();
+        return zoneReturn.isDue(advice.getInside(), !near.isEmpty(), timeoutNanos, nowNanos);
+    }
+
+    private static boolean isLocal(MemberAddress member, Predicate<InetAddress> kind) {
+        String host = member.host();
+        return InetAddresses.isInetAddress(host)
+                ? host.indexOf('%') < 0 && kind.test(InetAddresses.forString(host))
+                : host.equalsIgnoreCase("localhost");
+    }
+
+    /** The number of different addresses. */
+    int size() {
+        return configured.size() + learned.size();
+    }
+
+    /** The number of attempts in a row after which every address had its turn. */
+    int round() {
+        return learned.isEmpty() ? configured.size() : 2 * Math.max(configured.size(), learned.size());
+    }
+
+    /**
+     * A time limit for the current address. It doubles whenever as many attempts have run out of time as there are
+     * addresses, so that a slow network is no obstacle. A quick refusal gives no reason to wait longer.
+     */
+    long limitMs(long firstMs, long mostMs) {
+        return Math.min(mostMs, firstMs << Math.min(timeouts / size(), DOUBLINGS_MAX));
+    }
+
+    /** An attempt has run out of its time limit. */
+    void timedOut() {
+        timeouts++;
+    }
+
+    /** The current address has failed: moves to the next one, and returns the delay before the next attempt. */
+    long failed() {
+        if (near.isEmpty()) {
+            current = takeTurn(isConfigured(current) && !learned.isEmpty() ? learned : configured);
+        } else {
+            current = near.get(random.nextInt(near.size()));
+            near = List.of();
+            Deque<MemberAddress> kind = isConfigured(current) ? configured : learned;
+            if (kind.remove(current)) {
+                kind.add(current);
+            }
+        }
+        long most = Math.min(DELAY_MAX_MS, FIRST_DELAY_MS << Math.min(failures / size(), DOUBLINGS_MAX));
+        failures++;
+        return random.nextInt((int) most + 1);
+    }
+
+    /** The current address has answered. */
+    void succeeded() {
+        failures = 0;
+        timeouts = 0;
+    }
+}

@@ -1,0 +1,18 @@
+package io.grove.client.internal.transport;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A point in time by two clocks. The monotonic clock stops while the machine is suspended, and the wall clock can be
+ * set: only together they give the least time that has passed.
+ *
+ * @param nanos by the monotonic clock
+ * @param wallMillis by the wall clock, since 1970
+ */
+record Moment(long nanos, long wallMillis) {
+
+    /** Time since the earlier moment, by the clock that has advanced further. */
+    long nanosSince(Moment earlier) {
+        return Math.max(nanos - earlier.nanos, TimeUnit.MILLISECONDS.toNanos(wallMillis - earlier.wallMillis));
+    }
+}

@@ -1,0 +1,86 @@
+package io.grove.client.internal.transport;
+
+import io.grpc.netty.shaded.io.netty.channel.EventLoop;
+import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.IoHandlerFactory;
+import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
+import io.grpc.netty.shaded.io.netty.channel.epoll.EpollIoHandler;
+import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
+import io.grpc.netty.shaded.io.netty.util.concurrent.FastThreadLocalThread;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The daemon threads that all clients of a process share. A process with 1,000 clients would spend more time on waking
+ * 2,000 threads than on their work.
+ */
+final class SharedThreads {
+    private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();
+
+    /** The only instance: clients do not know each other, so that no common owner could hold it. */
+    static final SharedThreads OF_PROCESS = new SharedThreads();
+
+    /** Time for the last messages of the connections when the last client is closed. */
+    private static final long FAREWELL_MS = 500;
+
+    private final Executor callbacks = new CallbackThreads(PROCESSORS, daemons("grove-callback"));
+
+    /** The threads can open about as many connections within the shortest time limit of one. */
+    private final DialLimiter dialLimiter = new DialLimiter(32 * PROCESSORS);
+
+    /** For the programs' sources of tokens, which may block. {@link TokenFetcher} limits the calls of each client. */
+    private final Executor tokens = new ThreadPoolExecutor(
+            0, Integer.MAX_VALUE, 5, TimeUnit.SECONDS, new SynchronousQueue<>(), daemons("grove-token"));
+
+    private @Nullable EventLoopGroup loops;
+    private int users;
+
+    private SharedThreads() {}
+
+    Executor callbacks() {
+        return callbacks;
+    }
+
+    Executor tokens() {
+        return tokens;
+    }
+
+    DialLimiter dialLimiter() {
+        return dialLimiter;
+    }
+
+    /** The event loop for one more client's network and timers, until {@link #leaveLoop}. */
+    synchronized EventLoop takeLoop() {
+        if (loops == null) {
+            IoHandlerFactory network = Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
+            loops = new MultiThreadIoEventLoopGroup(PROCESSORS, daemons("grove-client"), network);
+        }
+        users++;
+        return loops.next();
+    }
+
+    /** One client no longer needs its event loop. The threads end with the last client. */
+    synchronized void leaveLoop() {
+        users--;
+        if (users == 0 && loops != null) {
+            Future<?> unused = loops.shutdownGracefully(0, FAREWELL_MS, TimeUnit.MILLISECONDS);
+            loops = null;
+        }
+    }
+
+    private static ThreadFactory daemons(String name) {
+        AtomicInteger number = new AtomicInteger();
+        return task -> {
+            Thread thread = new FastThreadLocalThread(task, name + "-" + number.incrementAndGet());
+            thread.setDaemon(true);
+            return thread;
+        };
+    }
+}

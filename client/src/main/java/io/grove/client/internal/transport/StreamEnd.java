@@ -1,0 +1,110 @@
+package io.grove.client.internal.transport;
+
+import com.google.protobuf.Any;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.rpc.ErrorInfo;
+import io.grove.client.GroveException;
+import io.grove.client.GroveException.Reason;
+import io.grove.client.MemberAddress;
+import io.grove.client.Root;
+import io.grove.client.internal.request.ErrorMapping;
+import io.grove.client.internal.request.RootMapping;
+import io.grpc.Status;
+import io.grpc.protobuf.StatusProto;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Why a stream or call ended.
+ *
+ * @param error the reason and its facts
+ * @param cluster the name of the ensemble that {@linkplain #deniesSession denies the session}; empty if not known
+ */
+record StreamEnd(GroveException error, String cluster) {
+    private static final String DOMAIN = "grove";
+
+    StreamEnd(GroveException error) {
+        this(error, "");
+    }
+
+    /** The address leads to the ensemble with this name, which is not the client's. */
+    static StreamEnd ofForeign(String cluster) {
+        return ofNetwork("belongs to another ensemble, '" + cluster + "'");
+    }
+
+    /** A normal end, or one that the network or gRPC caused. */
+    static StreamEnd ofNetwork(String message) {
+        return new StreamEnd(new GroveException(Reason.REQUEST_TIMEOUT, message));
+    }
+
+    /** The same for a client with this root. */
+    StreamEnd relativeTo(Root root) {
+        return new StreamEnd(RootMapping.relative(root, error), cluster);
+    }
+
+    /** Converts a failed gRPC call. */
+    static StreamEnd of(Throwable failure) {
+        com.google.rpc.@Nullable Status details = StatusProto.fromThrowable(failure);
+        if (details != null) {
+            for (Any any : details.getDetailsList()) {
+                ErrorInfo info = errorInfo(any);
+                if (info != null && info.getDomain().equals(DOMAIN)) {
+                    return new StreamEnd(new GroveException(
+                            ErrorMapping.reason(info.getReason()),
+                            details.getMessage(),
+                            GroveException.Facts.of(info.getMetadataMap())));
+                }
+            }
+        }
+        String tls = TlsFailure.explain(failure);
+        if (tls != null) {
+            return new StreamEnd(new GroveException(Reason.TLS_FAILED, tls));
+        }
+        Status status = Status.fromThrowable(failure);
+        if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
+            // gRPC describes its own timers here, which says nothing to users.
+            return ofNetwork("has not answered in time");
+        }
+        Reason reason = switch (status.getCode()) {
+            case UNAVAILABLE, CANCELLED -> Reason.REQUEST_TIMEOUT;
+            case UNIMPLEMENTED -> Reason.UNIMPLEMENTED;
+            case RESOURCE_EXHAUSTED -> Reason.OVERLOADED;
+            default -> Reason.INTERNAL;
+        };
+        String description = status.getDescription();
+        Throwable cause = status.getCause();
+        String message = status.getCode()
+                + (description == null ? "" : ": " + description)
+                + (cause == null || cause.getMessage() == null ? "" : " (" + cause.getMessage() + ")");
+        return new StreamEnd(new GroveException(reason, message));
+    }
+
+    private static @Nullable ErrorInfo errorInfo(Any any) {
+        try {
+            return any.is(ErrorInfo.class) ? any.unpack(ErrorInfo.class) : null;
+        } catch (InvalidProtocolBufferException e) {
+            return null; // The details are not from Grove.
+        }
+    }
+
+    /** The same, with the name of the member. */
+    StreamEnd at(MemberAddress member) {
+        return new StreamEnd(new GroveException(
+                error.reason(),
+                "member " + member + " " + error.getMessage(),
+                GroveException.Facts.of(error.metadata())));
+    }
+
+    /** Whether the member says that the session, with the client's secret, does not exist. */
+    boolean deniesSession() {
+        return error.reason() == Reason.SESSION_EXPIRED || error.reason() == Reason.WRONG_SECRET;
+    }
+
+    /** How long the member asks to wait before the next attempt; 0 when it does not. */
+    long retryAfterMs() {
+        try {
+            return Long.parseLong(error.metadata().getOrDefault("retry_after_ms", "0"));
+        } catch (NumberFormatException e) {
+            return 0;
+        }
+    }
+}

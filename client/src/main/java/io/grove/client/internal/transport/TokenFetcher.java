@@ -1,0 +1,94 @@
+package io.grove.client.internal.transport;
+
+import io.grove.client.GroveException;
+import io.grove.client.GroveException.Reason;
+import io.grove.client.TokenSource;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Calls the program's {@link TokenSource} on another thread, with a time limit. Those who ask during a call share its
+ * outcome. Used on the loop, where the outcome arrives, too.
+ */
+final class TokenFetcher {
+    /** A source that ignores interrupts must not take more and more threads. */
+    private static final int CALLS_MAX = 4;
+
+    private final TokenSource source;
+    private final Loop loop;
+    private final long limitMs;
+    private final AtomicInteger running = new AtomicInteger();
+    private @Nullable Call call;
+
+    private record Waiter(Consumer<String> got, Consumer<GroveException> failed) {}
+
+    TokenFetcher(TokenSource source, Loop loop, Duration requestTimeout) {
+        this.source = source;
+        this.loop = loop;
+        // A request that waits for the token should fail with this cause, not with its own timeout.
+        this.limitMs = Math.max(1, requestTimeout.toMillis() / 10 * 9);
+    }
+
+    /** Passes on a token or a TOKEN_UNAVAILABLE, later. */
+    void fetch(Consumer<String> got, Consumer<GroveException> failed) {
+        if (call == null) {
+            call = new Call();
+            call.begin();
+        }
+        call.waiters.add(new Waiter(got, failed));
+    }
+
+    /** Interrupts the source; no outcome follows. */
+    void cancel() {
+        if (call != null) {
+            call.finish();
+        }
+    }
+
+    private final class Call {
+        private final List<Waiter> waiters = new ArrayList<>();
+        private final FutureTask<?> task = new FutureTask<>(this::ask, true);
+        private Loop.Timer limit = () -> {};
+
+        void begin() {
+            limit = loop.after(limitMs, () -> fail("the source has not answered within " + limitMs + " ms"));
+            if (running.get() < CALLS_MAX) {
+                SharedThreads.OF_PROCESS.tokens().execute(task);
+            }
+        }
+
+        /** On the source's thread. */
+        private void ask() {
+            running.incrementAndGet();
+            try {
+                String token = TokenText.bare(source.token());
+                loop.execute(() -> finish().forEach(waiter -> waiter.got.accept(token)));
+            } catch (Exception | LinkageError | AssertionError e) {
+                loop.execute(() -> fail(e.getMessage() == null ? e.getClass().getName() : e.getMessage()));
+            } finally {
+                running.decrementAndGet();
+            }
+        }
+
+        private void fail(@Nullable String why) {
+            GroveException error = new GroveException(Reason.TOKEN_UNAVAILABLE, "there is no token: " + why);
+            finish().forEach(waiter -> waiter.failed.accept(error));
+        }
+
+        /** Returns those who wait; none if the call was finished before. */
+        List<Waiter> finish() {
+            if (call != this) {
+                return List.of();
+            }
+            call = null;
+            limit.cancel();
+            task.cancel(true);
+            return waiters;
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package io.grove.client.internal.transport;
+
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Decides when a client leaves a member outside of its zone for one inside. A new client does so at once. Later it
+ * waits, so that not all clients move together, and twice as long after each move that has not lasted. The libraries
+ * of all languages have this rule. Used on the loop.
+ */
+final class ZoneReturn {
+    private static final int DOUBLINGS_MAX = 8;
+    private static final long LASTING_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private final Random random;
+    private boolean isNew = true;
+    private boolean isWaiting;
+    private long dueNanos;
+    private long movedNanos;
+    private int moves;
+
+    ZoneReturn(Random random) {
+        this.random = random;
+    }
+
+    /**
+     * Takes the advice of the current member; returns whether to move now.
+     *
+     * @param isInside whether that member is in the zone
+     * @param hasOthers whether it has named members of the zone that the client may use
+     */
+    boolean isDue(boolean isInside, boolean hasOthers, long timeoutNanos, long nowNanos) {
+        boolean wasNew = isNew;
+        isNew = false;
+        if (isInside && nowNanos - movedNanos > LASTING_NANOS) {
+            moves = 0;
+        }
+        if (isInside || !hasOthers) {
+            isWaiting = false;
+            return false;
+        }
+        if (!isWaiting) {
+            isWaiting = true;
+            long longest = wasNew ? 0 : timeoutNanos << moves;
+            dueNanos = nowNanos + (long) (longest * (1 + random.nextDouble()) / 2);
+        }
+        if (nowNanos - dueNanos < 0) {
+            return false;
+        }
+        isWaiting = false;
+        movedNanos = nowNanos;
+        moves = Math.min(moves + 1, DOUBLINGS_MAX);
+        return true;
+    }
+}

@@ -1,0 +1,278 @@
+package io.grove.client.internal.session;
+
+import io.grove.api.v1.ConnectRequest;
+import io.grove.api.v1.ConnectResponse;
+import io.grove.api.v1.ErrorReason;
+import io.grove.api.v1.ZoneAdvice;
+import io.grove.client.GroveException;
+import io.grove.client.MemberAddress;
+import io.grove.client.fake.FakeEnsemble;
+import io.grove.client.fake.FakeStream;
+import io.grove.client.internal.request.ErrorMapping;
+import io.grove.client.internal.request.RequestMapping;
+import io.grove.client.internal.transport.Dialer;
+import io.grove.client.internal.transport.StreamEnd;
+import io.grove.client.internal.transport.TestLoop;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Streams to a {@link FakeEnsemble} without network: every frame takes a moment of virtual time each way, and by chance
+ * a frame is lost, on the way there or back, which breaks the stream.
+ */
+final class FakeDialer implements Dialer {
+    /** Members that can't be reached. */
+    final Set<MemberAddress> down = new HashSet<>();
+
+    /** Members from whose hosts nothing comes, not even a refusal. */
+    final Set<MemberAddress> silent = new HashSet<>();
+
+    /** Members that take frames and never answer. */
+    final Set<MemberAddress> mute = new HashSet<>();
+
+    /** Members that say, when asked, that they have lost the ensemble. */
+    final Set<MemberAddress> outOfContact = new HashSet<>();
+
+    /** Members that answer everything but heartbeats. */
+    final Set<MemberAddress> unconfirmed = new HashSet<>();
+
+    /** What members name as their limit; zero for members of an earlier version. */
+    Duration confirmationLimit = Duration.ZERO;
+
+    /** The addresses that members name, when a session is opened or attached. */
+    List<String> named = List.of();
+
+    /** The members in the client's zone that are ready, of which each member tells it. */
+    final Set<MemberAddress> zone = new LinkedHashSet<>();
+
+    /** Addresses that lead to another ensemble, with its name. */
+    final Map<MemberAddress, String> foreign = new HashMap<>();
+
+    /** All streams ever begun, to look at. */
+    final List<Stream> begun = new ArrayList<>();
+
+    /** How a dial ends instead of beginning a stream; used up one by one. */
+    final List<StreamEnd> refusals = new ArrayList<>();
+
+    /** How likely a frame is lost. */
+    double loss;
+
+    /** How likely an answer comes twice. */
+    double duplication;
+
+    private final FakeEnsemble ensemble;
+    private final TestLoop loop;
+    private final Random random;
+
+    FakeDialer(FakeEnsemble ensemble, TestLoop loop, Random random) {
+        this.ensemble = ensemble;
+        this.loop = loop;
+        this.random = random;
+    }
+
+    @Override
+    public MemberStream dial(MemberAddress member, Listener listener, int frames) {
+        Stream stream = new Stream(member, listener, frames);
+        begun.add(stream);
+        if (down.contains(member)) {
+            loop.after(1, () -> stream.end(StreamEnd.ofNetwork("refuses connections")));
+        } else if (foreign.containsKey(member)) {
+            GroveException unknown = new GroveException(GroveException.Reason.SESSION_EXPIRED, "knows no such session");
+            loop.after(1, () -> stream.end(new StreamEnd(unknown, foreign.get(member))));
+        } else if (!refusals.isEmpty()) {
+            StreamEnd end = refusals.remove(0);
+            loop.after(1, () -> stream.end(end));
+        } else if (!silent.contains(member)) {
+            loop.after(1, stream::ready);
+        }
+        return stream;
+    }
+
+    /** The stream that was begun last. */
+    Stream last() {
+        return begun.get(begun.size() - 1);
+    }
+
+    final class Stream implements MemberStream, FakeStream.Sink {
+        final MemberAddress member;
+        final long begunMs = loop.wallMillis();
+
+        /** Frames that arrived at the member. */
+        final List<ConnectRequest> arrived = new ArrayList<>();
+
+        /** Whether the client may send. */
+        boolean isReady;
+
+        int allowed;
+        private final Listener listener;
+        private final FakeStream stream;
+        private final List<ConnectResponse> held = new ArrayList<>();
+        private boolean ended;
+
+        /** Why the connection is gone, while the client does not see it because it has not read the frames before. */
+        private StreamEnd unheard;
+
+        Stream(MemberAddress member, Listener listener, int frames) {
+            this.member = member;
+            this.allowed = frames;
+            this.listener = listener;
+            this.stream = ensemble.connect(this);
+        }
+
+        void ready() {
+            if (!ended) {
+                isReady = true;
+                listener.ready();
+            }
+        }
+
+        /** Breaks the connection. */
+        void cut() {
+            end(StreamEnd.ofNetwork("has broken the connection"));
+        }
+
+        /** Sends a frame that the ensemble would not. */
+        void inject(ConnectResponse frame) {
+            loop.after(1, () -> arrive(frame));
+        }
+
+        private void end(StreamEnd end) {
+            stream.cut();
+            if (!held.isEmpty()) {
+                unheard = end;
+            } else if (!ended) {
+                ended = true;
+                listener.ended(end);
+            }
+        }
+
+        @Override
+        public boolean isReady() {
+            return isReady && !ended;
+        }
+
+        @Override
+        public void send(ConnectRequest frame) {
+            boolean lost = random.nextDouble() < loss;
+            loop.after(1 + latency(), () -> {
+                if (ended || down.contains(member) || silent.contains(member)) {
+                    return;
+                }
+                if (lost) {
+                    cut();
+                    return;
+                }
+                arrived.add(frame);
+                if (!mute.contains(member) && !(frame.hasHeartbeat() && unconfirmed.contains(member))) {
+                    stream.take(frame);
+                }
+            });
+        }
+
+        /** Constant, so that frames keep their order. */
+        private long latency() {
+            return 1;
+        }
+
+        @Override
+        public void takeMore() {
+            allowed++;
+            if (!held.isEmpty()) {
+                ConnectResponse next = held.remove(0);
+                loop.execute(() -> arrive(next));
+            } else if (unheard != null) {
+                loop.execute(() -> end(unheard));
+            }
+        }
+
+        @Override
+        public boolean isLost() {
+            return unheard != null;
+        }
+
+        @Override
+        public void ask(Consumer<Optional<Boolean>> answered) {
+            if (!mute.contains(member) && !silent.contains(member)) {
+                loop.after(2, () -> answered.accept(Optional.of(!outOfContact.contains(member))));
+            }
+        }
+
+        @Override
+        public void cancel() {
+            ended = true;
+            stream.cut();
+        }
+
+        @Override
+        public void frame(ConnectResponse plain) {
+            ConnectResponse frame = described(plain);
+            boolean lost = random.nextDouble() < loss;
+            boolean twice = random.nextDouble() < duplication
+                    && frame.getItems().getItemsCount() == 1
+                    && frame.getItems().getItems(0).hasResponse();
+            loop.after(1 + latency(), () -> {
+                if (lost) {
+                    cut();
+                    return;
+                }
+                arrive(frame);
+                if (twice) {
+                    arrive(frame);
+                }
+            });
+        }
+
+        /** Adds what the ensemble does not know about this member. */
+        private ConnectResponse described(ConnectResponse plain) {
+            ConnectResponse.Builder frame = plain.toBuilder();
+            if (frame.hasOpened() && !confirmationLimit.isZero()) {
+                frame.getOpenedBuilder().setConfirmationLimit(RequestMapping.duration(confirmationLimit));
+            }
+            if (frame.hasOpened()) {
+                frame.getOpenedBuilder().addAllMembers(named);
+            }
+            ZoneAdvice.Builder advice = ZoneAdvice.newBuilder().setInside(zone.contains(member));
+            zone.stream().filter(other -> !other.equals(member)).forEach(other -> advice.addMembers(other.toString()));
+            if (frame.hasOpened() && !zone.isEmpty()) {
+                frame.getOpenedBuilder().setZoneAdvice(advice);
+            } else if (frame.hasHeartbeatAck() && !zone.isEmpty()) {
+                frame.getHeartbeatAckBuilder().setZoneAdvice(advice);
+            }
+            return frame.build();
+        }
+
+        private void arrive(ConnectResponse frame) {
+            if (ended) {
+                return;
+            }
+            if (allowed == 0) {
+                held.add(frame);
+                return;
+            }
+            allowed--;
+            listener.frame(frame);
+        }
+
+        @Override
+        public void end(ErrorReason reason) {
+            loop.after(2, () -> {
+                if (!ended) {
+                    ended = true;
+                    listener.ended(
+                            reason == null
+                                    ? StreamEnd.ofNetwork("has ended the stream")
+                                    : new StreamEnd(new GroveException(ErrorMapping.reason(reason), "says no")));
+                }
+            });
+        }
+    }
+}

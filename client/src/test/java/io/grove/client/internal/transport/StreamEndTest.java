@@ -1,0 +1,21 @@
+package io.grove.client.internal.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grove.client.GroveException.Reason;
+import io.grove.client.MemberAddress;
+import io.grpc.Status;
+import org.junit.jupiter.api.Test;
+
+class StreamEndTest {
+    @Test
+    void lateMemberIsNamedWithoutTheTimersOfGrpc() {
+        Status late = Status.DEADLINE_EXCEEDED.withDescription(
+                "CallOptions deadline exceeded after 4.4s. Name resolution delay 0.0 seconds. [closed=[], open=[[]]]");
+
+        StreamEnd end = StreamEnd.of(late.asRuntimeException()).at(MemberAddress.parse("m1:4101"));
+
+        assertThat(end.error().reason()).isEqualTo(Reason.REQUEST_TIMEOUT);
+        assertThat(end.error()).hasMessage("member m1:4101 has not answered in time");
+    }
+}
