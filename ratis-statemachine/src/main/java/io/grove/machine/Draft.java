@@ -183,8 +183,7 @@ final class Draft {
         }
     }
 
-    @Nullable
-    Znode find(ZnodePath path) {
+    @Nullable Znode find(ZnodePath path) {
         return tree.find(path);
     }
 

@@ -18,8 +18,7 @@ interface Handler<C extends Command> {
      * before the tree is read, so that no error reveals which znodes exist (CLOSED_IS_CLOSED). Permissions that depend
      * on the tree, which are ACLs and duties, are checked in {@link #apply}.
      */
-    @Nullable
-    Denial denial(Access access, C command);
+    @Nullable Denial denial(Access access, C command);
 
     /** The most bytes that the command can add to any state, without its result and without the access policy. */
     long growthMax(C command, Caller caller);

@@ -9,7 +9,7 @@ import java.util.Map;
  * Provides commands with a client: each command with its own, or all commands of the shell with the same one. The root
  * of a command tree implements this.
  */
-interface ClientSource {
+public interface ClientSource {
     /** The effective options: the command's own, or the shell's. */
     ConnectionOptions effective(ConnectionOptions own);
 

@@ -14,7 +14,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** A command that talks to an ensemble. Filled by picocli. */
-abstract class ConnectedCommand implements Callable<Integer> {
+public abstract class ConnectedCommand implements Callable<Integer> {
     private static final Duration SURVEY_LIMIT = Duration.ofSeconds(1);
     private static final int FIRST_NUMBERS_LEVEL = 2;
 
@@ -28,25 +28,25 @@ abstract class ConnectedCommand implements Callable<Integer> {
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
-    final ClientSource source() {
+    public final ClientSource source() {
         return (ClientSource) spec.root().userObject();
     }
 
     /** The options of this command. */
-    final ConnectionOptions ownConnection() {
+    public final ConnectionOptions ownConnection() {
         return connection;
     }
 
     /** The effective options. */
-    final ConnectionOptions connection() {
+    public final ConnectionOptions connection() {
         return source().effective(connection);
     }
 
-    final CommandSpec spec() {
+    public final CommandSpec spec() {
         return spec;
     }
 
-    final Output output() {
+    public final Output output() {
         return new Output(spec.commandLine().getOut(), spec.commandLine().getErr(), source().effective(output));
     }
 
@@ -68,19 +68,19 @@ abstract class ConnectedCommand implements Callable<Integer> {
     }
 
     /** The state of the ensemble, as far as its members answer at once. */
-    final EnsembleSurvey quickSurvey() {
+    public final EnsembleSurvey quickSurvey() {
         return EnsembleSurvey.of(
                 connection().clientConfig().withRequestTimeout(SURVEY_LIMIT),
                 connection().hasServers());
     }
 
     /** Whether the ensemble has feature level 2, at which a creation can name a first version and sequence number. */
-    final boolean hasFirstNumbers() {
+    public final boolean hasFirstNumbers() {
         return statuses().stream().anyMatch(status -> status.state().featureLevel() >= FIRST_NUMBERS_LEVEL);
     }
 
     /** The status of at least one member, before a command writes. */
-    final List<MemberStatus> statuses() {
+    public final List<MemberStatus> statuses() {
         EnsembleSurvey survey = quickSurvey();
         if (survey.answers().isEmpty()) {
             survey = EnsembleSurvey.of(connection().clientConfig(), connection().hasServers());
@@ -92,7 +92,7 @@ abstract class ConnectedCommand implements Callable<Integer> {
     }
 
     /** Opens the past; only a program that contains the server can. */
-    final Histories histories() {
+    public final Histories histories() {
         if (source() instanceof GroveCli program && program.folders() != null) {
             return program.folders().histories();
         }
@@ -100,7 +100,7 @@ abstract class ConnectedCommand implements Callable<Integer> {
     }
 
     /** A usage error that picocli cannot detect. */
-    final ParameterException wrongUsage(String message) {
+    public final ParameterException wrongUsage(String message) {
         return new ParameterException(spec.commandLine(), message);
     }
 }

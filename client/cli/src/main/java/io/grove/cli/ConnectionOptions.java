@@ -112,7 +112,7 @@ public final class ConnectionOptions {
         this(System.getenv());
     }
 
-    ConnectionOptions(Map<String, String> environment) {
+    public ConnectionOptions(Map<String, String> environment) {
         this.environment = environment;
     }
 
@@ -182,12 +182,12 @@ public final class ConnectionOptions {
     }
 
     /** The name of the context that applies; empty for none. */
-    String contextName() {
+    public String contextName() {
         return chosen().context();
     }
 
     /** The names of these options among those that a command was given. */
-    static List<String> givenTo(ParseResult parsed) {
+    public static List<String> givenTo(ParseResult parsed) {
         return parsed.matchedOptions().stream()
                 .filter(ConnectionOptions::has)
                 .map(OptionSpec::longestName)
@@ -195,7 +195,7 @@ public final class ConnectionOptions {
     }
 
     /** Whether this is one of these options. */
-    static boolean has(OptionSpec option) {
+    public static boolean has(OptionSpec option) {
         return option.userObject() instanceof Field field
                 && (field.getDeclaringClass() == ConnectionOptions.class
                         || field.getDeclaringClass() == TlsOptions.class
@@ -203,7 +203,7 @@ public final class ConnectionOptions {
     }
 
     /** The same limits for the ensemble of a context. */
-    ConnectionOptions ofContext(String name) {
+    public ConnectionOptions ofContext(String name) {
         ConnectionOptions other = new ConnectionOptions(environment);
         other.command = command;
         other.context = name;
@@ -219,7 +219,7 @@ public final class ConnectionOptions {
     }
 
     /** The znode to which paths are relative. */
-    Root root() {
+    public Root root() {
         return named().root();
     }
 
@@ -229,7 +229,7 @@ public final class ConnectionOptions {
     }
 
     /** Whether a flag, a variable or a context names the members. */
-    boolean hasServers() {
+    public boolean hasServers() {
         return orVariable(servers, "GROVE_SERVERS", ClientConfig::of) != null;
     }
 
@@ -244,7 +244,7 @@ public final class ConnectionOptions {
     }
 
     /** The given limit of waiting, null without one. */
-    @Nullable Duration waitingLimit() {
+    public @Nullable Duration waitingLimit() {
         return waiting;
     }
 
@@ -355,7 +355,7 @@ public final class ConnectionOptions {
     }
 
     /** A list of addresses with its root, held in one value so that the option is not repeatable. */
-    static final class Servers implements ITypeConverter<ClientConfig> {
+    public static final class Servers implements ITypeConverter<ClientConfig> {
         @Override
         public ClientConfig convert(String value) {
             try {
@@ -367,7 +367,7 @@ public final class ConnectionOptions {
     }
 
     /** A time with its unit. */
-    static final class Time implements ITypeConverter<Duration> {
+    public static final class Time implements ITypeConverter<Duration> {
         @Override
         public Duration convert(String value) {
             return DurationOption.positive(value);

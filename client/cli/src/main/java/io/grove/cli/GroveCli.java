@@ -60,7 +60,7 @@ public final class GroveCli implements ClientSource {
     public static final int DEGRADED = 5;
 
     /** Work is left undone because the reader of the output has gone. A shell reports SIGPIPE with this code. */
-    static final int READER_GONE = 141;
+    public static final int READER_GONE = 141;
 
     private static final CommandTable COMMANDS = loadCommands();
 
@@ -143,7 +143,7 @@ public final class GroveCli implements ClientSource {
     }
 
     /** Sets the common behaviour of all command trees: errors are one line, with an exit code. */
-    static CommandLine configured(CommandLine line) {
+    public static CommandLine configured(CommandLine line) {
         line.setCaseInsensitiveEnumValuesAllowed(true);
         // Arguments are taken literally: by default @name would be replaced by the content of a file.
         line.setExpandAtFiles(false);
@@ -240,7 +240,7 @@ public final class GroveCli implements ClientSource {
     }
 
     /** Reads the data folders of members; null when this program cannot. */
-    @Nullable DataFolders folders() {
+    public @Nullable DataFolders folders() {
         return folders;
     }
 

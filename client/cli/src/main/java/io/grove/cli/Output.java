@@ -68,17 +68,17 @@ public record Output(PrintWriter out, PrintWriter err, OutputFormat format) {
     }
 
     /** Prints a line of the result. */
-    void line(String line) {
+    public void line(String line) {
         print(SafeText.line(line));
     }
 
     /** Prints a text of several lines as a result. */
-    void document(String text) {
+    public void document(String text) {
         print(SafeText.lines(text));
     }
 
     /** Empties the terminal. */
-    void clear() {
+    public void clear() {
         out.print("\u001b[H\u001b[2J");
     }
 
@@ -90,13 +90,13 @@ public record Output(PrintWriter out, PrintWriter err, OutputFormat format) {
     }
 
     /** Whether a write has failed: the reader has closed the output, as {@code | head} does, or the disk is full. */
-    boolean isReaderGone() {
+    public boolean isReaderGone() {
         // The writer of a process writes to System.out, which hides its failures.
         return out.checkError() || System.out.checkError();
     }
 
     /** Prints a human-readable table. */
-    void table(TextTable table) {
+    public void table(TextTable table) {
         table.lines().forEach(out::println);
         out.flush();
     }
@@ -133,13 +133,13 @@ public record Output(PrintWriter out, PrintWriter err, OutputFormat format) {
     }
 
     /** Prints what a command could not read, and returns its exit code: the given one only if that is nothing. */
-    int unread(List<GroveException> gaps, int exitCode) {
+    public int unread(List<GroveException> gaps, int exitCode) {
         gaps.forEach(this::failure);
         return gaps.isEmpty() ? exitCode : GroveCli.REFUSED;
     }
 
     /** Prints the failure of an operation. */
-    void failure(GroveException failure) {
+    public void failure(GroveException failure) {
         failure(failure.reason().name(), String.valueOf(failure.getMessage()), failure.path());
     }
 
@@ -156,7 +156,7 @@ public record Output(PrintWriter out, PrintWriter err, OutputFormat format) {
     }
 
     /** Data as text if it is text, as hexadecimal digits otherwise. */
-    static String forPeople(byte @Nullable [] data) {
+    public static String forPeople(byte @Nullable [] data) {
         if (data == null) {
             return "";
         }
@@ -165,7 +165,7 @@ public record Output(PrintWriter out, PrintWriter err, OutputFormat format) {
     }
 
     /** Data as {@code data} if it is text, as {@code data_base64} otherwise. */
-    static JsonLine forPrograms(JsonLine line, byte @Nullable [] data) {
+    public static JsonLine forPrograms(JsonLine line, byte @Nullable [] data) {
         String text = data == null ? null : text(data);
         return data == null || text != null
                 ? line.put("data", text)
@@ -173,7 +173,7 @@ public record Output(PrintWriter out, PrintWriter err, OutputFormat format) {
     }
 
     /** Data as text; null if it is not text. */
-    static @Nullable String text(byte[] data) {
+    public static @Nullable String text(byte[] data) {
         try {
             String text = StandardCharsets.UTF_8
                     .newDecoder()
@@ -187,17 +187,17 @@ public record Output(PrintWriter out, PrintWriter err, OutputFormat format) {
     }
 
     /** Converts an option that may be missing. */
-    static OptionalLong optional(@Nullable Long number) {
+    public static OptionalLong optional(@Nullable Long number) {
         return number == null ? OptionalLong.empty() : OptionalLong.of(number);
     }
 
     /** The kind of a znode. */
-    static String kind(Stat stat) {
+    public static String kind(Stat stat) {
         return stat.kind().name().toLowerCase(Locale.ROOT);
     }
 
     /** Adds the fields of a Stat. */
-    static JsonLine stat(JsonLine line, Stat stat) {
+    public static JsonLine stat(JsonLine line, Stat stat) {
         return line.put("kind", kind(stat))
                 .put("czxid", stat.czxid())
                 .put("mzxid", stat.mzxid())
@@ -214,7 +214,7 @@ public record Output(PrintWriter out, PrintWriter err, OutputFormat format) {
     }
 
     /** The fields of a Stat, one per line. */
-    static TextTable stat(Stat stat) {
+    public static TextTable stat(Stat stat) {
         TextTable table = new TextTable("kind", kind(stat))
                 .row("czxid", stat.czxid())
                 .row("mzxid", stat.mzxid())

@@ -12,7 +12,7 @@ public enum OutputFormat {
     VALUE;
 
     /** Whether results and errors have named fields, so that remarks for people are left out. */
-    boolean hasFields() {
+    public boolean hasFields() {
         return this == JSON || this == YAML;
     }
 }

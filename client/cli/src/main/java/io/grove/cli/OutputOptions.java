@@ -29,7 +29,7 @@ public final class OutputOptions {
     }
 
     /** The format, null when no option names one. */
-    @Nullable OutputFormat given() {
+    public @Nullable OutputFormat given() {
         if (choice == null) {
             return null;
         }

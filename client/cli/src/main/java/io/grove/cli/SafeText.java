@@ -15,7 +15,7 @@ public final class SafeText {
     }
 
     /** The text as a document: it keeps its tabs, its line ends (LF or CR LF), and a byte order mark at its start. */
-    static String lines(String text) {
+    public static String lines(String text) {
         return Escapes.TERMINAL.lines(text);
     }
 }

@@ -7,21 +7,21 @@ import java.util.concurrent.TimeUnit;
  * Tells a command that runs until it is stopped to end: after Ctrl-C or SIGTERM, or when its work has ended.
  * Thread-safe.
  */
-final class StopSignal {
+public final class StopSignal {
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private final CompletableFuture<Void> finished = new CompletableFuture<>();
 
     /** Completes when the command has to stop. */
-    CompletableFuture<Void> stopped() {
+    public CompletableFuture<Void> stopped() {
         return stopped;
     }
 
-    void stop() {
+    public void stop() {
         stopped.complete(null);
     }
 
     /** The command has ended and closed its session; a shutdown that waits for this can continue. */
-    void finished() {
+    public void finished() {
         finished.complete(null);
     }
 

@@ -38,7 +38,7 @@ final class UnaryReader extends Reads {
 
     /** A SESSION read is never older than what this reader has seen, at any member. */
     @Override
-    ReadOptions effective(ReadOptions options) {
+    protected ReadOptions effective(ReadOptions options) {
         if (options.watch() != null) {
             throw new IllegalArgumentException("a watch needs a session, which this reader does not have");
         }
@@ -48,12 +48,12 @@ final class UnaryReader extends Reads {
     }
 
     @Override
-    WatchRegistry.@Nullable Entry watch(String path, WatchMode mode, ReadOptions options) {
+    protected WatchRegistry.@Nullable Entry watch(String path, WatchMode mode, ReadOptions options) {
         return null;
     }
 
     @Override
-    <T> CompletableFuture<T> call(
+    protected <T> CompletableFuture<T> call(
             @Nullable String path,
             WatchRegistry.@Nullable Entry watch,
             Supplier<Request> request,

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
             "At and below a closed path, a request needs a grant of 'grove role', and also what the lists demand."
         },
         subcommands = {AccessCommand.Close.class, AccessCommand.Open.class, AccessCommand.Show.class})
-final class AccessCommand {
+public final class AccessCommand {
     private AccessCommand() {}
 
     private static JsonLine fields(String path, PathMode mode) {
@@ -50,7 +50,7 @@ final class AccessCommand {
         private boolean isReport;
 
         @Override
-        int run(GroveAdmin admin) {
+        protected int run(GroveAdmin admin) {
             PathMode mode = isReport ? PathMode.REPORT : PathMode.CLOSED;
             change(
                     admin,
@@ -77,7 +77,7 @@ final class AccessCommand {
         private String path = "";
 
         @Override
-        int run(GroveAdmin admin) {
+        protected int run(GroveAdmin admin) {
             change(
                     admin,
                     List.of(new AccessEdit.SetMode(path, PathMode.OPEN)),
@@ -97,7 +97,7 @@ final class AccessCommand {
     static final class Show extends PolicyCommand {
 
         @Override
-        int run(GroveAdmin admin) {
+        protected int run(GroveAdmin admin) {
             AccessPolicy policy = await(admin.policy());
             Output output = output();
             if (output.format() != OutputFormat.TEXT) {

@@ -40,7 +40,7 @@ import picocli.CommandLine.Option;
             "A file with the field 'access' describes the policy instead: users, roles, closed paths and tenants."
                     + " 'grove access show --output yaml' prints such a file."
         })
-final class ApplyCommand extends ConnectedCommand {
+public final class ApplyCommand extends ConnectedCommand {
     @Option(
             names = {"-f", "--file"},
             required = true,

@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = "Says whether an operation would be allowed, and which role or list decides.",
         footer = {"", "Exit codes: 0 yes, 8 no; others as for all commands."})
-final class CanICommand extends PolicyCommand {
+public final class CanICommand extends PolicyCommand {
     /** Exit code: the answer is no. A question that is refused ends with 1. */
     static final int NO = 8;
 
@@ -50,7 +50,7 @@ final class CanICommand extends PolicyCommand {
     private List<Identity> identities = List.of();
 
     @Override
-    int run(GroveAdmin admin) {
+    protected int run(GroveAdmin admin) {
         AccessDecision decision = await(ask(admin));
         String reason = path == null
                 ? decision.reason()

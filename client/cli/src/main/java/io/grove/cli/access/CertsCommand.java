@@ -43,7 +43,7 @@ import picocli.CommandLine.Spec;
             CertsCommand.Show.class,
             CertsCommand.Authority.class
         })
-final class CertsCommand {
+public final class CertsCommand {
     private static final String FIRST_CLIENT = "client";
 
     private CertsCommand() {}

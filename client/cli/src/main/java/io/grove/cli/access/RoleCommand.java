@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
             RoleCommand.Ls.class,
             RoleCommand.Remove.class
         })
-final class RoleCommand {
+public final class RoleCommand {
     private RoleCommand() {}
 
     /** The fields of a role, as a file for {@code apply} has them. */
@@ -104,7 +104,7 @@ final class RoleCommand {
         private String letters = "";
 
         @Override
-        int run(GroveAdmin admin) {
+        protected int run(GroveAdmin admin) {
             return change(
                     admin,
                     List.of(
@@ -125,7 +125,7 @@ final class RoleCommand {
         private String path = "";
 
         @Override
-        int run(GroveAdmin admin) {
+        protected int run(GroveAdmin admin) {
             return change(
                     admin,
                     List.of(new AccessEdit.SetGrant(role(), path, Set.of())),
@@ -165,7 +165,7 @@ final class RoleCommand {
             description = "Adds members to a role. 'grant' or 'duties' must have added the role.")
     static final class Bind extends OfMembers {
         @Override
-        int run(GroveAdmin admin) {
+        protected int run(GroveAdmin admin) {
             return changeEach(admin, AccessEdit.Bind::new, "added to");
         }
     }
@@ -177,7 +177,7 @@ final class RoleCommand {
             description = "Removes members from a role. Their streams end, and their sessions continue on new ones.")
     static final class Unbind extends OfMembers {
         @Override
-        int run(GroveAdmin admin) {
+        protected int run(GroveAdmin admin) {
             return changeEach(admin, AccessEdit.Unbind::new, "removed from");
         }
     }
@@ -199,7 +199,7 @@ final class RoleCommand {
         private List<String> words = List.of();
 
         @Override
-        int run(GroveAdmin admin) {
+        protected int run(GroveAdmin admin) {
             Set<Duty> duties = words.equals(List.of("none"))
                     ? Set.of()
                     : words.stream().map(PolicyWords::duty).collect(Collectors.toSet());
@@ -221,7 +221,7 @@ final class RoleCommand {
     static final class Ls extends PolicyCommand {
 
         @Override
-        int run(GroveAdmin admin) {
+        protected int run(GroveAdmin admin) {
             list(await(admin.policy()), output());
             return 0;
         }
@@ -236,7 +236,7 @@ final class RoleCommand {
     static final class Remove extends OfRole {
 
         @Override
-        int run(GroveAdmin admin) {
+        protected int run(GroveAdmin admin) {
             return change(admin, List.of(new AccessEdit.RemoveRole(role())), fields(), "removed the role " + role());
         }
     }

@@ -152,7 +152,7 @@ abstract class TenantChange extends NewSecrets {
         private boolean isReport;
 
         @Override
-        int run(GroveAdmin admin) {
+        protected int run(GroveAdmin admin) {
             Tenant tenant = new Tenant(
                     name(),
                     root == null ? "/" + name() : root.replaceFirst("(?<=[^/])/$", ""),
@@ -214,7 +214,7 @@ abstract class TenantChange extends NewSecrets {
             description = "Changes the limits that are named; 'none' removes a limit. --owner replaces all owners.")
     static final class Change extends TenantChange {
         @Override
-        int run(GroveAdmin admin) {
+        protected int run(GroveAdmin admin) {
             Map<TenantLimit, Long> given = given();
             if (given.isEmpty() && owners().isEmpty()) {
                 throw wrongUsage("neither a limit nor an owner is given");

@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
             TenantMoveCommand.Restore.class,
             TenantMoveCommand.Discard.class,
         })
-final class TenantCommand {
+public final class TenantCommand {
     private TenantCommand() {}
 
     /** The tenant with this name; fails with NO_NODE if the caller sees none. */
@@ -77,7 +77,7 @@ final class TenantCommand {
         private boolean isOpening;
 
         @Override
-        int run(GroveAdmin admin) {
+        protected int run(GroveAdmin admin) {
             withPolicy(admin, policy -> remove(admin, policy));
             return 0;
         }

@@ -30,7 +30,7 @@ abstract class TenantView extends PolicyCommand {
     abstract void print(GroveAdmin admin, Map<String, List<TenantUsage>> tenants);
 
     @Override
-    final int run(GroveAdmin admin) {
+    protected final int run(GroveAdmin admin) {
         try (EachMember members = new EachMember(connection().configWithoutSession())) {
             Map<String, List<TenantUsage>> tenants = new TreeMap<>();
             members.ask(GroveAdmin::tenants).stream()

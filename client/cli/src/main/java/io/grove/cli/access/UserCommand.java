@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
             UserCommand.Retire.class,
             UserCommand.Remove.class
         })
-final class UserCommand {
+public final class UserCommand {
     private UserCommand() {}
 
     /** Adds users, and prints a generated secret for each. */
@@ -52,7 +52,7 @@ final class UserCommand {
         private List<String> users = List.of();
 
         @Override
-        int run(GroveAdmin admin) {
+        protected int run(GroveAdmin admin) {
             return addSecrets(admin, users.stream().map(AccessEdit.AddUser::new).toList(), users);
         }
     }
@@ -66,7 +66,7 @@ final class UserCommand {
     static final class Ls extends PolicyCommand {
 
         @Override
-        int run(GroveAdmin admin) {
+        protected int run(GroveAdmin admin) {
             AccessPolicy policy = await(admin.policy());
             Map<Identity, List<String>> roles = new HashMap<>();
             policy.roles()
@@ -112,7 +112,7 @@ final class UserCommand {
         private String user = "";
 
         @Override
-        int run(GroveAdmin admin) {
+        protected int run(GroveAdmin admin) {
             return addSecrets(admin, List.of(), List.of(user));
         }
     }
@@ -134,7 +134,7 @@ final class UserCommand {
         private @Nullable String id;
 
         @Override
-        int run(GroveAdmin admin) {
+        protected int run(GroveAdmin admin) {
             String retired = id == null ? older(await(admin.policy())) : id;
             if (!retired.matches("[0-9a-f]{8}")) {
                 throw wrongUsage("the id of a secret has 8 hexadecimal digits, as 'grove user list' prints them");
@@ -173,7 +173,7 @@ final class UserCommand {
         private String user = "";
 
         @Override
-        int run(GroveAdmin admin) {
+        protected int run(GroveAdmin admin) {
             return change(
                     admin,
                     List.of(new AccessEdit.RemoveUser(user)),

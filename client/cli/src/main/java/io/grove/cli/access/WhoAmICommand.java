@@ -12,16 +12,16 @@ import picocli.CommandLine.Command;
         name = "whoami",
         mixinStandardHelpOptions = true,
         description = "Prints your identities, by --auth, token, certificate and address.")
-final class WhoAmICommand extends ReaderCommand {
+public final class WhoAmICommand extends ReaderCommand {
     @Override
-    int run(GroveReader reader) throws Exception {
+    protected int run(GroveReader reader) throws Exception {
         for (Identity identity : reader.blocking().whoAmI()) {
             print(identity, output());
         }
         return 0;
     }
 
-    static void print(Identity identity, Output output) {
+    public static void print(Identity identity, Output output) {
         JsonLine fields = new JsonLine().put("scheme", identity.scheme()).put("id", identity.id());
         output.result(fields, identity, identity.toString());
     }

@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
             "The newest record comes last. Exit code 5: records of a member are missing, because it does not answer.",
             "Needs ADMIN on /zookeeper, or the duty observe. Owners of tenants get the records of these."
         })
-final class AuditCommand extends ConnectedCommand {
+public final class AuditCommand extends ConnectedCommand {
     private static final long PAUSE_MS = 1_000;
 
     @Parameters(

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  *
  * @param path the znode that was asked for; empty for all
  */
-record AuditText(String path) {
+public record AuditText(String path) {
     private static final int PATHS = 3;
 
     /** The cells of a table: time, zxid, who, operation, about, outcome. */
@@ -49,7 +49,7 @@ record AuditText(String path) {
         return who(record.client());
     }
 
-    static String who(AuditRecord.Client client) {
+    public static String who(AuditRecord.Client client) {
         List<String> parts = new ArrayList<>();
         if (client.isService()) {
             parts.add("the ensemble");
@@ -95,7 +95,7 @@ record AuditText(String path) {
     }
 
     /** Adds the fields that say who it was. */
-    static JsonLine fields(JsonLine fields, AuditRecord.Client client) {
+    public static JsonLine fields(JsonLine fields, AuditRecord.Client client) {
         return fields.texts(
                         "users",
                         client.identities().stream().map(Identity::toString).toList())

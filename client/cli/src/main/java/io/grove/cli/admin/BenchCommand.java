@@ -44,7 +44,7 @@ import picocli.CommandLine.TypeConversionException;
             "  session           opens a session on a connection of its own, closes it",
             "  lock              acquires a lock that all clients want, and releases it"
         })
-final class BenchCommand extends ConnectedCommand {
+public final class BenchCommand extends ConnectedCommand {
     private static final double[] PERCENTILES = {50, 99, 99.9};
 
     @Option(

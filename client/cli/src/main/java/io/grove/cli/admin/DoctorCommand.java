@@ -22,7 +22,7 @@ import picocli.CommandLine.Command;
             "If members run different versions, a note on standard error names them; it changes no exit code.",
             "Exit codes: 0 nothing is wrong; 3 nothing can be written, or no member answers; 5 something else is wrong."
         })
-final class DoctorCommand extends SurveyCommand {
+public final class DoctorCommand extends SurveyCommand {
 
     @Override
     int judge(EnsembleSurvey survey) {

@@ -20,7 +20,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
 /** Asks all members the same question, and says which answers are missing. Not thread-safe. */
-final class EachMember implements AutoCloseable {
+public final class EachMember implements AutoCloseable {
     private static final Duration ANSWER_MAX = Duration.ofSeconds(3);
     private static final Set<Reason> NO_ANSWER =
             Set.of(Reason.REQUEST_TIMEOUT, Reason.NO_LEADER, Reason.TLS_FAILED, Reason.UNIMPLEMENTED);
@@ -31,7 +31,7 @@ final class EachMember implements AutoCloseable {
     /** The members that did not answer the last question. */
     private final List<MemberAddress> silent = new ArrayList<>();
 
-    EachMember(ClientConfig config) {
+    public EachMember(ClientConfig config) {
         // The others are shown although one does not answer.
         Duration given = config.requestTimeout();
         Duration patience = given.compareTo(ANSWER_MAX) < 0 ? given : ANSWER_MAX;
@@ -44,7 +44,7 @@ final class EachMember implements AutoCloseable {
     }
 
     /** The answers; fails when no member answers, or when one refuses. */
-    <T> List<T> ask(Function<GroveAdmin, CompletableFuture<T>> question) {
+    public <T> List<T> ask(Function<GroveAdmin, CompletableFuture<T>> question) {
         Map<MemberAddress, CompletableFuture<T>> asked = new LinkedHashMap<>();
         members.forEach((address, admin) -> asked.put(address, question.apply(admin)));
         List<T> answers = new ArrayList<>();
@@ -71,13 +71,13 @@ final class EachMember implements AutoCloseable {
     }
 
     /** Says whose {@code things} the last answers lack. */
-    void printMissing(Output output, String things) {
+    public void printMissing(Output output, String things) {
         problems.forEach(output::incomplete);
         silent.forEach(address -> output.incomplete(address + " does not answer, so its " + things + " are missing"));
     }
 
     /** The exit code for the last answers. */
-    int exitCode() {
+    public int exitCode() {
         return silent.isEmpty() && problems.isEmpty() ? 0 : GroveCli.DEGRADED;
     }
 

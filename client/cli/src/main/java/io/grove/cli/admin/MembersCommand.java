@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
             MembersCommand.Replace.class,
             MembersCommand.Transfer.class
         })
-final class MembersCommand {
+public final class MembersCommand {
     private MembersCommand() {}
 
     /** Lists the members. */
@@ -48,7 +48,7 @@ final class MembersCommand {
             description = "Prints all members. LAG is in log entries, as the leader sees it.")
     static final class Ls extends AdminCommand {
         @Override
-        int run(GroveAdmin admin) {
+        protected int run(GroveAdmin admin) {
             print(this, await(admin.members()));
             return 0;
         }
@@ -192,7 +192,7 @@ final class MembersCommand {
         private String id = "";
 
         @Override
-        int run(GroveAdmin admin) {
+        protected int run(GroveAdmin admin) {
             String leader = await(admin.transferLeadership(id));
             output().result(new JsonLine().put("leader", leader), leader, leader);
             return 0;

@@ -33,12 +33,12 @@ import picocli.CommandLine.Parameters;
         description = "Lists and kills the sessions of clients. Needs ADMIN on /zookeeper, or the duty"
                 + " observe to list and the duty sessions to kill. Owners of tenants list the sessions of these.",
         subcommands = {SessionsCommand.Ls.class, SessionsCommand.Ephemerals.class, SessionsCommand.Kill.class})
-final class SessionsCommand {
+public final class SessionsCommand {
     private SessionsCommand() {}
 
     /** A command for administrators. */
-    abstract static class AdminCommand extends ConnectedCommand {
-        abstract int run(GroveAdmin admin);
+    public abstract static class AdminCommand extends ConnectedCommand {
+        protected abstract int run(GroveAdmin admin);
 
         @Override
         public Integer call() {
@@ -50,7 +50,7 @@ final class SessionsCommand {
             }
         }
 
-        static <T> T await(CompletableFuture<T> future) {
+        public static <T> T await(CompletableFuture<T> future) {
             try {
                 return future.join();
             } catch (CompletionException e) {
@@ -70,7 +70,7 @@ final class SessionsCommand {
         private String tenant = "";
 
         @Override
-        int run(GroveAdmin admin) {
+        protected int run(GroveAdmin admin) {
             List<SessionDescription> sessions = new ArrayList<>();
             SessionsOptions options = SessionsOptions.first().ofTenant(tenant);
             Page<SessionDescription> page;
@@ -134,7 +134,7 @@ final class SessionsCommand {
         private long session;
 
         @Override
-        int run(GroveReader reader) throws Exception {
+        protected int run(GroveReader reader) throws Exception {
             if (reader.root().isNone()) {
                 return print(reader);
             }
@@ -171,7 +171,7 @@ final class SessionsCommand {
         private long session;
 
         @Override
-        int run(GroveAdmin admin) {
+        protected int run(GroveAdmin admin) {
             try {
                 long zxid = await(admin.killSession(session));
                 output().result(new JsonLine().put("session", session).put("zxid", zxid), "", "");

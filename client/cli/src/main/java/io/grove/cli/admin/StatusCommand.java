@@ -23,7 +23,7 @@ import picocli.CommandLine.Command;
             "Exit codes: 0 all of them answer, agree and know a leader; 3 none answers, or there is no majority or no",
             "leader; 5 the ensemble works, but one of them does not answer, differs, or belongs to another ensemble."
         })
-final class StatusCommand extends SurveyCommand {
+public final class StatusCommand extends SurveyCommand {
 
     @Override
     int judge(EnsembleSurvey survey) {

@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
             "Exit code 5: the requests of a member are missing, because it does not answer.",
             "Needs ADMIN on /zookeeper, or the duty observe. Owners of tenants get the load of these."
         })
-final class TopCommand extends ConnectedCommand {
+public final class TopCommand extends ConnectedCommand {
     private static final long PAUSE_MS = 2_000;
 
     @Option(names = "--once", description = "Prints them once.")

@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
         synopsisSubcommandLabel = "COMMAND",
         description = "Finishes a rolling upgrade. Needs ADMIN on /zookeeper, or the duty members.",
         subcommands = UpgradeCommand.Finish.class)
-final class UpgradeCommand {
+public final class UpgradeCommand {
     private UpgradeCommand() {}
 
     /** Raises the feature level. */
@@ -29,7 +29,7 @@ final class UpgradeCommand {
             })
     static final class Finish extends SessionsCommand.AdminCommand {
         @Override
-        int run(GroveAdmin admin) {
+        protected int run(GroveAdmin admin) {
             UpgradeState state = await(admin.finishUpgrade());
             TreeMap<String, Integer> levels = new TreeMap<>(state.knownLevels());
             JsonLine known = new JsonLine();

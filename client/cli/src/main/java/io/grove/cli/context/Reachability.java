@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  * Checks that a member accepts connections before a command begins, so that a wrong address is reported immediately.
  * The client itself would look for members until its timeout, because during the life of a program members come and go.
  */
-final class Reachability {
+public final class Reachability {
     private static final Duration PROBE_LIMIT = Duration.ofSeconds(1);
     private static final long PAUSE_MS = 100;
     private static final Executor THREADS = task -> {
@@ -32,10 +32,10 @@ final class Reachability {
     private Reachability() {}
 
     /** No process listens at the address. */
-    static final class ConnectionRefused extends RuntimeException {
+    public static final class ConnectionRefused extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        ConnectionRefused(String message) {
+        public ConnectionRefused(String message) {
             super(message);
         }
     }
@@ -46,7 +46,7 @@ final class Reachability {
      * @param wait how long to repeat the check while all members refuse
      * @throws ConnectionRefused when all members still refuse after that time
      */
-    static void require(List<MemberAddress> members, Duration wait) {
+    public static void require(List<MemberAddress> members, Duration wait) {
         Executor later = CompletableFuture.delayedExecutor(PAUSE_MS, TimeUnit.MILLISECONDS);
         long begin = System.nanoTime();
         String refusals = refusals(members);

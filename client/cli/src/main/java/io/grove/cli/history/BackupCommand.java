@@ -43,7 +43,7 @@ import picocli.CommandLine.Parameters;
             "With --data it needs no ensemble: it reads all data of a stopped member, including its log.",
             "With --at it takes a past moment. --follow writes a continuous backup, and --from reads one."
         })
-final class BackupCommand extends SessionsCommand.AdminCommand {
+public final class BackupCommand extends SessionsCommand.AdminCommand {
     /** A member that is silent for longer is left, so that a poll and its repetition stay within 10 s. */
     private static final Duration FOLLOW_TIMEOUT = Duration.ofSeconds(3);
 
@@ -227,7 +227,7 @@ final class BackupCommand extends SessionsCommand.AdminCommand {
     }
 
     @Override
-    int run(GroveAdmin admin) {
+    protected int run(GroveAdmin admin) {
         BackupDestination target = new BackupDestination(file);
         print(target.write(out -> backup(admin, out)), target.resultOutput(output()));
         return 0;

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
 
 /** Where a backup is written: a new file, the standard output, or a pipe. A name that ends with .gz means gzip. */
-record BackupDestination(Path path) {
+public record BackupDestination(Path path) {
     private static final Set<String> STANDARD_OUTPUT = Set.of("-", "/dev/stdout", "/dev/fd/1", "/proc/self/fd/1");
     private static final Pattern DESCRIPTOR = Pattern.compile("/(dev|proc/self)/fd/[0-9]+");
     private static final Pattern TERMINAL = Pattern.compile("/dev/(tty.*|pts/.*|console)");
@@ -49,7 +49,7 @@ record BackupDestination(Path path) {
     }
 
     /** Why no backup can be written there; empty when it can. */
-    Optional<String> obstacle() {
+    public Optional<String> obstacle() {
         if (!isStream()) {
             return new NewFile(path).obstacle();
         }
@@ -94,12 +94,12 @@ record BackupDestination(Path path) {
     }
 
     /** Where the command prints its result: a stream may lead to the standard output, which is for the backup alone. */
-    Output resultOutput(Output output) {
+    public Output resultOutput(Output output) {
         return isStream() ? new Output(output.err(), output.err(), output.format()) : output;
     }
 
     /** What the name promises and the content does not keep. */
-    Optional<String> remark() {
+    public Optional<String> remark() {
         return OTHER_COMPRESSION.matcher(path.toString()).matches()
                 ? Optional.of("grove: " + path + " is a plain backup; only a name that ends with .gz compresses it")
                 : Optional.empty();

@@ -20,7 +20,7 @@ import java.util.Optional;
 /**
  * A backup of a stopped member's data. Users need it when the other members are lost, so it says which data is certain.
  */
-record FolderBackup(DataFolders folders, Path folder, boolean isIncomplete, Output output) {
+public record FolderBackup(DataFolders folders, Path folder, boolean isIncomplete, Output output) {
 
     /** Writes the backup, and returns the exit code. */
     int write(BackupDestination target) {
@@ -45,7 +45,7 @@ record FolderBackup(DataFolders folders, Path folder, boolean isIncomplete, Outp
     }
 
     /** Writes a backup, and returns its size. */
-    static long write(BackupDestination target, DataFolders.Writer backup) {
+    public static long write(BackupDestination target, DataFolders.Writer backup) {
         return target.write(out -> {
             Counting counting = new Counting(out);
             backup.write(counting);

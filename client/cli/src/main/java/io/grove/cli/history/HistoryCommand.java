@@ -45,7 +45,7 @@ import picocli.CommandLine.Option;
             RestoreCommand.class,
             HistoryCommand.Purge.class
         })
-final class HistoryCommand {
+public final class HistoryCommand {
     private static final String DEPTH = "Only this number of levels below; 0 for the znode alone. Default: all";
 
     private HistoryCommand() {}

@@ -31,7 +31,7 @@ import picocli.CommandLine.Command;
             "Exit codes: that of the program; 76 not elected in time, 126 and 127 the program can't be executed or does"
                     + " not exist; before it starts also those of other commands."
         })
-final class ElectCommand extends HoldingCommand {
+public final class ElectCommand extends HoldingCommand {
     private boolean hasLed;
 
     @Override

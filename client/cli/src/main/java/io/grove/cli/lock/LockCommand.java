@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
                     + " forbids the run, 126 and 127 the program can't be executed or does not exist; before it starts"
                     + " also those of other commands."
         })
-final class LockCommand extends HoldingCommand {
+public final class LockCommand extends HoldingCommand {
     @Option(names = "--try", description = "Does not wait: exit code 76 if the lock is taken.")
     private boolean isTry;
 

@@ -22,14 +22,14 @@ import picocli.CommandLine.Parameters;
             "Reads all znodes there, and ends with 1 if you may not read some of them.",
             "'grove sessions kill SESSION' takes a lock away from its holder."
         })
-final class LocksCommand extends ReaderCommand {
+public final class LocksCommand extends ReaderCommand {
     private static final int NAME_MAX = 80;
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "PATH", description = "Default: ${DEFAULT-VALUE}")
     private String path = "/";
 
     @Override
-    int run(GroveReader reader) throws InterruptedException {
+    protected int run(GroveReader reader) throws InterruptedException {
         try (CheckedScan scan =
                 new CheckedScan(reader.blocking(), path, ScanOptions.all().includingData(), ReadOptions.session())) {
             print(Contender.in(() -> scan));

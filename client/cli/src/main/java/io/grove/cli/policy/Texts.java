@@ -9,11 +9,11 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** Converters of arguments with a special format. */
-final class Texts {
+public final class Texts {
     private Texts() {}
 
     /** A number of things, such as "1 member" and "3 members". */
-    static String count(int number, String thing) {
+    public static String count(int number, String thing) {
         return number + " " + thing + (number == 1 ? "" : "s");
     }
 
@@ -26,7 +26,7 @@ final class Texts {
     }
 
     /** An access control list. */
-    static final class AclText implements ITypeConverter<Acl> {
+    public static final class AclText implements ITypeConverter<Acl> {
         @Override
         public Acl convert(String value) {
             return parsed(value, TypedPasswords::list);
@@ -34,7 +34,7 @@ final class Texts {
     }
 
     /** A credential. Its text is secret, so it is not in the error message. */
-    static final class CredentialText implements ITypeConverter<Credential> {
+    public static final class CredentialText implements ITypeConverter<Credential> {
         @Override
         public Credential convert(String value) {
             return parsed(value, Credential::parse);
@@ -42,7 +42,7 @@ final class Texts {
     }
 
     /** The id of a session, decimal, or hexadecimal with 0x. */
-    static final class SessionNumber implements ITypeConverter<Long> {
+    public static final class SessionNumber implements ITypeConverter<Long> {
         @Override
         public Long convert(String value) {
             // The id of a session that has moved from ZooKeeper can have all 64 bits.
@@ -55,7 +55,7 @@ final class Texts {
     }
 
     /** The name of a user or role. */
-    static final class Name implements ITypeConverter<String> {
+    public static final class Name implements ITypeConverter<String> {
         @Override
         public String convert(String value) {
             return parsed(value, PolicyWords::name);
@@ -63,7 +63,7 @@ final class Texts {
     }
 
     /** The name of a tenant. */
-    static final class TenantName implements ITypeConverter<String> {
+    public static final class TenantName implements ITypeConverter<String> {
         @Override
         public String convert(String value) {
             return parsed(value, PolicyWords::tenantName);
@@ -71,7 +71,7 @@ final class Texts {
     }
 
     /** An identity. */
-    static final class IdentityText implements ITypeConverter<Identity> {
+    public static final class IdentityText implements ITypeConverter<Identity> {
         @Override
         public Identity convert(String value) {
             return parsed(value, PolicyWords::identity);

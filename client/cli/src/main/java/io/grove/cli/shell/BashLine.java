@@ -10,10 +10,10 @@ import java.util.List;
  * @param last the last one as it was typed
  * @param quote the quote that is open at the end; a blank for none
  */
-record BashLine(List<String> words, String last, char quote) {
+public record BashLine(List<String> words, String last, char quote) {
     private static final String NO_QUOTE = "[A-Za-z0-9_@%+=:,./^~-]";
 
-    static BashLine of(String line) {
+    public static BashLine of(String line) {
         List<String> words = new ArrayList<>();
         StringBuilder word = new StringBuilder();
         int begin = 0;
@@ -46,7 +46,7 @@ record BashLine(List<String> words, String last, char quote) {
      * @param candidate the whole word
      * @param broken that part as it was typed
      */
-    String completed(String candidate, String broken) {
+    public String completed(String candidate, String broken) {
         StringBuilder typed = new StringBuilder();
         if (quote == ' ') {
             candidate.codePoints().forEach(c -> {

@@ -23,7 +23,7 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.PicocliException;
 
 /** Finds what can follow on a line that begins with these commands. */
-final class Completion {
+public final class Completion {
     private static final Set<String> CONTEXT_OPTIONS = Set.of("--context", "--with-context");
     private static final long PATIENCE_MS = 1_000;
 
@@ -42,15 +42,15 @@ final class Completion {
      * @param text the whole word
      * @param isFinished whether a blank can follow
      */
-    record Candidate(String text, boolean isFinished) {}
+    public record Candidate(String text, boolean isFinished) {}
 
-    Completion(CommandLine root, Map<String, String> environment) {
+    public Completion(CommandLine root, Map<String, String> environment) {
         this.command = root;
         this.environment = environment;
     }
 
     /** What the last of these words can become; none where files may follow, or the ensemble does not answer. */
-    List<Candidate> of(List<String> words) {
+    public List<Candidate> of(List<String> words) {
         for (String word : words.subList(0, words.size() - 1)) {
             follow(word);
         }

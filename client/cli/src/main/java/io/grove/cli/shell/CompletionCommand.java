@@ -20,9 +20,9 @@ import picocli.CommandLine.Spec;
             "zsh: the same with zsh in ~/.zshrc, after compinit.",
             "fish: grove completion fish > ~/.config/fish/completions/grove.fish"
         })
-final class CompletionCommand implements Callable<Integer> {
+public final class CompletionCommand implements Callable<Integer> {
     /** The shells with a script. */
-    enum Shell {
+    public enum Shell {
         BASH,
         ZSH,
         FISH

@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
             "The variable is not given to a shell: it is the name of a program, which may have spaces, or words of"
                     + " which those with spaces are in quotes."
         })
-final class EditCommand extends ConnectedCommand {
+public final class EditCommand extends ConnectedCommand {
     private static final int NAME_MAX = 60;
 
     @Parameters(index = "0", paramLabel = "PATH", description = "The znode.")
@@ -106,7 +106,7 @@ final class EditCommand extends ConnectedCommand {
     }
 
     /** The program of the user, as words. */
-    static List<String> editor(Map<String, String> environment) {
+    public static List<String> editor(Map<String, String> environment) {
         String visual = environment.getOrDefault("VISUAL", "");
         String named = visual.isBlank() ? environment.getOrDefault("EDITOR", "") : visual;
         if (named.isBlank()) {

@@ -38,7 +38,7 @@ import picocli.CommandLine.TypeConversionException;
             "Commands from a file or pipe end with the first one that fails, and with its exit code.",
             "There, a line is read literally if it is a valid command in that way, so that JSON needs no quotes."
         })
-final class ShellCommand extends ConnectedCommand {
+public final class ShellCommand extends ConnectedCommand {
     @Option(names = "--posix", description = "Reads no line of a file or pipe literally.")
     private boolean isPosix;
 
@@ -86,7 +86,7 @@ final class ShellCommand extends ConnectedCommand {
     }
 
     /** The commands of the shell. */
-    static CommandLine commands(ShellRoot root) {
+    public static CommandLine commands(ShellRoot root) {
         return GroveCli.configured(ClientCommands.addToShell(new CommandLine(root)))
                 .setExecutionStrategy(ShellCommand::execute);
     }
@@ -123,7 +123,7 @@ final class ShellCommand extends ConnectedCommand {
     }
 
     /** Runs one command; returns its exit code. */
-    static int execute(CommandLine commands, List<String> words) {
+    public static int execute(CommandLine commands, List<String> words) {
         return words.isEmpty() ? 0 : commands.execute(words.toArray(new String[0]));
     }
 

@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
 
 /** The commands within the shell, and the client that they share. */
 @Command(name = "", description = "Commands of the shell. 'help COMMAND' explains one; Ctrl-D exits.")
-final class ShellRoot implements ClientSource {
+public final class ShellRoot implements ClientSource {
     @Spec
     @SuppressWarnings("NullAway.Init") // Picocli sets it before it calls.
     private CommandSpec spec;
@@ -35,7 +35,7 @@ final class ShellRoot implements ClientSource {
     private final Terminal terminal;
     private boolean isLeaving;
 
-    ShellRoot(GroveClient client, ConnectionOptions connection, OutputFormat format, Terminal terminal) {
+    public ShellRoot(GroveClient client, ConnectionOptions connection, OutputFormat format, Terminal terminal) {
         this.client = client;
         this.format = format;
         this.connection = connection;

@@ -8,7 +8,7 @@ import picocli.CommandLine.TypeConversionException;
  * Splits text into words as a POSIX shell does, with its quotes, backslashes and comments. Nothing is expanded, and
  * there are no operators. The text may come in pieces.
  */
-final class ShellWords {
+public final class ShellWords {
     private static final String ESCAPED_IN_QUOTES = "$`\"\\";
     private static final String SPECIAL = " \t'\"\\";
     private static final char NO_QUOTE = ' ';
@@ -23,12 +23,12 @@ final class ShellWords {
     private int wordBegin;
 
     /** The words of a whole text. Throws an exception when a quote is not closed. */
-    static List<String> of(String text) {
+    public static List<String> of(String text) {
         return new ShellWords().add(text).end();
     }
 
     /** A word in a form in which it can be typed. */
-    static String quote(String word) {
+    public static String quote(String word) {
         return "'" + word.replace("'", "'\\''") + "'";
     }
 

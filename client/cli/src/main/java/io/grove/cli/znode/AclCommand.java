@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
                     + " certificate, jwt:ISSUER/SUBJECT a token, sasl:NAME a user of SASL, ip:ADDRESS[/BITS] a network."
         },
         subcommands = {AclCommand.Get.class, AclCommand.Set.class})
-final class AclCommand {
+public final class AclCommand {
 
     /** Reads a list. */
     @Command(
@@ -42,7 +42,7 @@ final class AclCommand {
         private final ReadArguments read = new ReadArguments();
 
         @Override
-        int run(GroveReader reader) throws Exception {
+        protected int run(GroveReader reader) throws Exception {
             ZnodeAcl acl = reader.blocking().getAcl(read.path(), read.options());
             JsonLine fields = new JsonLine()
                     .put("path", read.path())

@@ -9,7 +9,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code grove add}: adds to the number in a znode. */
 @Command(name = "add", description = "Adds to the number in a znode, and prints the sum.")
-final class AddCommand extends ClientCommand {
+public final class AddCommand extends ClientCommand {
     @Parameters(index = "0", paramLabel = "PATH", description = "A znode with a whole number, or without data.")
     private String path = "";
 

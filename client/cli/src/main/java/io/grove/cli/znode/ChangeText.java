@@ -10,7 +10,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Changes as commands print them: a line each. */
-final class ChangeText {
+public final class ChangeText {
     private static final int DATA_CHARS_MAX = 60;
 
     /** Number of characters of the common beginning that are shown when the texts differ later. */
@@ -18,12 +18,12 @@ final class ChangeText {
 
     private ChangeText() {}
 
-    static void print(List<Change> changes, Output output) {
+    public static void print(List<Change> changes, Output output) {
         changes.forEach(change -> output.result(fields(new JsonLine(), change), change.path(), text(change)));
     }
 
     /** Adds the fields of a change. */
-    static JsonLine fields(JsonLine fields, Change change) {
+    public static JsonLine fields(JsonLine fields, Change change) {
         fields.put("change", change.kind().name().toLowerCase(Locale.ROOT)).put("path", change.path());
         if (change.kind() != Change.Kind.CREATE) {
             fields.put("before", state(change, change.before(), change.listBefore()));
@@ -39,7 +39,7 @@ final class ChangeText {
         return list == null ? state : state.put("acl", list.toString());
     }
 
-    static String text(Change change) {
+    public static String text(Change change) {
         String before = text(change.before());
         String after = text(change.after());
         return switch (change.kind()) {

@@ -12,12 +12,12 @@ import picocli.CommandLine.Mixin;
         name = "count",
         mixinStandardHelpOptions = true,
         description = "Prints the number of descendants of a znode, and the bytes of their data and its own.")
-final class CountCommand extends ReaderCommand {
+public final class CountCommand extends ReaderCommand {
     @Mixin
     private final ReadArguments read = new ReadArguments();
 
     @Override
-    int run(GroveReader reader) throws Exception {
+    protected int run(GroveReader reader) throws Exception {
         Descendants below = reader.blocking().countDescendants(read.path(), read.options());
         JsonLine fields = new JsonLine()
                 .put("path", read.path())

@@ -41,7 +41,7 @@ import picocli.CommandLine.Parameters;
             "file:NAME is a file or folder: a file is a znode with data, a folder one with children. Links are"
                     + " followed, and a volume of Kubernetes is read in one version."
         })
-final class CpCommand extends ClientCommand {
+public final class CpCommand extends ClientCommand {
     private static final String FILE = "file:";
 
     @Parameters(index = "0", paramLabel = "FROM", description = "A path, or file:NAME.")

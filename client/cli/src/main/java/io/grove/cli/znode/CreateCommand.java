@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
         name = "create",
         mixinStandardHelpOptions = true,
         description = "Creates a znode; with -s a number is appended. With -e it lives until Ctrl-C.")
-final class CreateCommand extends ClientCommand {
+public final class CreateCommand extends ClientCommand {
     @Mixin
     private final WriteArguments write = new WriteArguments();
 

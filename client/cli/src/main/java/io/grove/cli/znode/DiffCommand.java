@@ -33,9 +33,9 @@ import picocli.CommandLine.Parameters;
             "",
             "Exit codes: 0 no difference, 8 there are some, 1 you may not read everything; others as for all commands."
         })
-final class DiffCommand extends ReaderCommand {
+public final class DiffCommand extends ReaderCommand {
     /** Exit code: there are differences. */
-    static final int DIFFERENT = 8;
+    public static final int DIFFERENT = 8;
 
     private static final String NOT_COMPARED = "the comparison is incomplete";
 
@@ -58,7 +58,7 @@ final class DiffCommand extends ReaderCommand {
     private boolean withLists;
 
     @Override
-    int run(GroveReader reader) throws InterruptedException {
+    protected int run(GroveReader reader) throws InterruptedException {
         Subtree first = Subtree.read(reader.blocking(), read.path(), read.options());
         List<GroveException> gaps = new ArrayList<>(first.gaps().failures(reader.blocking(), NOT_COMPARED));
         Map<String, Acl> lists =

@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
             "Prints the data of a znode: as text, or as hexadecimal digits if it is not text.",
             "With --output value, --raw or --file a pipe or file gets the exact bytes, without a line end."
         })
-final class GetCommand extends ReaderCommand {
+public final class GetCommand extends ReaderCommand {
     @Mixin
     private final ReadArguments read = new ReadArguments();
 
@@ -43,7 +43,7 @@ final class GetCommand extends ReaderCommand {
     private @Nullable Path file;
 
     @Override
-    int run(GroveReader reader) throws Exception {
+    protected int run(GroveReader reader) throws Exception {
         boolean isToFile = file != null && !file.toString().equals("-");
         OutputFormat format = output().format();
         boolean isExact = isRaw || file != null || format == OutputFormat.VALUE;
@@ -76,7 +76,7 @@ final class GetCommand extends ReaderCommand {
     }
 
     /** The bytes themselves, unless they would control a terminal. */
-    static byte[] forStandardOutput(byte[] bytes) {
+    public static byte[] forStandardOutput(byte[] bytes) {
         byte[] shown = SafeText.lines(Output.forPeople(bytes)).getBytes(StandardCharsets.UTF_8);
         return Arrays.equals(shown, bytes) || Terminals.isOutput() ? shown : bytes;
     }

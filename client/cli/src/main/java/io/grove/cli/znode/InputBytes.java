@@ -10,14 +10,14 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
 /** The content of a file that an argument names. */
-final class InputBytes {
+public final class InputBytes {
     /** Larger inputs are refused: no ensemble accepts them. */
     private static final int BYTES_MAX = 64 << 20;
 
     private InputBytes() {}
 
     /** Reads a file, or the standard input if its name is {@code -}. What is wrong with it is a usage error. */
-    static byte[] read(Path file, CommandSpec command) {
+    public static byte[] read(Path file, CommandSpec command) {
         boolean isInput = file.toString().equals("-");
         if (isInput && ((ClientSource) command.root().userObject()).isSessionShared()) {
             throw new ParameterException(command.commandLine(), "the shell itself reads the standard input");

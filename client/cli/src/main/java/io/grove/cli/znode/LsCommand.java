@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 
 /** {@code grove ls}: lists the children of a znode. */
 @Command(name = "ls", mixinStandardHelpOptions = true, description = "Lists the children of a znode, sorted.")
-final class LsCommand extends ReaderCommand {
+public final class LsCommand extends ReaderCommand {
     private static final int PAGE_SIZE = 1_000;
 
     @Mixin
@@ -41,7 +41,7 @@ final class LsCommand extends ReaderCommand {
     private String before = "";
 
     @Override
-    int run(GroveReader reader) throws Exception {
+    protected int run(GroveReader reader) throws Exception {
         ListOptions list = new ListOptions(
                 filter,
                 isReverse ? ListOptions.Order.DESCENDING : ListOptions.Order.ASCENDING,

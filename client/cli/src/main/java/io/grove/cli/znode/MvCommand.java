@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
             "Zxids and times to live restart. Quotas and watches stay with the old path. After an"
                     + " interruption, the same command continues."
         })
-final class MvCommand extends ClientCommand {
+public final class MvCommand extends ClientCommand {
     @Parameters(index = "0", paramLabel = "FROM", description = "The znode.")
     private String from = "";
 

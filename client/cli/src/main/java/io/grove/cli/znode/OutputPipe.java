@@ -11,13 +11,13 @@ import java.nio.file.Path;
 import jdk.nio.Channels;
 
 /** Finds out, without writing, whether the standard output is a pipe that no process reads. That needs Linux. */
-final class OutputPipe {
+public final class OutputPipe {
     private static final Path OUTPUT = Path.of("/proc/self/fd/1");
 
     private OutputPipe() {}
 
     /** False if the system does not say. The next write shows it then. */
-    static boolean hasNoReader() {
+    public static boolean hasNoReader() {
         try {
             // To open a pipe with a name would block.
             return Files.readSymbolicLink(OUTPUT).toString().startsWith("pipe:") && isInError();

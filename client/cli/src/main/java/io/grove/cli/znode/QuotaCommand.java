@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
                 "Limits how many znodes and bytes of data a part of the tree may have. The quotas of all ancestors"
                         + " apply, too.",
         subcommands = {QuotaCommand.Get.class, QuotaCommand.Ls.class, QuotaCommand.Set.class, QuotaCommand.Rm.class})
-final class QuotaCommand {
+public final class QuotaCommand {
     private QuotaCommand() {}
 
     private static void print(Output output, List<QuotaUsage> quotas) {
@@ -73,7 +73,7 @@ final class QuotaCommand {
         private final ReadArguments read = new ReadArguments();
 
         @Override
-        int run(GroveReader reader) throws Exception {
+        protected int run(GroveReader reader) throws Exception {
             print(output(), List.of(reader.blocking().getQuota(read.path(), read.options())));
             return 0;
         }
@@ -92,7 +92,7 @@ final class QuotaCommand {
         private String path = "/";
 
         @Override
-        int run(GroveReader reader) throws Exception {
+        protected int run(GroveReader reader) throws Exception {
             QuotasOptions options = new QuotasOptions(path, 0, "", ReadOptions.linearizable());
             Page<QuotaUsage> page;
             do {

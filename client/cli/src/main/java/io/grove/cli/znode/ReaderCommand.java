@@ -4,10 +4,10 @@ import io.grove.cli.ConnectedCommand;
 import io.grove.client.GroveReader;
 
 /** A command that only reads, and so needs no session: any member can answer it. */
-abstract class ReaderCommand extends ConnectedCommand {
+public abstract class ReaderCommand extends ConnectedCommand {
 
     /** Runs the command; returns the exit code. */
-    abstract int run(GroveReader reader) throws Exception;
+    protected abstract int run(GroveReader reader) throws Exception;
 
     @Override
     public Integer call() throws Exception {

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code grove rm}: deletes a znode. */
 @Command(name = "rm", description = "Deletes a znode: one without children, or with -r a whole subtree.")
-final class RmCommand extends ClientCommand {
+public final class RmCommand extends ClientCommand {
     @Parameters(index = "0", paramLabel = "PATH", description = "The znode.")
     private String path = "";
 

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
             "Prints a znode and all its descendants in their state at one zxid: a parent before its children.",
             "If you may not read everything, it prints the rest, says what is missing, and ends with 1."
         })
-final class ScanCommand extends ReaderCommand {
+public final class ScanCommand extends ReaderCommand {
     @Mixin
     private final ReadArguments read = new ReadArguments();
 
@@ -39,7 +39,7 @@ final class ScanCommand extends ReaderCommand {
     private boolean withStat;
 
     @Override
-    int run(GroveReader reader) throws InterruptedException {
+    protected int run(GroveReader reader) throws InterruptedException {
         if (depth != null && depth < 0) {
             throw wrongUsage("--depth " + depth + " is negative");
         }

@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 
 /** {@code grove set}: sets the data of a znode. */
 @Command(name = "set", description = "Sets the data of a znode.")
-final class SetCommand extends ClientCommand {
+public final class SetCommand extends ClientCommand {
     @Mixin
     private final WriteArguments write = new WriteArguments();
 
@@ -36,7 +36,7 @@ final class SetCommand extends ClientCommand {
         return 0;
     }
 
-    static void print(String path, OperationResult.Updated updated, Output output) {
+    public static void print(String path, OperationResult.Updated updated, Output output) {
         long now = updated.stat().version();
         JsonLine fields = new JsonLine().put("path", path).put("version", now).put("zxid", updated.zxid());
         output.result(fields, now, "version " + now);

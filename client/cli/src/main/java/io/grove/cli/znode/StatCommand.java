@@ -12,12 +12,12 @@ import picocli.CommandLine.Mixin;
 
 /** {@code grove stat}: prints the metadata of a znode. */
 @Command(name = "stat", mixinStandardHelpOptions = true, description = "Prints the metadata of a znode.")
-final class StatCommand extends ReaderCommand {
+public final class StatCommand extends ReaderCommand {
     @Mixin
     private final ReadArguments read = new ReadArguments();
 
     @Override
-    int run(GroveReader reader) throws Exception {
+    protected int run(GroveReader reader) throws Exception {
         Existence existence = reader.blocking().exists(read.path(), read.options());
         Stat stat = existence
                 .stat()

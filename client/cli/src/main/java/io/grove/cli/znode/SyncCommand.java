@@ -10,9 +10,9 @@ import picocli.CommandLine.Command;
         mixinStandardHelpOptions = true,
         description =
                 "Waits until the member has applied everything that was acknowledged before, and prints the zxid.")
-final class SyncCommand extends ReaderCommand {
+public final class SyncCommand extends ReaderCommand {
     @Override
-    int run(GroveReader reader) throws Exception {
+    protected int run(GroveReader reader) throws Exception {
         long zxid = reader.blocking().sync();
         output().result(new JsonLine().put("zxid", zxid), zxid, "zxid " + zxid);
         return 0;

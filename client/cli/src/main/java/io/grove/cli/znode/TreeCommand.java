@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
                     + " named on the standard error.",
             "If you may not read everything, it says so and ends with 1; it then prints no description."
         })
-final class TreeCommand extends ReaderCommand {
+public final class TreeCommand extends ReaderCommand {
     @Mixin
     private final ReadArguments read = new ReadArguments();
 
@@ -38,7 +38,7 @@ final class TreeCommand extends ReaderCommand {
     private boolean withData;
 
     @Override
-    int run(GroveReader reader) throws InterruptedException {
+    protected int run(GroveReader reader) throws InterruptedException {
         if (depth < 0) {
             throw wrongUsage("--depth " + depth + " is negative");
         }

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Writes a subtree in the form that {@link Description} reads. */
-final class TreeDescription {
+public final class TreeDescription {
     /** Parsers limit the nesting, so deeper znodes have the rest of their paths as names. */
     private static final int LEVELS_MAX = 32;
 
@@ -33,7 +33,7 @@ final class TreeDescription {
      *
      * @param lists the access control lists by path; a znode without one is left out with its descendants
      */
-    static JsonLine of(Subtree subtree, Map<String, Acl> lists) {
+    public static JsonLine of(Subtree subtree, Map<String, Acl> lists) {
         if (!lists.containsKey(subtree.top())) {
             throw new GroveException(
                     GroveException.Reason.NO_NODE,

@@ -8,11 +8,11 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Draws a subtree with lines. */
-record TreeText(Output output, boolean withData) {
+public record TreeText(Output output, boolean withData) {
     /** A znode with its children by name. */
     private record Branch(ScannedZnode znode, Map<String, Branch> children) {}
 
-    void draw(Subtree subtree) {
+    public void draw(Subtree subtree) {
         Branch top = branches(subtree);
         output.line(line(subtree.top(), top));
         draw(top, "");

@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
                     + " of the znode on its standard input. GROVE_EVENT_DATA says which data that is: event, current"
                     + " (read later, because the event has none) or none (there is no znode)."
         })
-final class WatchCommand extends ClientCommand {
+public final class WatchCommand extends ClientCommand {
     private static final long OUTPUT_CHECK_MS = 500;
 
     @Parameters(index = "0", paramLabel = "PATH", description = "The znode.")

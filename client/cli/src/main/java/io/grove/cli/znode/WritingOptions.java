@@ -7,7 +7,7 @@ import io.grove.client.GroveClient;
 import picocli.CommandLine.Option;
 
 /** The options of the commands that create whole subtrees. */
-class WritingOptions {
+public class WritingOptions {
     @Option(
             names = "--skip-max",
             paramLabel = "N",
@@ -16,7 +16,7 @@ class WritingOptions {
     private long skipsMax = 1_000_000;
 
     /** For files. Only names hint at their sequence numbers, and may end with other numbers, so none is refused. */
-    Writing ofFiles(GroveClient client, boolean isInParts, Output output) {
+    public Writing ofFiles(GroveClient client, boolean isInParts, Output output) {
         return writing(client, new Writing.Limits(isInParts, skipsMax, true), output, false);
     }
 
@@ -25,14 +25,14 @@ class WritingOptions {
     }
 
     /** Those of the commands whose source may be znodes, which know their sequence numbers. */
-    static final class WithZnodes extends WritingOptions {
+    public static final class WithZnodes extends WritingOptions {
         @Option(
                 names = "--restart-numbers",
                 description = "Lets sequence numbers of znodes beyond --skip-max restart, instead of a refusal. A"
                         + " queue can then lose its order, or jam.")
         private boolean mayRestart;
 
-        Writing ofZnodes(GroveClient client, boolean isInParts, ConnectedCommand command) {
+        public Writing ofZnodes(GroveClient client, boolean isInParts, ConnectedCommand command) {
             return writing(
                     client,
                     new Writing.Limits(isInParts, super.skipsMax, mayRestart),

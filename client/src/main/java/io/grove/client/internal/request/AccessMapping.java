@@ -28,10 +28,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Converts the access policy between the protocol and the library. */
-final class AccessMapping {
+public final class AccessMapping {
     private AccessMapping() {}
 
-    static ChangeAccessRequest change(List<AccessEdit> edits, OptionalLong expectedVersion) {
+    public static ChangeAccessRequest change(List<AccessEdit> edits, OptionalLong expectedVersion) {
         ChangeAccessRequest.Builder request = ChangeAccessRequest.newBuilder();
         for (AccessEdit edit : edits) {
             fill(request.addEditsBuilder(), edit);
@@ -81,14 +81,14 @@ final class AccessMapping {
         }
     }
 
-    static CheckAccessRequest question(Permission permission, String path, List<Identity> identities) {
+    public static CheckAccessRequest question(Permission permission, String path, List<Identity> identities) {
         return about(identities)
                 .setPermission(EnumMapping.permission(permission))
                 .setPath(path)
                 .build();
     }
 
-    static CheckAccessRequest question(Duty duty, List<Identity> identities) {
+    public static CheckAccessRequest question(Duty duty, List<Identity> identities) {
         return about(identities).setDuty(duty(duty)).build();
     }
 
@@ -99,7 +99,7 @@ final class AccessMapping {
                 .setRead(ReadRequests.read(ReadOptions.linearizable()));
     }
 
-    static AccessPolicy policy(GetAccessResponse answer) {
+    public static AccessPolicy policy(GetAccessResponse answer) {
         Map<String, List<AccessPolicy.Secret>> users = new HashMap<>();
         answer.getUsersList()
                 .forEach(user -> users.put(
@@ -119,7 +119,7 @@ final class AccessMapping {
                         .collect(Collectors.toMap(Tenant::name, tenant -> tenant)));
     }
 
-    static List<TenantUsage> tenants(ListTenantsResponse answer) {
+    public static List<TenantUsage> tenants(ListTenantsResponse answer) {
         return answer.getTenantsList().stream()
                 .map(usage -> new TenantUsage(
                         tenant(usage.getTenant()),

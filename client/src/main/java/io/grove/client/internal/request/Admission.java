@@ -8,34 +8,34 @@ import java.util.concurrent.atomic.AtomicLong;
  * Counts pending requests against {@link ClientLimits}. Patient requests are counted separately, against the same
  * limits, so that other requests never cause their refusal. Thread-safe.
  */
-final class Admission {
+public final class Admission {
     private final ClientLimits limits;
     private final Room ordinary = new Room();
     private final Room patient = new Room();
 
-    Admission(ClientLimits limits) {
+    public Admission(ClientLimits limits) {
         this.limits = limits;
     }
 
     /** Counts a request, unless a limit is reached. */
-    boolean tryEnter(PendingRequest<?> request) {
+    public boolean tryEnter(PendingRequest<?> request) {
         return !request.isOfProgram() || roomOf(request).tryEnter(request.bytes());
     }
 
     /** Counts an ordinary request of this size, unless a limit is reached. */
-    boolean tryEnter(int size) {
+    public boolean tryEnter(int size) {
         return ordinary.tryEnter(size);
     }
 
     /** Stops counting a request that was counted. */
-    void leave(PendingRequest<?> request) {
+    public void leave(PendingRequest<?> request) {
         if (request.isOfProgram()) {
             roomOf(request).leave(request.bytes());
         }
     }
 
     /** Stops counting an ordinary request of this size that was counted. */
-    void leave(int size) {
+    public void leave(int size) {
         ordinary.leave(size);
     }
 

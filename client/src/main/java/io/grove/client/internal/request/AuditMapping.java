@@ -9,10 +9,10 @@ import java.time.Instant;
 import java.util.List;
 
 /** Converts records of who did what between the protocol and the library. */
-final class AuditMapping {
+public final class AuditMapping {
     private AuditMapping() {}
 
-    static ListAuditRecordsRequest request(AuditOptions options) {
+    public static ListAuditRecordsRequest request(AuditOptions options) {
         return ListAuditRecordsRequest.newBuilder()
                 .setPath(options.path())
                 .setSinceMs(options.since().map(Instant::toEpochMilli).orElse(0L))
@@ -27,7 +27,7 @@ final class AuditMapping {
                 .build();
     }
 
-    static AuditPage page(ListAuditRecordsResponse answer) {
+    public static AuditPage page(ListAuditRecordsResponse answer) {
         return new AuditPage(
                 answer.getHeader().getMember(),
                 answer.getEnabled(),

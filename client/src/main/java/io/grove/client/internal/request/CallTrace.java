@@ -14,9 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The span of one call of the program, and how members learn of it. A faulty {@link Tracing} fails no call. */
-final class CallTrace {
+public final class CallTrace {
     /** Of a call that is not traced. */
-    static final CallTrace NONE = new CallTrace(null, "", "");
+    public static final CallTrace NONE = new CallTrace(null, "", "");
 
     private static final Logger LOG = LoggerFactory.getLogger(CallTrace.class);
 
@@ -35,14 +35,14 @@ final class CallTrace {
     }
 
     /** On the thread that makes the call. */
-    static CallTrace begin(@Nullable Tracing tracing, Request request, @Nullable String path) {
+    public static CallTrace begin(@Nullable Tracing tracing, Request request, @Nullable String path) {
         return tracing == null
                 ? NONE
                 : begin(tracing, request.getOperationCase().name().toLowerCase(Locale.ROOT), path);
     }
 
     /** On the thread that makes the call. */
-    static CallTrace begin(@Nullable Tracing tracing, String operation, @Nullable String path) {
+    public static CallTrace begin(@Nullable Tracing tracing, String operation, @Nullable String path) {
         try {
             Tracing.Span span = tracing == null ? null : tracing.begin(operation, path);
             return span == null ? NONE : new CallTrace(span, span.traceparent(), span.tracestate());
@@ -63,7 +63,7 @@ final class CallTrace {
     }
 
     /** For a call without a session. */
-    Channel addTo(Channel channel) {
+    public Channel addTo(Channel channel) {
         if (span == null) {
             return channel;
         }
@@ -76,7 +76,7 @@ final class CallTrace {
     }
 
     /** Only the first end counts: the answer to a write may follow its timeout. From any thread. */
-    void end(@Nullable Reason failure) {
+    public void end(@Nullable Reason failure) {
         if (span != null && isEnded.compareAndSet(false, true)) {
             try {
                 span.end(failure);

@@ -11,36 +11,36 @@ import org.slf4j.LoggerFactory;
  * the loop or a network thread. All exceptions are logged, even checked ones, which other languages may throw anywhere.
  * Thread-safe.
  */
-final class CallbackQueue {
+public final class CallbackQueue {
     private static final Logger LOG = LoggerFactory.getLogger(CallbackQueue.class);
 
     private final Executor executor;
     private volatile @Nullable Thread running;
 
     /** Uses this executor, which has to be serial. */
-    CallbackQueue(Executor executor) {
+    public CallbackQueue(Executor executor) {
         this.executor = executor;
     }
 
-    void post(Runnable task) {
+    public void post(Runnable task) {
         post(List.of(task));
     }
 
-    void post(List<Runnable> tasks) {
+    public void post(List<Runnable> tasks) {
         if (!tasks.isEmpty()) {
             executor.execute(() -> run(tasks));
         }
     }
 
     /** Runs all of these tasks, then {@code after}, even if they throw exceptions. */
-    void post(List<Runnable> tasks, Runnable after) {
+    public void post(List<Runnable> tasks, Runnable after) {
         executor.execute(() -> {
             run(tasks);
             after.run();
         });
     }
 
-    boolean isCurrentThread() {
+    public boolean isCurrentThread() {
         return running == Thread.currentThread();
     }
 

@@ -10,19 +10,19 @@ import java.util.List;
  * The identities to prove at the beginning of every stream, in the order in which they were first proven. Used on the
  * loop.
  */
-final class CredentialStore {
+public final class CredentialStore {
     /** The scheme of tokens, which are not kept here, because they expire. */
-    static final String JWT = "jwt";
+    public static final String JWT = "jwt";
 
     private final List<Request> requests = new ArrayList<>();
     private boolean wasRefusalAnswered;
 
-    CredentialStore(List<Credential> credentials) {
+    public CredentialStore(List<Credential> credentials) {
         credentials.forEach(credential -> requests.add(RequestMapping.authenticate(credential)));
     }
 
     /** The ensemble has answered a request that proves an identity. */
-    void answered(Request authenticate, Response response) {
+    public void answered(Request authenticate, Response response) {
         wasRefusalAnswered = response.hasError();
         if (!response.hasError() && !requests.contains(authenticate)) {
             requests.add(authenticate);
@@ -30,12 +30,12 @@ final class CredentialStore {
     }
 
     /** Whether the last credential on this stream was refused by an answer, which the end of the stream follows. */
-    boolean wasRefusalAnswered() {
+    public boolean wasRefusalAnswered() {
         return wasRefusalAnswered;
     }
 
     /** The requests that a new stream begins with. */
-    List<PendingRequest<?>> carryOver() {
+    public List<PendingRequest<?>> carryOver() {
         wasRefusalAnswered = false;
         return requests.stream()
                 .<PendingRequest<?>>map(request ->

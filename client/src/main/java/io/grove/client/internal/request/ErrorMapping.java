@@ -14,13 +14,13 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the protocol's errors to exceptions. */
-final class ErrorMapping {
+public final class ErrorMapping {
     private static final String PREFIX = "ERROR_REASON_";
 
     private ErrorMapping() {}
 
     /** A reason by its name without prefix; INTERNAL if it is unknown. */
-    static Reason reason(String name) {
+    public static Reason reason(String name) {
         for (Reason reason : Reason.values()) {
             if (reason.name().equals(name)) {
                 return reason;
@@ -29,13 +29,13 @@ final class ErrorMapping {
         return Reason.INTERNAL;
     }
 
-    static Reason reason(ErrorReason reason) {
+    public static Reason reason(ErrorReason reason) {
         return reason == ErrorReason.UNRECOGNIZED
                 ? Reason.INTERNAL
                 : reason(reason.name().substring(PREFIX.length()).toUpperCase(Locale.ROOT));
     }
 
-    static GroveException exception(Error error, long zxid) {
+    public static GroveException exception(Error error, long zxid) {
         OptionalInt failed =
                 error.hasFailedOperation() ? OptionalInt.of(error.getFailedOperation()) : OptionalInt.empty();
         return new GroveException(
@@ -53,12 +53,12 @@ final class ErrorMapping {
     }
 
     /** Something was thrown that nothing foresaw. */
-    static GroveException defect(Throwable defect) {
+    public static GroveException defect(Throwable defect) {
         return new GroveException(Reason.INTERNAL, "a defect of the client: " + defect);
     }
 
     /** A refusal by the client itself. */
-    static GroveException badArguments(@Nullable String path, IllegalArgumentException why) {
+    public static GroveException badArguments(@Nullable String path, IllegalArgumentException why) {
         Facts facts = path == null ? Facts.NONE : Facts.ofPath(path);
         return new GroveException(Reason.BAD_ARGUMENTS, String.valueOf(why.getMessage()), facts);
     }
@@ -76,7 +76,7 @@ final class ErrorMapping {
                 Facts.of(facts));
     }
 
-    static GroveException tooLarge(String what, long actual, long limit) {
+    public static GroveException tooLarge(String what, long actual, long limit) {
         return new GroveException(
                 Reason.TOO_LARGE,
                 what + " has " + actual + " bytes, the limit is " + limit,

@@ -14,10 +14,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Converts members between the protocol and the library. */
-final class MemberRequests {
+public final class MemberRequests {
     private MemberRequests() {}
 
-    static Member member(NewMember member) {
+    public static Member member(NewMember member) {
         return Member.newBuilder()
                 .setId(member.id())
                 .setClientAddress(member.clientAddress())
@@ -26,14 +26,14 @@ final class MemberRequests {
                 .build();
     }
 
-    static Duration duration(java.time.Duration time) {
+    public static Duration duration(java.time.Duration time) {
         return Duration.newBuilder()
                 .setSeconds(time.getSeconds())
                 .setNanos(time.getNano())
                 .build();
     }
 
-    static MemberLoad load(GetLoadResponse answer) {
+    public static MemberLoad load(GetLoadResponse answer) {
         return new MemberLoad(
                 answer.getHeader().getMember(),
                 ResponseMapping.duration(answer.getPeriod()),
@@ -52,7 +52,7 @@ final class MemberRequests {
                 share.getName(), share.getRequests(), share.getBytes(), share.getExcess(), share.getClientName());
     }
 
-    static List<MemberDescription> list(ListMembersResponse answer) {
+    public static List<MemberDescription> list(ListMembersResponse answer) {
         return answer.getMembersList().stream().map(MemberRequests::description).toList();
     }
 
@@ -64,7 +64,7 @@ final class MemberRequests {
                 line.hasReachable() ? Optional.of(line.getReachable()) : Optional.empty());
     }
 
-    static List<MemberDescription> list(List<Member> members) {
+    public static List<MemberDescription> list(List<Member> members) {
         return members.stream()
                 .map(member -> description(member, false, OptionalLong.empty(), Optional.empty()))
                 .toList();

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The future may fail before the answer arrives (request timeout); a write is then still sent again until it is
  * answered, because its number is taken.
  */
-final class PendingRequest<T> {
+public final class PendingRequest<T> {
     private final Function<Response, T> mapping;
     private final Promise<T> promise;
     private final WatchRegistry.@Nullable Entry watch;
@@ -25,15 +25,15 @@ final class PendingRequest<T> {
 
     private Request template;
 
-    long deadlineNanos;
+    public long deadlineNanos;
 
-    long xid;
-    long writeNumber;
-    boolean answered;
-    boolean abandoned;
+    public long xid;
+    public long writeNumber;
+    public boolean answered;
+    public boolean abandoned;
 
     /** How long to wait for an answer. */
-    enum Lifetime {
+    public enum Lifetime {
         /** At most the request timeout. */
         REQUEST_TIMEOUT,
         /** As long as the session lives, see {@link io.grove.client.GroveClient#patient}. */
@@ -44,17 +44,17 @@ final class PendingRequest<T> {
         STREAM
     }
 
-    PendingRequest(Request template, Function<Response, T> mapping, WatchRegistry.@Nullable Entry watch) {
+    public PendingRequest(Request template, Function<Response, T> mapping, WatchRegistry.@Nullable Entry watch) {
         this(template, mapping, watch, Lifetime.REQUEST_TIMEOUT);
     }
 
-    PendingRequest(
+    public PendingRequest(
             Request template, Function<Response, T> mapping, WatchRegistry.@Nullable Entry watch, Lifetime lifetime) {
         this(template, mapping, watch, lifetime, new Promise<>(new CompletableFuture<>()));
     }
 
     /** The same for a promise that was given to the program. */
-    PendingRequest(
+    public PendingRequest(
             Request template,
             Function<Response, T> mapping,
             WatchRegistry.@Nullable Entry watch,
@@ -69,20 +69,20 @@ final class PendingRequest<T> {
         this.dataBytesMax = RequestMapping.dataBytesMax(template);
     }
 
-    CompletableFuture<T> future() {
+    public CompletableFuture<T> future() {
         return promise.future();
     }
 
-    WatchRegistry.@Nullable Entry watch() {
+    public WatchRegistry.@Nullable Entry watch() {
         return watch;
     }
 
-    boolean isOfStream() {
+    public boolean isOfStream() {
         return lifetime == Lifetime.STREAM;
     }
 
     /** Whether it is a request of the program. */
-    boolean isOfProgram() {
+    public boolean isOfProgram() {
         return lifetime == Lifetime.REQUEST_TIMEOUT || lifetime == Lifetime.SESSION;
     }
 
@@ -92,25 +92,25 @@ final class PendingRequest<T> {
     }
 
     /** Whether the request timeout does not apply. */
-    boolean hasNoDeadline() {
+    public boolean hasNoDeadline() {
         return lifetime == Lifetime.SESSION || lifetime == Lifetime.STREAM;
     }
 
-    int bytes() {
+    public int bytes() {
         return bytes;
     }
 
     /** Size of the largest data of a znode in it. */
-    int dataBytesMax() {
+    public int dataBytesMax() {
         return dataBytesMax;
     }
 
-    Request template() {
+    public Request template() {
         return template;
     }
 
     /** Lets the watch that this request adds begin after this zxid, unless it names one already. */
-    void watchFrom(long zxid) {
+    public void watchFrom(long zxid) {
         if (!template.getAddWatch().hasFromZxid()) {
             template = template.toBuilder()
                     .setAddWatch(template.getAddWatch().toBuilder().setFromZxid(zxid))
@@ -119,7 +119,7 @@ final class PendingRequest<T> {
     }
 
     /** The request as it is sent, each time. */
-    Request numbered() {
+    public Request numbered() {
         return promise.trace()
                 .addTo(template.toBuilder())
                 .setXid(xid)
@@ -127,17 +127,17 @@ final class PendingRequest<T> {
                 .build();
     }
 
-    boolean isWrite() {
+    public boolean isWrite() {
         return RequestMapping.isWrite(template);
     }
 
     /** Whether it was ever sent: a write may then have been applied. */
-    boolean wasSent() {
+    public boolean wasSent() {
         return xid != 0;
     }
 
     /** The callback with the answer. */
-    Runnable completion(Response response) {
+    public Runnable completion(Response response) {
         if (response.hasError() && !isHarmless(response)) {
             // A refused write has a zxid, too; the state in the answer may be newer.
             long zxid = response.getWriteZxid() == 0 ? response.getZxid() : response.getWriteZxid();
@@ -148,17 +148,17 @@ final class PendingRequest<T> {
     }
 
     /** The callback with a failure. */
-    Runnable failure(GroveException error) {
+    public Runnable failure(GroveException error) {
         return promise.broken(error);
     }
 
     /** The callback with the end of the session, which says whether a write may have been applied. */
-    Runnable end(GroveException why) {
+    public Runnable end(GroveException why) {
         return failure(isWrite() ? ErrorMapping.ended(why, wasSent()) : why);
     }
 
     /** Fails immediately, before the program has the future. */
-    void refuse(GroveException error) {
+    public void refuse(GroveException error) {
         var unused = promise.refused(error);
     }
 

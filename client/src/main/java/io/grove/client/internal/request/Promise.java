@@ -10,37 +10,37 @@ import java.util.function.Supplier;
  * them, so it must run in {@link CallbackQueue}: this class returns callbacks to post there, and completes only futures
  * that the program does not have yet. Thread-safe.
  */
-final class Promise<T> {
+public final class Promise<T> {
     private final CompletableFuture<T> future;
     private final CallTrace trace;
 
     /** A future that this queue completes. */
-    Promise(CallbackQueue queue) {
+    public Promise(CallbackQueue queue) {
         this(queue, CallTrace.NONE);
     }
 
     /** The same for a call whose span ends before the program learns the outcome. */
-    Promise(CallbackQueue queue, CallTrace trace) {
+    public Promise(CallbackQueue queue, CallTrace trace) {
         this.future = new CallbackFuture<>(queue);
         this.trace = trace;
     }
 
     /** Uses an existing future, which others may complete, too. */
-    Promise(CompletableFuture<T> future) {
+    public Promise(CompletableFuture<T> future) {
         this.future = future;
         this.trace = CallTrace.NONE;
     }
 
-    CallTrace trace() {
+    public CallTrace trace() {
         return trace;
     }
 
-    CompletableFuture<T> future() {
+    public CompletableFuture<T> future() {
         return future;
     }
 
     /** The callback with a value. If the value cannot be created, the future fails, so that it always completes. */
-    Runnable kept(Supplier<? extends T> value) {
+    public Runnable kept(Supplier<? extends T> value) {
         return () -> {
             try {
                 T made = value.get();
@@ -53,12 +53,12 @@ final class Promise<T> {
     }
 
     /** The callback with a failure. */
-    Runnable broken(GroveException error) {
+    public Runnable broken(GroveException error) {
         return () -> fail(error);
     }
 
     /** Fails immediately. Only for a call that has not returned yet, so that nothing can depend on its future. */
-    CompletableFuture<T> refused(GroveException error) {
+    public CompletableFuture<T> refused(GroveException error) {
         fail(error);
         return future;
     }

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * Converts the protocol's answers to reads to public results. Throws {@link IllegalArgumentException} for an answer of
  * an unexpected kind.
  */
-final class ReadAnswers {
+public final class ReadAnswers {
     private ReadAnswers() {}
 
     static Existence existence(Response response) {
@@ -72,12 +72,12 @@ final class ReadAnswers {
         return new Children(list.getNamesList(), children, list.getNextPageToken(), stat(list.getStat()), zxid);
     }
 
-    static ScanResponse scan(Response response) {
+    public static ScanResponse scan(Response response) {
         ResponseMapping.expect(response, ResultCase.SCAN);
         return response.getScan();
     }
 
-    static List<ScannedZnode> scanned(ScanResponse scan) {
+    public static List<ScannedZnode> scanned(ScanResponse scan) {
         return scan.getNodesList().stream()
                 .map(node ->
                         new ScannedZnode(node.getPath(), stat(node.getStat()), bytes(node.hasData(), node.getData())))
@@ -164,7 +164,7 @@ final class ReadAnswers {
         };
     }
 
-    static List<Identity> identities(Response response) {
+    public static List<Identity> identities(Response response) {
         if (response.hasAuthenticate()) {
             return identities(response.getAuthenticate().getIdentitiesList());
         }
@@ -172,7 +172,7 @@ final class ReadAnswers {
         return identities(response.getWhoAmI().getIdentitiesList());
     }
 
-    static List<Identity> identities(List<io.grove.api.v1.Identity> identities) {
+    public static List<Identity> identities(List<io.grove.api.v1.Identity> identities) {
         return identities.stream().map(ReadAnswers::identity).toList();
     }
 

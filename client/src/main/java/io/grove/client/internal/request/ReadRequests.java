@@ -25,7 +25,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Converts public reads to requests of the protocol. Checks paths; throws {@link IllegalArgumentException}. */
-final class ReadRequests {
+public final class ReadRequests {
     private ReadRequests() {}
 
     static Request exists(String path, ReadOptions options, WatchRegistry.@Nullable Entry watch) {
@@ -72,7 +72,7 @@ final class ReadRequests {
                 .setWithData(options.detail() == ListOptions.Detail.DATA);
     }
 
-    static ScanRequest scan(String path, ScanOptions options, ReadOptions read) {
+    public static ScanRequest scan(String path, ScanOptions options, ReadOptions read) {
         PathRules.check(path);
         ScanRequest.Builder scan = ScanRequest.newBuilder()
                 .setPath(path)
@@ -178,7 +178,7 @@ final class ReadRequests {
         return watch == null ? 0 : watch.id;
     }
 
-    static io.grove.api.v1.ReadOptions read(ReadOptions options) {
+    public static io.grove.api.v1.ReadOptions read(ReadOptions options) {
         io.grove.api.v1.ReadOptions.Builder read = io.grove.api.v1.ReadOptions.newBuilder()
                 .setConsistency(EnumMapping.consistency(options.consistency()))
                 .setMinZxid(options.minZxid());

@@ -28,13 +28,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the calls of a {@link GroveReader} to requests, which the subclass sends. Thread-safe. */
-abstract class Reads implements GroveReader {
+public abstract class Reads implements GroveReader {
 
     /** The options to send. May throw {@link IllegalArgumentException}. */
-    abstract ReadOptions effective(ReadOptions options);
+    protected abstract ReadOptions effective(ReadOptions options);
 
     /** Registers the watch in these options, if there is one. */
-    abstract WatchRegistry.@Nullable Entry watch(String path, WatchMode mode, ReadOptions options);
+    protected abstract WatchRegistry.@Nullable Entry watch(String path, WatchMode mode, ReadOptions options);
 
     /**
      * Sends a request.
@@ -44,7 +44,7 @@ abstract class Reads implements GroveReader {
      * @param request creates the request; may throw {@link IllegalArgumentException}
      * @param mapping converts the answer to the result
      */
-    abstract <T> CompletableFuture<T> call(
+    protected abstract <T> CompletableFuture<T> call(
             @Nullable String path,
             WatchRegistry.@Nullable Entry watch,
             Supplier<Request> request,

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * Converts public writes and watches to requests of the protocol. Checks paths; throws
  * {@link IllegalArgumentException}.
  */
-final class RequestMapping {
+public final class RequestMapping {
     private RequestMapping() {}
 
     /** Whether a request has a write number. */
@@ -73,7 +73,7 @@ final class RequestMapping {
      *
      * @param watch the watch for its turn, null if the options have none
      */
-    static Request create(
+    public static Request create(
             String path, byte @Nullable [] data, CreateOptions options, WatchRegistry.@Nullable Entry watch) {
         CreateRequest.Builder request = createRequest(path, data, options);
         TurnWatch turn = options.turn();
@@ -83,32 +83,32 @@ final class RequestMapping {
         return Request.newBuilder().setCreate(request).build();
     }
 
-    static Request delete(String path, DeleteOptions options) {
+    public static Request delete(String path, DeleteOptions options) {
         return Request.newBuilder().setDelete(deleteRequest(path, options)).build();
     }
 
-    static Request deleteTree(String path, DeleteTreeOptions options) {
+    public static Request deleteTree(String path, DeleteTreeOptions options) {
         return Request.newBuilder()
                 .setDeleteTree(deleteTreeRequest(path, options))
                 .build();
     }
 
-    static Request add(String path, long delta) {
+    public static Request add(String path, long delta) {
         return Request.newBuilder().setAdd(addRequest(path, delta)).build();
     }
 
-    static Request set(String path, byte @Nullable [] data, SetOptions options) {
+    public static Request set(String path, byte @Nullable [] data, SetOptions options) {
         return Request.newBuilder().setSet(setRequest(path, data, options)).build();
     }
 
-    static Request setAcl(String path, Acl acl, AclOptions options) {
+    public static Request setAcl(String path, Acl acl, AclOptions options) {
         PathRules.check(path);
         SetAclRequest.Builder request = SetAclRequest.newBuilder().setPath(path).setAcl(acl(acl));
         options.expectedAversion().ifPresent(request::setExpectedAversion);
         return Request.newBuilder().setSetAcl(request).build();
     }
 
-    static Request setQuota(String path, Quota quota) {
+    public static Request setQuota(String path, Quota quota) {
         PathRules.check(path);
         io.grove.api.v1.Quota.Builder limits = io.grove.api.v1.Quota.newBuilder();
         quota.softCount().ifPresent(limits::setSoftCount);
@@ -120,7 +120,7 @@ final class RequestMapping {
                 .build();
     }
 
-    static Request commit(List<Operation> operations) {
+    public static Request commit(List<Operation> operations) {
         CommitRequest.Builder commit = CommitRequest.newBuilder();
         for (Operation operation : operations) {
             commit.addOperations(commitOperation(operation));
@@ -129,14 +129,14 @@ final class RequestMapping {
     }
 
     /** A token would be proven again on each stream, also after its expiry. */
-    static Request authenticateOfProgram(Credential credential) {
+    public static Request authenticateOfProgram(Credential credential) {
         if (credential.scheme().equals(CredentialStore.JWT)) {
             throw new IllegalArgumentException("a token is given by ClientConfig.withToken");
         }
         return authenticate(credential);
     }
 
-    static Request authenticate(Credential credential) {
+    public static Request authenticate(Credential credential) {
         return Request.newBuilder()
                 .setAuthenticate(AuthenticateRequest.newBuilder()
                         .setScheme(credential.scheme())
@@ -144,20 +144,20 @@ final class RequestMapping {
                 .build();
     }
 
-    static Request addWatch(WatchRegistry.Entry watch) {
+    public static Request addWatch(WatchRegistry.Entry watch) {
         AddWatchRequest.Builder request = addWatchRequest(watch);
         watch.options.fromZxid().ifPresent(request::setFromZxid);
         return Request.newBuilder().setAddWatch(request).build();
     }
 
-    static Request removeWatch(WatchRegistry.Entry watch) {
+    public static Request removeWatch(WatchRegistry.Entry watch) {
         return Request.newBuilder()
                 .setRemoveWatch(RemoveWatchRequest.newBuilder().setWatchId(watch.id))
                 .build();
     }
 
     /** The request that moves a watch to a new stream. */
-    static PendingRequest<Boolean> carryOver(WatchRegistry.CarryOver carryOver, Root root) {
+    public static PendingRequest<Boolean> carryOver(WatchRegistry.CarryOver carryOver, Root root) {
         Request request = Request.newBuilder()
                 .setAddWatch(addWatchRequest(carryOver.entry()).setFromZxid(carryOver.fromZxid()))
                 .build();
@@ -306,7 +306,7 @@ final class RequestMapping {
         return UnsafeByteOperations.unsafeWrap(data.clone());
     }
 
-    static Duration duration(java.time.Duration duration) {
+    public static Duration duration(java.time.Duration duration) {
         return Duration.newBuilder()
                 .setSeconds(duration.toSeconds())
                 .setNanos(duration.toNanosPart())

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * Converts the protocol's answers to writes, its events, and the state of members to public results. Throws
  * {@link IllegalArgumentException} for an answer of an unexpected kind.
  */
-final class ResponseMapping {
+public final class ResponseMapping {
     private ResponseMapping() {}
 
     static void expect(Response response, Response.ResultCase expected) {
@@ -41,29 +41,29 @@ final class ResponseMapping {
     }
 
     /** For writes that answer nothing else. */
-    static Long zxid(Response response) {
+    public static Long zxid(Response response) {
         if (response.getResultCase() == Response.ResultCase.RESULT_NOT_SET) {
             throw new IllegalArgumentException("an answer without a result");
         }
         return response.getWriteZxid();
     }
 
-    static OperationResult.Created created(Response response) {
+    public static OperationResult.Created created(Response response) {
         expect(response, Response.ResultCase.CREATE);
         return created(response.getCreate(), response.getWriteZxid());
     }
 
-    static OperationResult.Deleted deleted(Response response) {
+    public static OperationResult.Deleted deleted(Response response) {
         expect(response, Response.ResultCase.DELETE);
         return new OperationResult.Deleted(response.getWriteZxid());
     }
 
-    static OperationResult.TreeDeleted treeDeleted(Response response) {
+    public static OperationResult.TreeDeleted treeDeleted(Response response) {
         expect(response, Response.ResultCase.DELETE_TREE);
         return new OperationResult.TreeDeleted(response.getDeleteTree().getDeleted(), response.getWriteZxid());
     }
 
-    static OperationResult.Added added(Response response) {
+    public static OperationResult.Added added(Response response) {
         expect(response, Response.ResultCase.ADD);
         return added(response.getAdd(), response.getWriteZxid());
     }
@@ -72,17 +72,17 @@ final class ResponseMapping {
         return new OperationResult.Added(added.getValue(), ReadAnswers.stat(added.getStat()), zxid);
     }
 
-    static OperationResult.Updated updated(Response response) {
+    public static OperationResult.Updated updated(Response response) {
         expect(response, Response.ResultCase.SET);
         return new OperationResult.Updated(ReadAnswers.stat(response.getSet().getStat()), response.getWriteZxid());
     }
 
-    static OperationResult.Updated aclSet(Response response) {
+    public static OperationResult.Updated aclSet(Response response) {
         expect(response, Response.ResultCase.SET_ACL);
         return new OperationResult.Updated(ReadAnswers.stat(response.getSetAcl().getStat()), response.getWriteZxid());
     }
 
-    static Committed committed(Response response) {
+    public static Committed committed(Response response) {
         expect(response, Response.ResultCase.COMMIT);
         long zxid = response.getWriteZxid();
         return new Committed(
@@ -122,7 +122,7 @@ final class ResponseMapping {
                 zxid);
     }
 
-    static WatchEvent event(io.grove.api.v1.WatchEvent event) {
+    public static WatchEvent event(io.grove.api.v1.WatchEvent event) {
         return new WatchEvent(
                 EnumMapping.type(event.getType()),
                 event.getPath(),
@@ -134,7 +134,7 @@ final class ResponseMapping {
         return new WatchEvent.Node(ReadAnswers.stat(node.getStat()), ReadAnswers.bytes(node.hasData(), node.getData()));
     }
 
-    static Page<SessionDescription> sessions(ListSessionsResponse list) {
+    public static Page<SessionDescription> sessions(ListSessionsResponse list) {
         return new Page<>(
                 list.getSessionsList().stream().map(ResponseMapping::session).toList(),
                 list.getNextPageToken(),
@@ -153,7 +153,7 @@ final class ResponseMapping {
                 session.getTenant());
     }
 
-    static MemberStatus status(GetStatusResponse status) {
+    public static MemberStatus status(GetStatusResponse status) {
         Map<String, String> members = new LinkedHashMap<>();
         Set<String> voters = new LinkedHashSet<>();
         for (Member member : status.getMembersList()) {
@@ -223,12 +223,12 @@ final class ResponseMapping {
                         : Optional.empty());
     }
 
-    static Duration duration(com.google.protobuf.Duration duration) {
+    public static Duration duration(com.google.protobuf.Duration duration) {
         return Duration.ofSeconds(duration.getSeconds(), duration.getNanos());
     }
 
     /** The addresses in these texts; a text that is not {@code host:port} names nothing that could be reached. */
-    static List<MemberAddress> addresses(List<String> texts) {
+    public static List<MemberAddress> addresses(List<String> texts) {
         return texts.stream().flatMap(ResponseMapping::address).toList();
     }
 

@@ -38,7 +38,7 @@ public final class RootMapping {
     private RootMapping() {}
 
     /** A request with whole paths. An invalid path stays invalid. */
-    static <M extends Message> M whole(Root root, M request) {
+    public static <M extends Message> M whole(Root root, M request) {
         return root.isNone() ? request : mapped(root, request, (owner, path) -> whole(root, owner, path));
     }
 
@@ -58,7 +58,7 @@ public final class RootMapping {
     }
 
     /** An answer or event with relative paths. Only the library's own watch has events from outside of the root. */
-    static <M extends Message> M relative(Root root, M answer) {
+    public static <M extends Message> M relative(Root root, M answer) {
         return root.isNone() ? answer : mapped(root, answer, (owner, path) -> shown(root, path));
     }
 

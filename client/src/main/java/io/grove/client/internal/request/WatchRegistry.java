@@ -29,7 +29,7 @@ import java.util.regex.Pattern;
  *
  * <p>Used on the loop, except where a method says otherwise.
  */
-final class WatchRegistry {
+public final class WatchRegistry {
     private static final Pattern CONTENDER = Pattern.compile("(lock-|candidate-|latch-|__(r?lock|READ|WRIT)__)$");
 
     private boolean memberSeesAllContenders;
@@ -38,18 +38,18 @@ final class WatchRegistry {
     private long completeZxid;
 
     /** One watch. */
-    static final class Entry {
+    public static final class Entry {
         final long id;
-        final String path;
-        final WatchMode mode;
+        public final String path;
+        public final WatchMode mode;
         final WatchOptions options;
-        final WatchListener listener;
+        public final WatchListener listener;
 
         /** The view of the client that registered the watch: removing all watches means those of the same view. */
         final Lifetime owner;
 
         /** Set from any thread; the callback thread checks it before it calls the listener. */
-        volatile boolean removed;
+        public volatile boolean removed;
 
         /** Whether the request that registers it creates the znode, see {@link io.grove.client.TurnWatch}. */
         private final boolean isOfTurn;
@@ -99,21 +99,21 @@ final class WatchRegistry {
     }
 
     /** Creates a watch, which is not registered at a member yet. From any thread. */
-    Entry register(String path, WatchMode mode, WatchOptions options, WatchListener listener, Lifetime owner) {
+    public Entry register(String path, WatchMode mode, WatchOptions options, WatchListener listener, Lifetime owner) {
         Entry entry = new Entry(ids.incrementAndGet(), path, mode, options, listener, owner);
         entries.put(entry.id, entry);
         return entry;
     }
 
     /** Creates the watch for the turn of a znode that does not exist yet. From any thread. */
-    Entry registerTurn(String path, WatchListener listener, Lifetime owner) {
+    public Entry registerTurn(String path, WatchListener listener, Lifetime owner) {
         Entry entry = new Entry(ids.incrementAndGet(), path, listener, owner);
         entries.put(entry.id, entry);
         return entry;
     }
 
     /** The watches of this owner that match and that it can remove. From any thread. */
-    List<Entry> find(Lifetime owner, Predicate<Entry> which) {
+    public List<Entry> find(Lifetime owner, Predicate<Entry> which) {
         return entries.values().stream()
                 .filter(e -> e.owner == owner && !e.removed && !e.isOfTurn)
                 .filter(which)
@@ -121,12 +121,12 @@ final class WatchRegistry {
     }
 
     /** Whether this watch is still active. From any thread. */
-    boolean holds(Entry entry) {
+    public boolean holds(Entry entry) {
         return entries.containsKey(entry.id);
     }
 
     /** The request that registers or moves a watch was answered. */
-    void answered(Entry entry, boolean success) {
+    public void answered(Entry entry, boolean success) {
         if (success) {
             entry.left = true;
             entry.beingCarriedOver = false;
@@ -136,7 +136,7 @@ final class WatchRegistry {
     }
 
     /** A watch may not be moved to the new stream; returns the callback that notifies its listener. */
-    Runnable refused(Entry entry, GroveException why) {
+    public Runnable refused(Entry entry, GroveException why) {
         boolean wasActive = holds(entry);
         drop(entry);
         return () -> {
@@ -147,12 +147,12 @@ final class WatchRegistry {
     }
 
     /** A stream was opened. Members of earlier releases give a contender its turn although others are before it. */
-    void opened(Opened answer) {
+    public void opened(Opened answer) {
         memberSeesAllContenders = answer.hasConfirmationLimit();
     }
 
     /** The request that creates a znode was answered; returns the callbacks for the watch of its turn. */
-    List<Runnable> created(Entry entry, Response response) {
+    public List<Runnable> created(Entry entry, Response response) {
         Turn turn = response.getCreate().getTurn();
         boolean isIncomplete =
                 !memberSeesAllContenders && CONTENDER.matcher(entry.path).find();
@@ -175,29 +175,29 @@ final class WatchRegistry {
     }
 
     /** A request has failed, so the watch that it would have registered is dropped. From any thread. */
-    void forget(PendingRequest<?> request) {
+    public void forget(PendingRequest<?> request) {
         if (request.watch() != null && !request.template().hasRemoveWatch()) {
             drop(request.watch());
         }
     }
 
     /** The watch has ended. */
-    void drop(Entry entry) {
+    public void drop(Entry entry) {
         entries.remove(entry.id);
     }
 
     /** All events up to this zxid have been received. */
-    void completeUpTo(long zxid) {
+    public void completeUpTo(long zxid) {
         completeZxid = Math.max(completeZxid, zxid);
     }
 
     /** The zxid up to which all events have been received. */
-    long completeZxid() {
+    public long completeZxid() {
         return completeZxid;
     }
 
     /** Processes an event for some watches; returns the callbacks. */
-    List<Runnable> take(WatchEvent event, List<Long> watchIds) {
+    public List<Runnable> take(WatchEvent event, List<Long> watchIds) {
         boolean isResync = event.type() == WatchEvent.Type.RESYNC;
         if (!isResync) {
             completeUpTo(event.zxid() - 1);
@@ -246,7 +246,7 @@ final class WatchRegistry {
      * The watches to move to a new stream, each with the zxid from which it resumes, in the order of their
      * registration.
      */
-    List<CarryOver> carryOver() {
+    public List<CarryOver> carryOver() {
         return entries.values().stream()
                 .filter(e -> e.left && !e.removed && !e.isOfTurn)
                 .sorted(Comparator.comparingLong(e -> e.id))
@@ -267,14 +267,14 @@ final class WatchRegistry {
      * @param entry the watch
      * @param fromZxid it needs the events after this one
      */
-    record CarryOver(Entry entry, long fromZxid) {}
+    public record CarryOver(Entry entry, long fromZxid) {}
 
     /**
      * The stream has broken. A watch that starts from a zxid, and whose request is not answered
      * yet, will be registered from there again, so the events that it has delivered must be skipped. Watches for turns
      * end with the stream, unless the znode is not known to be created yet; returns their callbacks.
      */
-    List<Runnable> broken() {
+    public List<Runnable> broken() {
         entries.values().stream().filter(e -> !e.left).forEach(e -> e.eventsToSkip = e.eventsAtZxid);
         List<Runnable> calls = new ArrayList<>();
         for (Entry entry : entries.values()) {
@@ -288,7 +288,7 @@ final class WatchRegistry {
     }
 
     /** The callbacks that report up to which zxid all events have arrived. */
-    List<Runnable> progress() {
+    public List<Runnable> progress() {
         long zxid = completeZxid;
         return entries.values().stream()
                 .filter(e -> e.left && !e.beingCarriedOver && e.options.isReportingProgress() && !e.mode.isOneShot())
@@ -301,7 +301,7 @@ final class WatchRegistry {
     }
 
     /** The session has ended: removes all watches, and returns the callbacks that notify their listeners. */
-    List<Runnable> end(GroveException why) {
+    public List<Runnable> end(GroveException why) {
         List<Runnable> calls = new ArrayList<>();
         entries.values().stream().sorted(Comparator.comparingLong(e -> e.id)).forEach(entry -> {
             calls.add(() -> {

@@ -17,7 +17,7 @@ import java.util.function.BiConsumer;
  * @param observer receives every step of the session's life
  * @param release frees loop, dialer and callbacks when the client is closed, after all callbacks have run
  */
-record ClientRuntime(
+public record ClientRuntime(
         Loop loop,
         Dialer dialer,
         Executor callbacks,

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * Keeps the member list up to date by reading the ensemble's config znode, for clients whose stream does not name the
  * members: readers without a session, and sessions at members of an earlier version.
  */
-final class MemberListRefresher {
+public final class MemberListRefresher {
     static final String CONFIG = "/zookeeper/config";
     private static final Logger LOG = LoggerFactory.getLogger(MemberListRefresher.class);
     private static final Pattern MEMBER = Pattern.compile("server\\.[^=]+=(.+):\\d+:\\d+:[a-z]+;(\\d+)");
@@ -33,7 +33,7 @@ final class MemberListRefresher {
     private boolean isStarted;
 
     /** How to read the znode. */
-    interface Source {
+    public interface Source {
         /**
          * Reads the znode.
          *
@@ -43,7 +43,7 @@ final class MemberListRefresher {
     }
 
     /** @param learned receives the members, on the loop */
-    MemberListRefresher(Loop loop, Source source, Consumer<List<MemberAddress>> learned) {
+    public MemberListRefresher(Loop loop, Source source, Consumer<List<MemberAddress>> learned) {
         this.loop = loop;
         this.source = source;
         this.learned = learned;
@@ -55,7 +55,7 @@ final class MemberListRefresher {
     }
 
     /** Reads every few seconds, for readers without a session, which cannot watch. */
-    static Source asking(GroveReader reader, Loop loop) {
+    public static Source asking(GroveReader reader, Loop loop) {
         return changed -> reader.get(CONFIG, ReadOptions.stale()).thenApply(znode -> {
             loop.execute(() -> loop.after(AGAIN_MS, changed));
             return znode;
@@ -63,7 +63,7 @@ final class MemberListRefresher {
     }
 
     /** Starts, unless it has; ends with the loop. */
-    void start() {
+    public void start() {
         loop.execute(() -> {
             if (!isStarted) {
                 isStarted = true;

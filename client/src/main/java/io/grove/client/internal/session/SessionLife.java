@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
  * action the client takes. A pair that is not in the table is impossible; if it occurs, that is a bug. A test fails for
  * rows that no test visits.
  */
-final class SessionLife {
+public final class SessionLife {
 
     /** The states of the session. */
-    enum State {
+    public enum State {
         /** The client has not started. */
         NEW,
         /** A stream was opened and Open sent; or Attach, to continue the session of another client. */
@@ -35,7 +35,7 @@ final class SessionLife {
     }
 
     /** The events that change the state. */
-    enum Event {
+    public enum Event {
         /** The client starts. */
         START,
         /** The next attempt is due. */

@@ -59,7 +59,7 @@ import org.slf4j.LoggerFactory;
  * The implementation of the client: converts calls to requests and passes them to the {@link SessionConnection}.
  * Thread-safe.
  */
-final class StreamClient extends Reads implements GroveClient {
+public final class StreamClient extends Reads implements GroveClient {
     private static final Logger LOG = LoggerFactory.getLogger(StreamClient.class);
 
     private final WatchRegistry watches;
@@ -70,7 +70,7 @@ final class StreamClient extends Reads implements GroveClient {
     private final @Nullable Tracing tracing;
     private final Root root;
 
-    StreamClient(ClientConfig config, ClientRuntime runtime) {
+    public StreamClient(ClientConfig config, ClientRuntime runtime) {
         watches = new WatchRegistry();
         status = new SessionStatus();
         connection = new SessionConnection(config, runtime, watches, status);
@@ -92,11 +92,11 @@ final class StreamClient extends Reads implements GroveClient {
     }
 
     /** Lets the client read the member list at members that do not name it. Before {@link #start}. */
-    void followMembers() {
+    public void followMembers() {
         connection.followMembers(MemberListRefresher.watching(ofLibrary()));
     }
 
-    void start() {
+    public void start() {
         connection.start();
     }
 
@@ -295,19 +295,19 @@ final class StreamClient extends Reads implements GroveClient {
     }
 
     @Override
-    ReadOptions effective(ReadOptions options) {
+    protected ReadOptions effective(ReadOptions options) {
         return options;
     }
 
     @Override
-    WatchRegistry.@Nullable Entry watch(String path, WatchMode mode, ReadOptions options) {
+    protected WatchRegistry.@Nullable Entry watch(String path, WatchMode mode, ReadOptions options) {
         return options.watch() == null
                 ? null
                 : watches.register(path, mode, WatchOptions.all(), options.watch(), lifetime);
     }
 
     @Override
-    <T> CompletableFuture<T> call(
+    protected <T> CompletableFuture<T> call(
             @Nullable String path,
             WatchRegistry.@Nullable Entry watch,
             Supplier<Request> request,

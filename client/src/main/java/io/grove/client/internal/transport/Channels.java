@@ -29,7 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Creates connections to members, with TLS if configured. Thread-safe. */
-final class Channels {
+public final class Channels {
     private static final Logger LOG = LoggerFactory.getLogger(Channels.class);
     private static final int FRAME_BYTES_MAX = 64 << 20;
 
@@ -54,7 +54,7 @@ final class Channels {
      *
      * @throws GroveException TLS_FAILED when the files cannot be used
      */
-    Channels(@Nullable ClientTls tls) {
+    public Channels(@Nullable ClientTls tls) {
         this(tls, tls == null ? null : new Secured(versions(tls), read(tls)), NettyChannelBuilder::build);
     }
 
@@ -68,17 +68,17 @@ final class Channels {
     }
 
     /** The same with the threads of the function that builds them. */
-    Channels servedBy(Function<NettyChannelBuilder, ManagedChannel> others) {
+    public Channels servedBy(Function<NettyChannelBuilder, ManagedChannel> others) {
         return new Channels(tls, lastGood, others);
     }
 
     /** A connection, which opens when it is first used. */
-    ManagedChannel to(MemberAddress member) {
+    public ManagedChannel to(MemberAddress member) {
         return open(MemberTarget.connectionTo(member, addresses));
     }
 
     /** The same for the stream of a session, which the client itself opens again. gRPC would prepare for that, too. */
-    ManagedChannel forStreamTo(MemberAddress member) {
+    public ManagedChannel forStreamTo(MemberAddress member) {
         return open(MemberTarget.connectionTo(member, addresses).disableRetry());
     }
 

@@ -20,7 +20,7 @@ public final class CuttableDialer implements Dialer {
     private final Dialer dialer;
     private boolean isCut;
 
-    CuttableDialer(Loop loop, Dialer dialer) {
+    public CuttableDialer(Loop loop, Dialer dialer) {
         this.loop = loop;
         this.dialer = dialer;
     }

@@ -8,7 +8,7 @@ import java.util.Set;
  * or return at once, none would be open before its time limit, and all would begin again and again, while the
  * heartbeats of other clients wait. Thread-safe.
  */
-final class DialLimiter {
+public final class DialLimiter {
     private final int most;
 
     // Guarded by this object.
@@ -26,7 +26,7 @@ final class DialLimiter {
      *
      * @param mostMs how long the permit may be held: hosts that do not answer must not keep others waiting
      */
-    Dialer.Permit take(Loop loop, long mostMs, Runnable begin) {
+    public Dialer.Permit take(Loop loop, long mostMs, Runnable begin) {
         Permit permit = new Permit(loop, mostMs, begin);
         synchronized (this) {
             if (taken == most) {

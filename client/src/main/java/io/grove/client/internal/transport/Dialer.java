@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Opens streams to members. All methods are called on the loop, and so are all listeners. */
-interface Dialer {
+public interface Dialer {
     /**
      * Opens a stream. The listener gets the outcome, never before this method has returned.
      *

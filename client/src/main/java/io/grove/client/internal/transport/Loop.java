@@ -7,7 +7,7 @@ import java.util.function.Consumer;
  * The serial executor, timer and clock of one client. Tasks run one at a time, in order, so that state which only they
  * use needs no lock. Tasks must not block.
  */
-interface Loop extends Executor {
+public interface Loop extends Executor {
     /** Monotonic time in nanoseconds from an arbitrary origin. */
     long nowNanos();
 

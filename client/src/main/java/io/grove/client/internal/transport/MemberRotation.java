@@ -21,7 +21,7 @@ import java.util.function.Predicate;
  * with each round of failures and is random, so that the clients of a failed member do not all connect to the next one
  * at once. After a member that has named some of the client's zone, one of these has the first turn.
  */
-final class MemberRotation {
+public final class MemberRotation {
     private static final long FIRST_DELAY_MS = 50;
     private static final long DELAY_MAX_MS = 1_000;
     private static final int DOUBLINGS_MAX = 10;
@@ -39,7 +39,7 @@ final class MemberRotation {
     private int failures;
     private int timeouts;
 
-    MemberRotation(List<MemberAddress> members, Random random) {
+    public MemberRotation(List<MemberAddress> members, Random random) {
         this.random = random;
         this.zoneReturn = new ZoneReturn(random);
         this.configured = shuffled(new LinkedHashSet<>(members));
@@ -58,12 +58,12 @@ final class MemberRotation {
         return next;
     }
 
-    MemberAddress current() {
+    public MemberAddress current() {
         return current;
     }
 
     /** Whether the program has named this address. Any other one may lead to another ensemble. */
-    boolean isConfigured(MemberAddress member) {
+    public boolean isConfigured(MemberAddress member) {
         return configured.contains(member);
     }
 
@@ -71,7 +71,7 @@ final class MemberRotation {
      * Replaces the learned addresses with those that the current member names. An address that means "this machine" is
      * useful only if that member runs here, too.
      */
-    void learned(List<MemberAddress> members) {
+    public void learned(List<MemberAddress> members) {
         Set<MemberAddress> others = new LinkedHashSet<>(members);
         others.removeIf(this::isConfigured);
         if (!isLocal(current, InetAddress::isLoopbackAddress)) {
@@ -89,7 +89,7 @@ final class MemberRotation {
      * Takes what the current member says about the client's zone, after its member list. Returns whether the client is
      * to leave that member now, by {@link #failed}.
      */
-    boolean advised(ZoneAdvice advice, long timeoutNanos, long nowNanos) {
+    public boolean advised(ZoneAdvice advice, long timeoutNanos, long nowNanos) {
         near = ResponseMapping.addresses(advice.getMembersList()).stream()
                 .filter(member -> isConfigured(member) || learned.contains(member))
                 .toList();
@@ -104,12 +104,12 @@ final class MemberRotation {
     }
 
     /** The number of different addresses. */
-    int size() {
+    public int size() {
         return configured.size() + learned.size();
     }
 
     /** The number of attempts in a row after which every address had its turn. */
-    int round() {
+    public int round() {
         return learned.isEmpty() ? configured.size() : 2 * Math.max(configured.size(), learned.size());
     }
 
@@ -117,17 +117,17 @@ final class MemberRotation {
      * A time limit for the current address. It doubles whenever as many attempts have run out of time as there are
      * addresses, so that a slow network is no obstacle. A quick refusal gives no reason to wait longer.
      */
-    long limitMs(long firstMs, long mostMs) {
+    public long limitMs(long firstMs, long mostMs) {
         return Math.min(mostMs, firstMs << Math.min(timeouts / size(), DOUBLINGS_MAX));
     }
 
     /** An attempt has run out of its time limit. */
-    void timedOut() {
+    public void timedOut() {
         timeouts++;
     }
 
     /** The current address has failed: moves to the next one, and returns the delay before the next attempt. */
-    long failed() {
+    public long failed() {
         if (near.isEmpty()) {
             current = takeTurn(isConfigured(current) && !learned.isEmpty() ? learned : configured);
         } else {
@@ -144,7 +144,7 @@ final class MemberRotation {
     }
 
     /** The current address has answered. */
-    void succeeded() {
+    public void succeeded() {
         failures = 0;
         timeouts = 0;
     }

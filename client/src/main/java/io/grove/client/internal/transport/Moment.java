@@ -9,10 +9,10 @@ import java.util.concurrent.TimeUnit;
  * @param nanos by the monotonic clock
  * @param wallMillis by the wall clock, since 1970
  */
-record Moment(long nanos, long wallMillis) {
+public record Moment(long nanos, long wallMillis) {
 
     /** Time since the earlier moment, by the clock that has advanced further. */
-    long nanosSince(Moment earlier) {
+    public long nanosSince(Moment earlier) {
         return Math.max(nanos - earlier.nanos, TimeUnit.MILLISECONDS.toNanos(wallMillis - earlier.wallMillis));
     }
 }

@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
  * The daemon threads that all clients of a process share. A process with 1,000 clients would spend more time on waking
  * 2,000 threads than on their work.
  */
-final class SharedThreads {
+public final class SharedThreads {
     private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();
 
     /** The only instance: clients do not know each other, so that no common owner could hold it. */
-    static final SharedThreads OF_PROCESS = new SharedThreads();
+    public static final SharedThreads OF_PROCESS = new SharedThreads();
 
     /** Time for the last messages of the connections when the last client is closed. */
     private static final long FAREWELL_MS = 500;
@@ -44,7 +44,7 @@ final class SharedThreads {
 
     private SharedThreads() {}
 
-    Executor callbacks() {
+    public Executor callbacks() {
         return callbacks;
     }
 
@@ -52,7 +52,7 @@ final class SharedThreads {
         return tokens;
     }
 
-    DialLimiter dialLimiter() {
+    public DialLimiter dialLimiter() {
         return dialLimiter;
     }
 

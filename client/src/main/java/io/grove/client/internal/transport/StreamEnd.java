@@ -19,30 +19,30 @@ import org.jspecify.annotations.Nullable;
  * @param error the reason and its facts
  * @param cluster the name of the ensemble that {@linkplain #deniesSession denies the session}; empty if not known
  */
-record StreamEnd(GroveException error, String cluster) {
+public record StreamEnd(GroveException error, String cluster) {
     private static final String DOMAIN = "grove";
 
-    StreamEnd(GroveException error) {
+    public StreamEnd(GroveException error) {
         this(error, "");
     }
 
     /** The address leads to the ensemble with this name, which is not the client's. */
-    static StreamEnd ofForeign(String cluster) {
+    public static StreamEnd ofForeign(String cluster) {
         return ofNetwork("belongs to another ensemble, '" + cluster + "'");
     }
 
     /** A normal end, or one that the network or gRPC caused. */
-    static StreamEnd ofNetwork(String message) {
+    public static StreamEnd ofNetwork(String message) {
         return new StreamEnd(new GroveException(Reason.REQUEST_TIMEOUT, message));
     }
 
     /** The same for a client with this root. */
-    StreamEnd relativeTo(Root root) {
+    public StreamEnd relativeTo(Root root) {
         return new StreamEnd(RootMapping.relative(root, error), cluster);
     }
 
     /** Converts a failed gRPC call. */
-    static StreamEnd of(Throwable failure) {
+    public static StreamEnd of(Throwable failure) {
         com.google.rpc.@Nullable Status details = StatusProto.fromThrowable(failure);
         if (details != null) {
             for (Any any : details.getDetailsList()) {
@@ -87,7 +87,7 @@ record StreamEnd(GroveException error, String cluster) {
     }
 
     /** The same, with the name of the member. */
-    StreamEnd at(MemberAddress member) {
+    public StreamEnd at(MemberAddress member) {
         return new StreamEnd(new GroveException(
                 error.reason(),
                 "member " + member + " " + error.getMessage(),
@@ -95,12 +95,12 @@ record StreamEnd(GroveException error, String cluster) {
     }
 
     /** Whether the member says that the session, with the client's secret, does not exist. */
-    boolean deniesSession() {
+    public boolean deniesSession() {
         return error.reason() == Reason.SESSION_EXPIRED || error.reason() == Reason.WRONG_SECRET;
     }
 
     /** How long the member asks to wait before the next attempt; 0 when it does not. */
-    long retryAfterMs() {
+    public long retryAfterMs() {
         try {
             return Long.parseLong(error.metadata().getOrDefault("retry_after_ms", "0"));
         } catch (NumberFormatException e) {

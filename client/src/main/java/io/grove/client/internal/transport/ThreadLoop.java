@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * A {@link Loop} on one of the {@link SharedThreads}, which also serves the client's connections, so that a request and
  * its answer need no other thread. The only class in the client that reads the clocks.
  */
-final class ThreadLoop implements Loop {
+public final class ThreadLoop implements Loop {
     private static final Logger LOG = LoggerFactory.getLogger(ThreadLoop.class);
     private static final long CHECK_MS = 10;
 
@@ -30,7 +30,7 @@ final class ThreadLoop implements Loop {
     private volatile Consumer<Throwable> defects = defect -> {};
 
     /** A connection that uses this thread, and ends with the loop at the latest. */
-    ManagedChannel open(NettyChannelBuilder builder) {
+    public ManagedChannel open(NettyChannelBuilder builder) {
         ManagedChannel channel = builder.executor(this)
                 .eventLoopGroup(thread)
                 .channelType(Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class)
@@ -41,7 +41,7 @@ final class ThreadLoop implements Loop {
     }
 
     /** The monotonic clock, for work outside a loop. */
-    static long clockNanos() {
+    public static long clockNanos() {
         return System.nanoTime();
     }
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Calls the program's {@link TokenSource} on another thread, with a time limit. Those who ask during a call share its
  * outcome. Used on the loop, where the outcome arrives, too.
  */
-final class TokenFetcher {
+public final class TokenFetcher {
     /** A source that ignores interrupts must not take more and more threads. */
     private static final int CALLS_MAX = 4;
 
@@ -27,7 +27,7 @@ final class TokenFetcher {
 
     private record Waiter(Consumer<String> got, Consumer<GroveException> failed) {}
 
-    TokenFetcher(TokenSource source, Loop loop, Duration requestTimeout) {
+    public TokenFetcher(TokenSource source, Loop loop, Duration requestTimeout) {
         this.source = source;
         this.loop = loop;
         // A request that waits for the token should fail with this cause, not with its own timeout.
@@ -35,7 +35,7 @@ final class TokenFetcher {
     }
 
     /** Passes on a token or a TOKEN_UNAVAILABLE, later. */
-    void fetch(Consumer<String> got, Consumer<GroveException> failed) {
+    public void fetch(Consumer<String> got, Consumer<GroveException> failed) {
         if (call == null) {
             call = new Call();
             call.begin();
@@ -44,7 +44,7 @@ final class TokenFetcher {
     }
 
     /** Interrupts the source; no outcome follows. */
-    void cancel() {
+    public void cancel() {
         if (call != null) {
             call.finish();
         }

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /** A {@link Loop} whose time passes only when the test says so. Everything runs on the test's thread. */
-final class TestLoop implements Loop {
+public final class TestLoop implements Loop {
     private final Queue<Runnable> ready = new ArrayDeque<>();
     private final PriorityQueue<Late> late =
             new PriorityQueue<>(Comparator.comparingLong(Late::atNanos).thenComparingLong(Late::number));
@@ -44,7 +44,7 @@ final class TestLoop implements Loop {
     }
 
     /** How many timers were set so far. */
-    long timers() {
+    public long timers() {
         return number;
     }
 
@@ -55,14 +55,14 @@ final class TestLoop implements Loop {
     }
 
     /** Runs everything that is due now. */
-    void runReady() {
+    public void runReady() {
         for (Runnable task = ready.poll(); task != null; task = ready.poll()) {
             task.run();
         }
     }
 
     /** Lets this time pass. */
-    void advance(long millis) {
+    public void advance(long millis) {
         long until = nowNanos + TimeUnit.MILLISECONDS.toNanos(millis);
         runReady();
         while (!late.isEmpty() && late.peek().atNanos() <= until) {
@@ -75,17 +75,17 @@ final class TestLoop implements Loop {
     }
 
     /** Lets the whole process sleep: time passes and nothing runs. */
-    void sleepThrough(long millis) {
+    public void sleepThrough(long millis) {
         nowNanos += TimeUnit.MILLISECONDS.toNanos(millis);
     }
 
     /** Suspends the machine: only wall-clock time passes; backwards when negative, as when it is set. */
-    void suspend(long millis) {
+    public void suspend(long millis) {
         suspendedMillis += millis;
     }
 
     /** Lets time pass until this holds; fails when it does not within a virtual minute. */
-    void until(String what, BooleanSupplier condition) {
+    public void until(String what, BooleanSupplier condition) {
         runReady();
         for (int i = 0; i < 60_000 && !condition.getAsBoolean(); i++) {
             advance(1);
