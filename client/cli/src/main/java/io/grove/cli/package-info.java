@@ -1,4 +1,4 @@
-/** The command line: {@link io.grove.cli.GroveCli} contains the commands, each of which is one class. */
+/** The entry point of the command line, {@link io.grove.cli.GroveCli}, and the options and output of all commands. */
 @NullMarked
 package io.grove.cli;
 

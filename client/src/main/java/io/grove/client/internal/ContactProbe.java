@@ -50,7 +50,7 @@ final class ContactProbe {
         return isLost;
     }
 
-    /** Asks as {@link io.grove.client.internal.transport.Dialer.MemberStream#ask} describes; the answer arrives on the executor. */
+    /** Asks as {@code Dialer.MemberStream.ask} describes; the answer arrives on the executor. */
     void ask(SessionCredential session, Executor executor, Consumer<Optional<Boolean>> answered) {
         StreamObserver<KeepAliveResponse> outcome =
                 UnaryCall.observer(kept -> answered.accept(Optional.of(true)), end -> {

@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The same as {@link io.grove.client.internal.session.EndingsTest} for clients without a session, over real gRPC and on the threads of the process. */
+/** The same as {@code EndingsTest} for clients without a session, over real gRPC and on the threads of the process. */
 @Timeout(60)
 class UnaryEndingsTest {
     private static final ReadOptions READ = ReadOptions.session();

@@ -99,6 +99,22 @@ class ArchitectureTest {
             server("watch", "token", "sasl", "heap"),
             server("collection", "config", "time", "security", "shares", "text", "past", "kubernetes"));
 
+    /** The packages below {@code io.grove.client.internal}, from the highest layer to the lowest. */
+    private static final List<String[]> CLIENT_LAYERS = List.of(
+            below("io.grove.client.internal", "session"),
+            below("io.grove.client.internal", "transport"),
+            below("io.grove.client.internal", "request"));
+
+    /** The packages below the shell's, from the highest layer to the lowest. */
+    private static final List<String[]> CLI_LAYERS = List.of(
+            cli("access"),
+            cli("history"),
+            cli("lock", "admin"),
+            cli("znode"),
+            new String[] {"io.grove.cli"},
+            cli("past"),
+            cli("file", "time", "document", "context", "http", "certs", "program", "subtree", "policy", "bench"));
+
     private static final String INSIDE_RATIS = "io.grove.ratis.inside";
 
     private static final String[] TALKS_TO_PEOPLE = {"io.grove.cli..", "io.grove.deploy.."};
@@ -308,8 +324,23 @@ class ArchitectureTest {
 
     @Test
     void aPackageOfTheServerKnowsOnlyLowerLayers() {
-        List<String> higher = new ArrayList<>(List.of("io.grove.server"));
-        for (String[] layer : SERVER_LAYERS) {
+        checkLayers("io.grove.server..", SERVER_LAYERS, "io.grove.server");
+    }
+
+    @Test
+    void aPackageOfTheClientKnowsOnlyLowerLayers() {
+        checkLayers("io.grove.client.internal..", CLIENT_LAYERS, "io.grove.client.internal");
+    }
+
+    @Test
+    void aPackageOfTheCommandLineKnowsOnlyLowerLayers() {
+        checkLayers("io.grove.cli..", CLI_LAYERS, "io.grove.cli.shell");
+    }
+
+    /** No layer depends on a higher one or on {@code top}, and each package of {@code all} is in one of them. */
+    private void checkLayers(String all, List<String[]> layers, String top) {
+        List<String> higher = new ArrayList<>(List.of(top));
+        for (String[] layer : layers) {
             check(noClasses()
                     .that()
                     .resideInAnyPackage(layer)
@@ -318,11 +349,7 @@ class ArchitectureTest {
                     .resideInAnyPackage(higher.toArray(String[]::new)));
             higher.addAll(List.of(layer));
         }
-        check(classes()
-                .that()
-                .resideInAPackage("io.grove.server..")
-                .should()
-                .resideInAnyPackage(higher.toArray(String[]::new)));
+        check(classes().that().resideInAPackage(all).should().resideInAnyPackage(higher.toArray(String[]::new)));
     }
 
     @Test
@@ -410,9 +437,15 @@ class ArchitectureTest {
     }
 
     private static String[] server(String... packages) {
-        return Arrays.stream(packages)
-                .map(name -> "io.grove.server." + name + "..")
-                .toArray(String[]::new);
+        return below("io.grove.server", packages);
+    }
+
+    private static String[] cli(String... packages) {
+        return below("io.grove.cli", packages);
+    }
+
+    private static String[] below(String parent, String... packages) {
+        return Arrays.stream(packages).map(name -> parent + "." + name + "..").toArray(String[]::new);
     }
 
     private static String[] concat(String[] some, String... more) {
