@@ -4,7 +4,7 @@ import io.grove.client.GroveClient;
 import io.grove.client.recipe.DistributedCounter;
 import io.grove.client.recipe.DistributedLock;
 import io.grove.client.recipe.DistributedSemaphore;
-import io.grove.deploy.time.Deadline;
+import io.grove.ensemble.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.grove.comparison;
 
 import io.grove.cli.bench.BenchResult;
 import io.grove.cli.bench.ClosedLoop;
-import io.grove.deploy.time.Deadline;
+import io.grove.ensemble.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

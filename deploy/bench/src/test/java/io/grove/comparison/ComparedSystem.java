@@ -1,8 +1,8 @@
 package io.grove.comparison;
 
-import io.grove.deploy.ensemble.ChildProcess;
-import io.grove.deploy.ensemble.Launcher;
-import io.grove.deploy.time.Deadline;
+import io.grove.ensemble.ChildProcess;
+import io.grove.ensemble.Deadline;
+import io.grove.ensemble.Launcher;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

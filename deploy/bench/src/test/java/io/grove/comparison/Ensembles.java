@@ -1,7 +1,7 @@
 package io.grove.comparison;
 
-import io.grove.deploy.ensemble.ChildProcess;
-import io.grove.deploy.time.Deadline;
+import io.grove.ensemble.ChildProcess;
+import io.grove.ensemble.Deadline;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

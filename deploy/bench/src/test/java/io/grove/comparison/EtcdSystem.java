@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.grove.deploy.ensemble.ChildProcess;
-import io.grove.deploy.time.Deadline;
+import io.grove.ensemble.ChildProcess;
+import io.grove.ensemble.Deadline;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -1,7 +1,7 @@
 package io.grove.comparison;
 
-import io.grove.deploy.ensemble.Launcher;
-import io.grove.deploy.time.Deadline;
+import io.grove.ensemble.Deadline;
+import io.grove.ensemble.Launcher;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

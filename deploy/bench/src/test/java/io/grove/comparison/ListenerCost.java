@@ -1,6 +1,6 @@
 package io.grove.comparison;
 
-import io.grove.deploy.time.Deadline;
+import io.grove.ensemble.Deadline;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -5,9 +5,9 @@ import io.grove.client.ChangeOptions;
 import io.grove.client.ClientConfig;
 import io.grove.client.GroveAdmin;
 import io.grove.client.NewMember;
-import io.grove.deploy.ensemble.EnsembleLayout;
-import io.grove.deploy.ensemble.MemberPorts;
-import io.grove.deploy.time.Deadline;
+import io.grove.ensemble.Deadline;
+import io.grove.ensemble.EnsembleLayout;
+import io.grove.ensemble.MemberPorts;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -11,7 +11,7 @@ import io.grove.command.Batch;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
 import io.grove.command.Expected;
-import io.grove.deploy.time.Deadline;
+import io.grove.ensemble.Deadline;
 import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
 import io.grove.ratis.RatisNode;

@@ -1,6 +1,6 @@
 package io.grove.comparison;
 
-import io.grove.deploy.ensemble.ChildProcess;
+import io.grove.ensemble.ChildProcess;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Path;

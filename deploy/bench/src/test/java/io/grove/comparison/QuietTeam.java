@@ -4,7 +4,7 @@ import io.grove.client.OperationResult;
 import io.grove.client.WatchEvent;
 import io.grove.client.WatchMode;
 import io.grove.client.WatchOptions;
-import io.grove.deploy.time.Deadline;
+import io.grove.ensemble.Deadline;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.grove.comparison;
 
-import io.grove.deploy.ensemble.Launcher;
+import io.grove.ensemble.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

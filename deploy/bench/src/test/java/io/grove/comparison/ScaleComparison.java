@@ -2,8 +2,8 @@ package io.grove.comparison;
 
 import static io.grove.comparison.ComparedWorkload.VALUE;
 
-import io.grove.deploy.ensemble.Launcher;
-import io.grove.deploy.time.Deadline;
+import io.grove.ensemble.Deadline;
+import io.grove.ensemble.Launcher;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package io.grove.comparison;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.grove.deploy.ensemble.Launcher;
-import io.grove.deploy.time.Deadline;
+import io.grove.ensemble.Deadline;
+import io.grove.ensemble.Launcher;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;

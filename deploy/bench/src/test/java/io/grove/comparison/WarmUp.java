@@ -1,6 +1,6 @@
 package io.grove.comparison;
 
-import io.grove.deploy.time.Deadline;
+import io.grove.ensemble.Deadline;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;

@@ -2,8 +2,8 @@ package io.grove.comparison;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.grove.deploy.ensemble.ChildProcess;
-import io.grove.deploy.time.Deadline;
+import io.grove.ensemble.ChildProcess;
+import io.grove.ensemble.Deadline;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

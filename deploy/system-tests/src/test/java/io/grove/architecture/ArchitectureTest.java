@@ -54,9 +54,9 @@ class ArchitectureTest {
         "io.grove.server.GroveServer",
         "io.grove.client.GroveClient",
         "io.grove.cli.GroveCli",
-        "io.grove.deploy.ensemble.LocalEnsemble",
+        "io.grove.ensemble.LocalEnsemble",
         "io.grove.deploy.chaos.ChaosCommand",
-        "io.grove.deploy.GroveMain"
+        "io.grove.tools.GroveMain"
     };
 
     private static final String[] PURE = {
@@ -79,8 +79,8 @@ class ArchitectureTest {
         "io.grove.server.peer..",
         "io.grove.client.internal..",
         "io.grove.client.grpc..",
-        "io.grove.deploy.past.grpc..",
-        "io.grove.deploy.migration.grpc.."
+        "io.grove.tools.history..",
+        "io.grove.migration.."
     };
 
     /** The packages below the server's own, from the highest layer to the lowest. */
@@ -117,7 +117,7 @@ class ArchitectureTest {
 
     private static final String INSIDE_RATIS = "io.grove.ratis.inside";
 
-    private static final String[] TALKS_TO_PEOPLE = {"io.grove.cli..", "io.grove.deploy.."};
+    private static final String[] TALKS_TO_PEOPLE = {"io.grove.cli..", "io.grove.tools.."};
 
     private final JavaClasses classes = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())

@@ -3,7 +3,7 @@ package io.grove.architecture;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grove.deploy.GroveMain;
+import io.grove.tools.GroveMain;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,13 +1,13 @@
 package io.grove.deploy.chaos;
 
-import io.grove.deploy.ensemble.EnsembleException;
-import io.grove.deploy.ensemble.Launcher;
-import io.grove.deploy.ensemble.LocalEnsemble;
 import io.grove.deploy.history.Entry;
 import io.grove.deploy.history.HistoryChecker;
 import io.grove.deploy.history.HistoryFile;
 import io.grove.deploy.history.Verdict;
-import io.grove.deploy.time.Deadline;
+import io.grove.ensemble.Deadline;
+import io.grove.ensemble.EnsembleException;
+import io.grove.ensemble.Launcher;
+import io.grove.ensemble.LocalEnsemble;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package io.grove.deploy.chaos;
 
-import static io.grove.deploy.time.Deadline.seconds;
+import static io.grove.ensemble.Deadline.seconds;
 
-import io.grove.deploy.ensemble.EnsembleException;
-import io.grove.deploy.ensemble.Folders;
-import io.grove.deploy.ensemble.Launcher;
-import io.grove.deploy.time.Deadline;
+import io.grove.ensemble.Deadline;
+import io.grove.ensemble.EnsembleException;
+import io.grove.ensemble.Folders;
+import io.grove.ensemble.Launcher;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;

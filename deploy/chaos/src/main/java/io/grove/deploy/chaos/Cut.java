@@ -1,7 +1,7 @@
 package io.grove.deploy.chaos;
 
-import io.grove.deploy.ensemble.EnsembleException;
-import io.grove.deploy.ensemble.MemberPorts;
+import io.grove.ensemble.EnsembleException;
+import io.grove.ensemble.MemberPorts;
 
 /** The ways in which a host with a member and with holders loses its network, as rules of the host's firewall. */
 enum Cut {

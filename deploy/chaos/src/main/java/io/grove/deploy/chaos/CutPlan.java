@@ -1,6 +1,6 @@
 package io.grove.deploy.chaos;
 
-import io.grove.deploy.time.Deadline;
+import io.grove.ensemble.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.grove.deploy.chaos;
 
-import io.grove.deploy.ensemble.EnsembleException;
-import io.grove.deploy.ensemble.EnsembleLayout;
+import io.grove.ensemble.EnsembleException;
+import io.grove.ensemble.EnsembleLayout;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;

@@ -1,9 +1,9 @@
 package io.grove.deploy.chaos;
 
-import io.grove.deploy.ensemble.EnsembleException;
-import io.grove.deploy.ensemble.EnsembleLayout;
-import io.grove.deploy.ensemble.MemberEnvironment;
-import io.grove.deploy.ensemble.MemberPorts;
+import io.grove.ensemble.EnsembleException;
+import io.grove.ensemble.EnsembleLayout;
+import io.grove.ensemble.MemberEnvironment;
+import io.grove.ensemble.MemberPorts;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;

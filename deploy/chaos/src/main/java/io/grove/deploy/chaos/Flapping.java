@@ -1,8 +1,8 @@
 package io.grove.deploy.chaos;
 
 import io.grove.deploy.chaos.Network.Drop;
-import io.grove.deploy.ensemble.EnsembleException;
-import io.grove.deploy.time.Deadline;
+import io.grove.ensemble.Deadline;
+import io.grove.ensemble.EnsembleException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

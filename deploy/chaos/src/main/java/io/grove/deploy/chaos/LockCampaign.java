@@ -1,6 +1,6 @@
 package io.grove.deploy.chaos;
 
-import io.grove.deploy.ensemble.EnsembleException;
+import io.grove.ensemble.EnsembleException;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletionService;

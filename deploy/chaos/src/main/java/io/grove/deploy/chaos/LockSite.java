@@ -1,11 +1,11 @@
 package io.grove.deploy.chaos;
 
 import io.grove.deploy.chaos.HolderProgram.Contender;
-import io.grove.deploy.ensemble.EnsembleException;
-import io.grove.deploy.ensemble.EnsembleLayout;
-import io.grove.deploy.ensemble.LocalEnsemble;
-import io.grove.deploy.ensemble.MemberPorts;
-import io.grove.deploy.time.Deadline;
+import io.grove.ensemble.Deadline;
+import io.grove.ensemble.EnsembleException;
+import io.grove.ensemble.EnsembleLayout;
+import io.grove.ensemble.LocalEnsemble;
+import io.grove.ensemble.MemberPorts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.grove.deploy.chaos;
 
 import io.grove.client.GroveException;
 import io.grove.deploy.chaos.HolderProgram.Contender;
-import io.grove.deploy.ensemble.EnsembleException;
-import io.grove.deploy.time.Deadline;
+import io.grove.ensemble.Deadline;
+import io.grove.ensemble.EnsembleException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;

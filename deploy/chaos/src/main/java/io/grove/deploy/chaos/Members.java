@@ -1,13 +1,13 @@
 package io.grove.deploy.chaos;
 
 import io.grove.client.ClientConfig;
-import io.grove.deploy.ensemble.ChildProcess;
-import io.grove.deploy.ensemble.EnsembleException;
-import io.grove.deploy.ensemble.Folders;
-import io.grove.deploy.ensemble.LocalEnsemble;
-import io.grove.deploy.ensemble.MemberPorts;
 import io.grove.deploy.history.Invariant;
-import io.grove.deploy.time.Deadline;
+import io.grove.ensemble.ChildProcess;
+import io.grove.ensemble.Deadline;
+import io.grove.ensemble.EnsembleException;
+import io.grove.ensemble.Folders;
+import io.grove.ensemble.LocalEnsemble;
+import io.grove.ensemble.MemberPorts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package io.grove.deploy.chaos;
 
-import io.grove.deploy.ensemble.EnsembleException;
-import io.grove.deploy.ensemble.MemberEnvironment;
+import io.grove.ensemble.EnsembleException;
+import io.grove.ensemble.MemberEnvironment;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

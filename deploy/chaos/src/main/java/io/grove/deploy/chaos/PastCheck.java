@@ -1,9 +1,9 @@
 package io.grove.deploy.chaos;
 
 import io.grove.client.MemberStatus;
-import io.grove.deploy.ensemble.EnsembleException;
-import io.grove.deploy.ensemble.LocalEnsemble;
 import io.grove.deploy.history.Invariant;
+import io.grove.ensemble.EnsembleException;
+import io.grove.ensemble.LocalEnsemble;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

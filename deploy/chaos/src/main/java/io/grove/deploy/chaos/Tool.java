@@ -2,7 +2,7 @@ package io.grove.deploy.chaos;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.grove.deploy.ensemble.EnsembleException;
+import io.grove.ensemble.EnsembleException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,9 +3,9 @@ package io.grove.deploy.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.grove.deploy.ensemble.Launcher;
 import io.grove.deploy.history.Invariant;
 import io.grove.deploy.system.Distribution;
+import io.grove.ensemble.Launcher;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.grove.deploy.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grove.deploy.GroveMain;
+import io.grove.tools.GroveMain;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;

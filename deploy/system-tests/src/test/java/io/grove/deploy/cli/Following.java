@@ -4,8 +4,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.grove.cli.past.PastBackups;
 import io.grove.client.ClientConfig;
-import io.grove.deploy.past.ReplayedHistories;
 import io.grove.server.testing.TestEnsemble;
+import io.grove.tools.history.ReplayedHistories;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;

@@ -5,7 +5,7 @@ import io.grove.api.v1.Consistency;
 import io.grove.api.v1.ExistsRequest;
 import io.grove.api.v1.ReadOptions;
 import io.grove.api.v1.TreeServiceGrpc;
-import io.grove.deploy.ensemble.MemberPorts;
+import io.grove.ensemble.MemberPorts;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.io.DataInputStream;

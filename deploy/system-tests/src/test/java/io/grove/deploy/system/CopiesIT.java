@@ -2,9 +2,9 @@ package io.grove.deploy.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grove.deploy.ensemble.EnsembleLayout;
-import io.grove.deploy.ensemble.LocalEnsemble;
 import io.grove.deploy.system.Distribution.Outcome;
+import io.grove.ensemble.EnsembleLayout;
+import io.grove.ensemble.LocalEnsemble;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

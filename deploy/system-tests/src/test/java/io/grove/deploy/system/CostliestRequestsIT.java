@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.api.v1.Consistency;
-import io.grove.deploy.ensemble.EnsembleLayout;
-import io.grove.deploy.ensemble.LocalEnsemble;
-import io.grove.deploy.ensemble.MemberPorts;
+import io.grove.ensemble.EnsembleLayout;
+import io.grove.ensemble.LocalEnsemble;
+import io.grove.ensemble.MemberPorts;
 import java.io.BufferedReader;
 import java.io.PrintWriter;
 import java.nio.file.Files;

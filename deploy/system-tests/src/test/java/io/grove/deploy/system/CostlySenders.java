@@ -19,7 +19,7 @@ import io.grove.api.v1.Open;
 import io.grove.api.v1.Request;
 import io.grove.api.v1.ScanRequest;
 import io.grove.api.v1.WatchMode;
-import io.grove.deploy.ensemble.MemberPorts;
+import io.grove.ensemble.MemberPorts;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -1,7 +1,7 @@
 package io.grove.deploy.system;
 
-import io.grove.deploy.ensemble.Launcher;
-import io.grove.deploy.time.Deadline;
+import io.grove.ensemble.Deadline;
+import io.grove.ensemble.Launcher;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.grove.deploy.system;
 
-import io.grove.deploy.ensemble.EnsembleLayout;
-import io.grove.deploy.ensemble.MemberPorts;
+import io.grove.ensemble.EnsembleLayout;
+import io.grove.ensemble.MemberPorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

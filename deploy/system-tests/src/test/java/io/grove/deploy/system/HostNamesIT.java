@@ -2,10 +2,10 @@ package io.grove.deploy.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grove.deploy.ensemble.EnsembleLayout;
-import io.grove.deploy.ensemble.Launcher;
-import io.grove.deploy.ensemble.LocalEnsemble;
-import io.grove.deploy.ensemble.MemberPorts;
+import io.grove.ensemble.EnsembleLayout;
+import io.grove.ensemble.Launcher;
+import io.grove.ensemble.LocalEnsemble;
+import io.grove.ensemble.MemberPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

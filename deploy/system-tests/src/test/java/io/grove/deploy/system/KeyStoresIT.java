@@ -3,8 +3,8 @@ package io.grove.deploy.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.grove.deploy.ensemble.EnsembleLayout;
-import io.grove.deploy.ensemble.MemberPorts;
+import io.grove.ensemble.EnsembleLayout;
+import io.grove.ensemble.MemberPorts;
 import io.grove.server.testing.KeyForms;
 import io.grove.server.testing.TestAuthority;
 import java.io.IOException;

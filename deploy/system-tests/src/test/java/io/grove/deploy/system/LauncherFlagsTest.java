@@ -246,7 +246,7 @@ class LauncherFlagsTest {
 
     private List<String> flags(Map<String, String> variables, String... arguments) throws Exception {
         List<String> flags = printed(0, variables, arguments);
-        assertThat(flags).contains("io.grove.deploy.GroveMain");
+        assertThat(flags).contains("io.grove.tools.GroveMain");
         return flags;
     }
 

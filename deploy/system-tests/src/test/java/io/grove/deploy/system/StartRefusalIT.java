@@ -3,9 +3,9 @@ package io.grove.deploy.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.grove.deploy.ensemble.EnsembleLayout;
-import io.grove.deploy.ensemble.LocalEnsemble;
-import io.grove.deploy.ensemble.MemberPorts;
+import io.grove.ensemble.EnsembleLayout;
+import io.grove.ensemble.LocalEnsemble;
+import io.grove.ensemble.MemberPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

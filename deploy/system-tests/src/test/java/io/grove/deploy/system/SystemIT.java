@@ -3,11 +3,11 @@ package io.grove.deploy.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.client.ClientConfig;
-import io.grove.deploy.ensemble.EnsembleLayout;
-import io.grove.deploy.ensemble.LocalEnsemble;
-import io.grove.deploy.load.LoadReport;
-import io.grove.deploy.load.WriteLoad;
-import io.grove.deploy.time.Deadline;
+import io.grove.ensemble.Deadline;
+import io.grove.ensemble.EnsembleLayout;
+import io.grove.ensemble.LocalEnsemble;
+import io.grove.tools.load.LoadReport;
+import io.grove.tools.load.WriteLoad;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,5 +1,0 @@
-/** The only clock of this module. */
-@NullMarked
-package io.grove.deploy.time;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The command with which a pod of the Helm chart gets its certificate. */
-@NullMarked
-package io.grove.deploy.kubernetes;
-
-import org.jspecify.annotations.NullMarked;

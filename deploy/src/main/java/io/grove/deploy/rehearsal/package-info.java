@@ -1,5 +1,0 @@
-/** A training run for the Java VM, so that members later start and warm up faster. */
-@NullMarked
-package io.grove.deploy.rehearsal;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** `grove up`. */
-@NullMarked
-package io.grove.deploy.up;
-
-import org.jspecify.annotations.NullMarked;

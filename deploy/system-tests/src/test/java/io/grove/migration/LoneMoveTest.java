@@ -1,0 +1,167 @@
+package io.grove.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.grove.cli.GroveCli;
+import io.grove.differential.EmbeddedZooKeeper;
+import io.grove.server.testing.TestEnsemble;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A ZooKeeper of one server moves, and its client notices no more than a restart. */
+@Tag("ensemble")
+final class LoneMoveTest {
+    @TempDir
+    private Path folder;
+
+    private final StringWriter output = new StringWriter();
+    private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
+
+    private int move(TestEnsemble grove) {
+        PrintWriter writer = new PrintWriter(output, true);
+        return GroveCli.commandLine(new MoveCommand())
+                .setOut(writer)
+                .setErr(writer)
+                .execute(
+                        "move",
+                        folder.resolve("zoo.cfg").toString(),
+                        "--timeout=60s",
+                        "--servers=127.0.0.1:" + grove.clientPort("m1"));
+    }
+
+    @Test
+    void sessionsWatchesAndNumbersContinue() throws Exception {
+        LeadingZooKeeper old = LeadingZooKeeper.start(folder);
+        try (TestEnsemble grove = TestEnsemble.start(folder.resolve("grove"), 1, "--zookeeper.quota.enforced=false");
+                Client client = new Client("127.0.0.1:" + old.clientPort())) {
+            ZooKeeper zk = client.zk;
+            CompletableFuture<Integer> moved;
+            try (old) {
+                await().atMost(TestEnsemble.LONG).until(() -> zk.getState().isConnected());
+                fill(zk);
+                moved = CompletableFuture.supplyAsync(() -> move(grove));
+                await().atMost(TestEnsemble.LONG)
+                        .until(() -> moved.isDone() || output.toString().contains("next: stop"));
+                zk.setData("/app", new byte[2], 0);
+                zk.delete("/box/last", -1);
+                assertThat(grove.status("m1").getMoving()).isTrue();
+                abandonSession(old.clientPort());
+                assertThat(moved).as(output.toString()).isNotDone();
+                assertThat(zk.exists("/app", true).getVersion()).isOne();
+            }
+            assertThat(moved.get(1, TimeUnit.MINUTES)).as(output.toString()).isZero();
+            long session = zk.getSessionId();
+            client.readAt(grove.zookeeperPort("m1"));
+
+            assertThat(zk.exists("/app/lock", false).getEphemeralOwner()).isEqualTo(session);
+            assertThat(zk.create("/app/n-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL))
+                    .endsWith("02");
+            assertThat(events).as("a watch fires for changes only").isEmpty();
+            zk.setData("/app", null, 1);
+            assertThat(events.poll(1, TimeUnit.MINUTES)).isEqualTo("NodeDataChanged /app");
+            await().atMost(TestEnsemble.LONG)
+                    .until(() -> zk.exists("/box", false) == null && zk.exists("/abandoned", false) == null);
+            assertThat(move(grove)).isZero();
+            assertThat(output.toString()).contains("has finished already");
+        }
+    }
+
+    @Test
+    void aClientThatHasSeenOnlyTheBeginningOfAnEpochIsServed() throws Exception {
+        LeadingZooKeeper first = LeadingZooKeeper.start(folder);
+        try (TestEnsemble grove = TestEnsemble.start(folder.resolve("grove"), 1);
+                Client client = new Client("127.0.0.1:" + first.clientPort())) {
+            try (first) {
+                client.readAt(first.clientPort());
+            }
+            try (LeadingZooKeeper second = LeadingZooKeeper.start(folder)) {
+                client.readAt(second.clientPort());
+            }
+
+            assertThat(move(grove)).as(output.toString()).isZero();
+
+            assertThat(output.toString()).contains("zxid 0x200000000.");
+            client.readAt(grove.zookeeperPort("m1"));
+            try (LeadingZooKeeper third = LeadingZooKeeper.start(folder);
+                    Client other = new Client("127.0.0.1:" + third.clientPort())) {
+                other.readAt(third.clientPort());
+                assertThat(move(grove)).isOne();
+                assertThat(output.toString()).contains("or it has started again");
+            }
+        }
+    }
+
+    private static void fill(ZooKeeper zk) throws Exception {
+        zk.create("/app", new byte[1], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        zk.create("/app/lock", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+        zk.create("/app/n-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
+        zk.create("/zookeeper/quota/app", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        // It only warns, here as at a ZooKeeper with its defaults.
+        byte[] limit = "count=-1,bytes=-1=;countHardLimit=1".getBytes(StandardCharsets.UTF_8);
+        zk.create("/zookeeper/quota/app/zookeeper_limits", limit, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        zk.create("/box", null, Ids.OPEN_ACL_UNSAFE, CreateMode.CONTAINER);
+        zk.create("/box/last", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+    }
+
+    private static void abandonSession(int port) throws Exception {
+        ZooKeeper gone = new ZooKeeper("127.0.0.1:" + port, 4_000, event -> {});
+        gone.create("/abandoned", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+        gone.getTestable().injectSessionExpiration();
+    }
+
+    @Test
+    void anEnsembleWithDataIsRefused() throws Exception {
+        try (EmbeddedZooKeeper old = EmbeddedZooKeeper.start(folder.resolve("data"));
+                TestEnsemble grove = TestEnsemble.start(folder.resolve("grove"), 1);
+                Client client = new Client("127.0.0.1:" + grove.zookeeperPort("m1"))) {
+            Files.writeString(folder.resolve("zoo.cfg"), "dataDir=data\nclientPort=" + old.port());
+            fill(client.zk);
+
+            assertThat(move(grove)).isOne();
+
+            assertThat(output.toString()).contains("needs an empty ensemble");
+            assertThat(client.zk.exists("/app/lock", false)).isNotNull();
+        }
+    }
+
+    private final class Client implements AutoCloseable {
+        private final ZooKeeper zk;
+
+        Client(String servers) throws IOException {
+            zk = new ZooKeeper(servers, 30_000, event -> {
+                if (event.getPath() != null) {
+                    events.add(event.getType() + " " + event.getPath());
+                }
+            });
+        }
+
+        void readAt(int port) throws IOException {
+            zk.updateServerList("127.0.0.1:" + port);
+            await().atMost(TestEnsemble.LONG).ignoreExceptions().until(() -> zk.exists("/", false) != null);
+        }
+
+        @Override
+        public void close() {
+            try {
+                zk.close();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+}

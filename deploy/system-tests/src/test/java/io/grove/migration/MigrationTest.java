@@ -1,0 +1,410 @@
+package io.grove.migration;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.grove.cli.GroveCli;
+import io.grove.differential.EmbeddedZooKeeper;
+import io.grove.machine.MachineState;
+import io.grove.server.testing.TestEnsemble;
+import io.grove.snapshot.SnapshotReader;
+import io.grove.tree.NodeKind;
+import io.grove.tree.Znode;
+import io.grove.tree.ZnodePath;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.Stat;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** From a real ZooKeeper to Grove, and back to another real ZooKeeper. */
+@Tag("ensemble")
+final class MigrationTest {
+    private static final int TIMEOUT_MS = 30_000;
+
+    @TempDir
+    private Path folder;
+
+    private Path data;
+    private Path backup;
+    private final StringWriter output = new StringWriter();
+
+    @BeforeEach
+    void paths() {
+        data = folder.resolve("zookeeper");
+        backup = folder.resolve("imported.grove");
+    }
+
+    private int run(String... arguments) {
+        CommandLine line = GroveCli.commandLine(new ImportCommand(), new ExportCommand());
+        PrintWriter writer = new PrintWriter(output, true);
+        return line.setOut(writer).setErr(writer).execute(arguments);
+    }
+
+    private interface Use {
+        void with(ZooKeeper client) throws Exception;
+    }
+
+    private static void connect(int port, Use use) throws Exception {
+        CountDownLatch connected = new CountDownLatch(1);
+        ZooKeeper client = new ZooKeeper("127.0.0.1:" + port, TIMEOUT_MS, event -> connected.countDown());
+        try {
+            assertThat(connected.await(30, TimeUnit.SECONDS)).isTrue();
+            use.with(client);
+        } finally {
+            client.close();
+        }
+    }
+
+    /** Some of it is in a snapshot, some in the logs, some in both. */
+    private void fillZooKeeper() throws Exception {
+        try (EmbeddedZooKeeper server = EmbeddedZooKeeper.start(data)) {
+            connect(server.port(), client -> {
+                client.addAuthInfo("digest", "joe:secret".getBytes(UTF_8));
+                create(client, "/app", CreateMode.PERSISTENT);
+                create(client, "/app/gone", CreateMode.PERSISTENT);
+                create(client, "/app/container", CreateMode.CONTAINER);
+                client.create("/app/joe", null, Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+                client.setData("/app", "v1".getBytes(UTF_8), 0);
+            });
+        }
+        try (EmbeddedZooKeeper server = EmbeddedZooKeeper.start(data)) {
+            connect(server.port(), client -> {
+                client.setData("/app", "v2".getBytes(UTF_8), 1);
+                client.delete("/app/gone", -1);
+                create(client, "/app/seq-", CreateMode.PERSISTENT_SEQUENTIAL);
+                create(client, "/app/mine", CreateMode.EPHEMERAL);
+                client.setACL("/app/container", Ids.READ_ACL_UNSAFE, 0);
+                client.create(
+                        "/app/ttl",
+                        new byte[3],
+                        Ids.OPEN_ACL_UNSAFE,
+                        CreateMode.PERSISTENT_WITH_TTL,
+                        new Stat(),
+                        86_400_000);
+                client.multi(List.of(
+                        Op.create("/app/m", new byte[1], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT),
+                        Op.setData("/app/m", new byte[2], 0),
+                        Op.create("/app/m/x", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT)));
+                create(client, "/zookeeper/quota/app", CreateMode.PERSISTENT);
+                client.create(
+                        "/zookeeper/quota/app/zookeeper_limits",
+                        "count=-1,bytes=-1=;byteHardLimit=-1;countHardLimit=100".getBytes(UTF_8),
+                        Ids.OPEN_ACL_UNSAFE,
+                        CreateMode.PERSISTENT);
+                create(client, "/zookeeper/quota/app/zookeeper_stats", CreateMode.PERSISTENT);
+            });
+        }
+    }
+
+    private static void create(ZooKeeper client, String path, CreateMode mode) throws Exception {
+        client.create(path, path.getBytes(UTF_8), Ids.OPEN_ACL_UNSAFE, mode);
+    }
+
+    /** Everything that a client sees, as text, but the configuration and its parent, which ZooKeeper writes again. */
+    private static Map<String, String> contents(int port) throws Exception {
+        Map<String, String> contents = new TreeMap<>();
+        connect(port, client -> {
+            client.addAuthInfo("digest", EmbeddedZooKeeper.SUPER_CREDENTIAL.getBytes(UTF_8));
+            add(client, "/", contents);
+        });
+        contents.remove("/zookeeper/config");
+        contents.remove("/zookeeper");
+        return contents;
+    }
+
+    private static void add(ZooKeeper client, String path, Map<String, String> contents) throws Exception {
+        Stat stat = new Stat();
+        byte[] data = client.getData(path, false, stat);
+        contents.put(
+                path,
+                (data == null ? null : new String(data, UTF_8)) + " " + client.getACL(path, new Stat()) + " "
+                        + stat.toString().strip());
+        for (String child : client.getChildren(path, false)) {
+            add(client, path.equals("/") ? "/" + child : path + "/" + child, contents);
+        }
+    }
+
+    @Test
+    void everythingButSessionsComesToGroveAndBack() throws Exception {
+        fillZooKeeper();
+        Map<String, String> original;
+        try (EmbeddedZooKeeper server = EmbeddedZooKeeper.start(data)) {
+            original = contents(server.port());
+        }
+
+        assertThat(run("import", data.toString(), backup.toString()))
+                .as(output.toString())
+                .isZero();
+        assertThat(output.toString()).contains("1 quotas", "--set restore.file=");
+        try (TestEnsemble ensemble = TestEnsemble.start(
+                folder.resolve("grove"),
+                1,
+                "--restore.file=" + backup,
+                "--super.digest=" + EmbeddedZooKeeper.SUPER_DIGEST)) {
+            assertThat(contents(ensemble.zookeeperPort("m1"))).isEqualTo(original);
+        }
+
+        Path exported = folder.resolve("exported");
+        assertThat(run("export", backup.toString(), "--zookeeper=" + exported))
+                .as(output.toString())
+                .isZero();
+        try (EmbeddedZooKeeper server = EmbeddedZooKeeper.start(exported)) {
+            assertThat(contents(server.port())).isEqualTo(original);
+        }
+    }
+
+    /** Each write changes two znodes at once, so that what is read at two times would differ. */
+    private static void writePairs(ZooKeeper client, AtomicBoolean isEnding) throws Exception {
+        create(client, "/left", CreateMode.PERSISTENT);
+        create(client, "/right", CreateMode.PERSISTENT);
+        for (int i = 0; !isEnding.get(); i++) {
+            byte[] data = Integer.toString(i).getBytes(UTF_8);
+            client.multi(List.of(
+                    Op.setData("/left", data, i),
+                    Op.create("/left/" + i, data, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT),
+                    Op.setData("/right", data, i)));
+        }
+    }
+
+    @Test
+    void anEnsembleThatIsWrittenToIsReadAtOnePoint() throws Exception {
+        AtomicBoolean isEnding = new AtomicBoolean();
+        try (LeadingZooKeeper server = LeadingZooKeeper.start(data)) {
+            connect(server.clientPort(), client -> create(client, "/container", CreateMode.CONTAINER));
+            CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> {
+                try {
+                    connect(server.clientPort(), client -> writePairs(client, isEnding));
+                } catch (Exception e) {
+                    throw new CompletionException(e);
+                }
+            });
+            connect(
+                    server.clientPort(),
+                    client -> await().atMost(TestEnsemble.LONG)
+                            .ignoreExceptions()
+                            .until(() -> client.exists("/left/500", false) != null));
+
+            String servers = "127.0.0.1:1,127.0.0.1:" + server.quorumPort();
+            assertThat(run("import", servers, backup.toString()))
+                    .as(output.toString())
+                    .isZero();
+            isEnding.set(true);
+            writer.get(30, TimeUnit.SECONDS);
+        }
+
+        MachineState state;
+        try (InputStream bytes = Files.newInputStream(backup)) {
+            state = SnapshotReader.read(bytes);
+        }
+        Znode left = state.tree().find(new ZnodePath("/left"));
+        assertThat(left.data())
+                .isEqualTo(state.tree().find(new ZnodePath("/right")).data());
+        assertThat(left.children()).hasSize(Integer.parseInt(new String(left.data(), UTF_8)) + 1);
+        assertThat(state.tree().find(new ZnodePath("/container")).kind()).isEqualTo(NodeKind.CONTAINER);
+    }
+
+    @Test
+    void aDamagedSnapshotIsPassedOverForTheOneBefore() throws Exception {
+        fillZooKeeper();
+        List<Path> snapshots = files("snapshot.");
+        Path newest = snapshots.get(snapshots.size() - 1);
+        byte[] bytes = Files.readAllBytes(newest);
+        bytes[bytes.length / 2] ^= 1;
+        Files.write(newest, bytes);
+
+        assertThat(run("import", data.toString(), backup.toString()))
+                .as(output.toString())
+                .isZero();
+
+        assertThat(output.toString()).contains("passed over " + newest, " znodes, ");
+    }
+
+    /** ZooKeeper 3.4 writes the first one after many transactions, and may be stopped by a crash meanwhile. */
+    @Test
+    void logsThatHaveEverythingNeedNoSnapshot() throws Exception {
+        fillZooKeeper();
+        run("import", data.toString(), backup.toString());
+        byte[] withSnapshot = Files.readAllBytes(backup);
+        Files.delete(backup);
+        for (Path snapshot : files("snapshot.")) {
+            Files.delete(snapshot);
+        }
+
+        assertThat(run("import", data.toString(), backup.toString()))
+                .as(output.toString())
+                .isZero();
+
+        assertThat(backup).hasBinaryContent(withSnapshot);
+        Files.delete(backup);
+        Path begun = Files.createFile(data.resolve("version-2/snapshot.5"));
+        assertThat(run("import", data.toString(), backup.toString())).isZero();
+        assertThat(output.toString()).contains(begun + " is cut off");
+        Files.delete(backup);
+        Files.delete(begun);
+        Files.delete(files("log.").get(0));
+        refused("there is no snapshot", data.toString());
+    }
+
+    private List<Path> files(String prefix) throws IOException {
+        try (var files = Files.list(data.resolve("version-2"))) {
+            // Oldest first: a file ends in the zxid it begins at, in hexadecimal digits without zeros before them.
+            return files.filter(file -> file.getFileName().toString().startsWith(prefix))
+                    .sorted(Comparator.comparingInt(
+                                    (Path file) -> file.toString().length())
+                            .thenComparing(Comparator.naturalOrder()))
+                    .toList();
+        }
+    }
+
+    /** A wrong folder, logs that are kept elsewhere, or a snapshot that can't be read: no backup with less than all. */
+    @Test
+    void nothingIsTakenForAnEmptyTree() throws Exception {
+        fillZooKeeper();
+        Path inner = data.resolve("version-2");
+        Path logs = Files.createDirectory(folder.resolve("logs"));
+        for (Path log : files("log.")) {
+            Files.move(log, logs.resolve(log.getFileName()));
+        }
+
+        refused("there are no logs in", data.toString());
+        refused("there is no snapshot", folder.toString());
+        refused("there is no snapshot", logs.toString());
+        assertThat(run("import", data.toString(), backup.toString(), "--snapshot-only"))
+                .isZero();
+        Files.delete(backup);
+        assertThat(run("import", data.toString(), backup.toString(), "--logs", logs.toString()))
+                .isZero();
+        Files.delete(backup);
+        for (Path snapshot : files("snapshot.")) {
+            Files.move(snapshot, inner.resolve(snapshot.getFileName() + ".snappy"));
+        }
+        refused("it is not packed with Snappy", data.toString());
+    }
+
+    private void refused(String reason, String from) {
+        output.getBuffer().setLength(0);
+        assertThat(run("import", from, backup.toString())).as(output.toString()).isEqualTo(GroveCli.REFUSED);
+        assertThat(output.toString()).contains(reason);
+        assertThat(backup).doesNotExist();
+    }
+
+    @Test
+    void aMissingLogIsNoticed() throws Exception {
+        fillZooKeeper();
+        fillMore();
+        List<Path> logs = files("log.");
+        List<Path> snapshots = files("snapshot.");
+        for (Path later : snapshots.subList(1, snapshots.size())) {
+            Files.delete(later);
+        }
+        Files.delete(logs.get(1));
+
+        assertThat(run("import", data.toString(), backup.toString()))
+                .as(logs + output.toString())
+                .isEqualTo(GroveCli.REFUSED);
+        assertThat(output.toString()).contains("the transactions between zxid 0x", "are missing");
+        assertThat(folder)
+                .isDirectoryNotContaining(file -> file.getFileName().toString().endsWith(".part"));
+    }
+
+    private void fillMore() throws Exception {
+        try (EmbeddedZooKeeper server = EmbeddedZooKeeper.start(data)) {
+            connect(server.port(), client -> create(client, "/more", CreateMode.PERSISTENT));
+        }
+    }
+
+    /** Any byte of a file may be wrong: that is said, and takes neither all memory nor another exception. */
+    @Test
+    void damagedFilesAreRefusedOrPassedOver() throws Exception {
+        fillZooKeeper();
+        Path newest = files("snapshot.").get(files("snapshot.").size() - 1);
+        Path log = files("log.").get(files("log.").size() - 1);
+        for (Path file : List.of(newest, log)) {
+            byte[] whole = Files.readAllBytes(file);
+            int length = Math.min(whole.length, 2_000);
+            for (int i = 0; i < length; i += 7) {
+                byte[] damaged = whole.clone();
+                damaged[i] ^= (byte) 0x7f;
+                Files.write(file, damaged);
+
+                int result = run("import", data.toString(), backup.toString());
+
+                assertThat(result).as("%s byte %d", file, i).isIn(0, GroveCli.REFUSED);
+                Files.deleteIfExists(backup);
+            }
+            Files.write(file, whole);
+        }
+    }
+
+    @Test
+    void whatIsNoDataFolderIsRefused() throws IOException {
+        Files.createDirectories(data);
+        Files.write(data.resolve("snapshot.5"), new byte[100]);
+
+        assertThat(run("import", data.toString(), backup.toString())).isEqualTo(GroveCli.REFUSED);
+        assertThat(output.toString()).contains("no snapshot in");
+        assertThat(backup).doesNotExist();
+        assertThat(run("import", folder.resolve("nowhere").toString(), backup.toString()))
+                .isEqualTo(2);
+        try (Socket silent = new Socket()) {
+            silent.bind(new InetSocketAddress(
+                    InetAddress.getLoopbackAddress(), 0)); // It does not listen, so connections are refused.
+            String port = ":" + silent.getLocalPort();
+            assertThat(run("import", "127.0.0.1" + port, backup.toString())).isEqualTo(GroveCli.REFUSED);
+            assertThat(run("import", "[::ffff:127.0.0.1]" + port + ",127.0.0.1" + port, backup.toString()))
+                    .isEqualTo(GroveCli.REFUSED);
+        }
+    }
+
+    /** As editors save it, and as ZooKeeper reads it. */
+    @Test
+    void theConfigurationOfAServerNamesItsFolders() throws Exception {
+        fillZooKeeper();
+        Path config = folder.resolve("zoo.cfg");
+        Files.writeString(config, "\uFEFFtickTime=2000\r\n# Ours\r\ndataDir = " + data + " \r\nclientPort=2181\r\n");
+
+        assertThat(run("import", config.toString(), backup.toString()))
+                .as(output.toString())
+                .isZero();
+
+        assertThat(backup).isNotEmptyFile();
+        Files.delete(backup);
+        refused("names no dataDir", files("snapshot.").get(0).toString());
+    }
+
+    @Test
+    void aBackupIsWrittenAsJson() throws Exception {
+        fillZooKeeper();
+        run("import", data.toString(), backup.toString());
+
+        assertThat(run("export", backup.toString())).isZero();
+
+        assertThat(output.toString())
+                .contains("{\"path\":\"/app\",\"kind\":\"persistent\",\"data\":\"djI=\"", "\"version\":2");
+    }
+}

@@ -1,0 +1,132 @@
+package io.grove.migration;
+
+import static org.awaitility.Awaitility.await;
+
+import io.grove.server.testing.KeyForms;
+import io.grove.server.testing.TestEnsemble;
+import io.grove.testing.FreePorts;
+import io.netty.pkitesting.CertificateBuilder;
+import io.netty.pkitesting.X509Bundle;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.apache.zookeeper.server.quorum.QuorumPeerMain;
+
+/**
+ * An ensemble of one ZooKeeper that wants TLS and SASL of other servers, and SASL of clients. It has a process of its
+ * own, because ZooKeeper keeps these settings in system properties.
+ */
+final class SecuredZooKeeper implements AutoCloseable {
+    /** Of the stores and of the users. */
+    static final String PASSWORD = "open-sesame";
+
+    static final String JAAS = """
+            QuorumServer { MODULE required user_learner="PASSWORD"; };
+            QuorumLearner { MODULE required username="learner" password="PASSWORD"; };
+            Server { MODULE required user_solr="PASSWORD"; };
+            Client { MODULE required username="solr" password="PASSWORD"; };
+            """.replace("MODULE", "org.apache.zookeeper.server.auth.DigestLoginModule")
+            .replace("PASSWORD", PASSWORD);
+
+    final int clientPort = FreePorts.next();
+    final int secureClientPort = FreePorts.next();
+    final int quorumPort = FreePorts.next();
+    final int electionPort = FreePorts.next();
+    final X509Bundle authority = authority();
+
+    /** Has the address of loopback, and no name. */
+    final X509Bundle own = issue(authority);
+
+    private final Process process;
+
+    /** Writes zoo.cfg, jaas.conf, own.jks and trust.p12 to the folder, and waits until the server leads. */
+    SecuredZooKeeper(Path folder) throws Exception {
+        Files.write(folder.resolve("own.jks"), KeyForms.keyStore("JKS", PASSWORD, Map.of("own", own)));
+        Files.write(folder.resolve("trust.p12"), KeyForms.trustStore("PKCS12", PASSWORD, authority.getCertificate()));
+        Files.writeString(folder.resolve("jaas.conf"), JAAS);
+        Files.writeString(folder.resolve("myid"), "1");
+        Files.writeString(folder.resolve("zoo.cfg"), config(folder));
+        process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-Xmx128m",
+                        "-Djava.security.auth.login.config=jaas.conf",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        QuorumPeerMain.class.getName(),
+                        "zoo.cfg")
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("zookeeper.log").toFile())
+                .start();
+        try {
+            await().atMost(TestEnsemble.LONG).ignoreExceptions().until(this::leads);
+        } catch (RuntimeException e) {
+            close();
+            throw new IllegalStateException(Files.readString(folder.resolve("zookeeper.log")), e);
+        }
+    }
+
+    static X509Bundle authority() throws Exception {
+        return new CertificateBuilder()
+                .subject("CN=authority")
+                .setIsCertificateAuthority(true)
+                .buildSelfSigned();
+    }
+
+    static X509Bundle issue(X509Bundle authority) throws Exception {
+        return new CertificateBuilder()
+                .subject("CN=zookeeper")
+                .addSanIpAddress("127.0.0.1")
+                .buildIssuedBy(authority);
+    }
+
+    private String config(Path folder) {
+        String stores = """
+                ssl.quorum.keyStore.location=own.jks
+                ssl.quorum.keyStore.password=%1$s
+                ssl.quorum.trustStore.location=trust.p12
+                ssl.quorum.trustStore.password=%1$s
+                """.formatted(PASSWORD);
+        return stores
+                + stores.replace("quorum.", "")
+                + """
+                dataDir=%s
+                server.1=127.0.0.1:%d:%d
+                clientPortAddress=127.0.0.1
+                clientPort=%d
+                secureClientPortAddress=127.0.0.1
+                secureClientPort=%d
+                serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory
+                standaloneEnabled=false
+                admin.enableServer=false
+                forceSync=no
+                tickTime=2000
+                initLimit=10
+                syncLimit=5
+                fips-mode=false
+                sslQuorum=true
+                quorum.auth.enableSasl=true
+                quorum.auth.learnerRequireSasl=true
+                quorum.auth.serverRequireSasl=true
+                authProvider.sasl=org.apache.zookeeper.server.auth.SASLAuthenticationProvider
+                sessionRequireClientSASLAuth=true
+                """.formatted(folder, quorumPort, electionPort, clientPort, secureClientPort);
+    }
+
+    private boolean leads() throws Exception {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), clientPort)) {
+            socket.setSoTimeout(5000);
+            socket.getOutputStream().write("srvr".getBytes(StandardCharsets.UTF_8));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8).contains("Mode: leader");
+        }
+    }
+
+    @Override
+    public void close() {
+        process.destroyForcibly().onExit().join();
+    }
+}

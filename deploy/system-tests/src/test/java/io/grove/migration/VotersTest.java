@@ -1,0 +1,159 @@
+package io.grove.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Who has a vote, and when the servers that have stopped prove something. */
+class VotersTest {
+    private static final String THREE = """
+            server.1=zk1:2888:3888
+            server.2 = [::1]:2888:3888:participant;0.0.0.0:2181
+            server.3=zk3:2888:3888|other:2889:3889;2181
+            server.4=zk4:2888:3888:observer
+            """;
+
+    private static Voters voters(String text) throws IOException {
+        return Voters.of(ZooCfg.parse(Path.of("zoo.cfg"), text));
+    }
+
+    @Test
+    void readsEveryFormOfALine() throws IOException {
+        assertThat(voters(THREE).servers().values())
+                .containsExactly(
+                        new Voters.Server(1, "zk1", 2888, 3888, "", 0),
+                        new Voters.Server(2, "[::1]", 2888, 3888, "0.0.0.0", 2181),
+                        new Voters.Server(3, "zk3", 2888, 3888, "", 2181));
+        assertThatIOException()
+                .isThrownBy(() -> voters("server.1=zk1:2888:99999"))
+                .withMessageContaining("server.1");
+    }
+
+    @Test
+    void aDamagedConfigurationIsReadOrRefused() {
+        Random random = new Random(1);
+        int refused = 0;
+        for (int i = 0; i < 5_000; i++) {
+            char[] text = THREE.toCharArray();
+            text[random.nextInt(text.length)] = ":;|[]=9\\ x".charAt(random.nextInt(10));
+            try {
+                assertThat(voters(new String(text)).servers()).hasSizeBetween(1, 4);
+            } catch (IOException e) {
+                refused++;
+            }
+        }
+        assertThat(refused).isBetween(1, 4_999);
+    }
+
+    @Test
+    void withWeightsAnyServerMayCommit() throws IOException {
+        assertThat(voters(THREE).mayCommitWithout(Set.of(1L, 2L))).isFalse();
+        assertThat(voters(THREE).mayCommitWithout(Set.of(1L, 4L))).isTrue();
+        assertThat(voters(THREE + "weight.3=5").mayCommitWithout(Set.of(1L, 2L)))
+                .isTrue();
+    }
+
+    @Test
+    void aPortThatWasNeverOpenProvesNothing() throws IOException {
+        Standing standing = new Standing(voters(THREE), Set.of(), Set.of());
+        standing.is(3, ServerWatch.State.RUNS);
+        standing.linked(3, true);
+        standing.is(1, ServerWatch.State.STOPPED);
+        stop(standing, 2);
+
+        assertThat(standing.dueMark()).isZero();
+        standing.is(3, ServerWatch.State.STOPPED);
+        assertThat(standing.isProven()).isFalse();
+    }
+
+    @Test
+    void aServerThatReturnsOrALaterCommitEndsTheProof() throws IOException {
+        Standing standing = new Standing(voters(THREE), Set.of(), Set.of(1L));
+        standing.linked(3, true);
+        standing.is(1, ServerWatch.State.SILENT);
+        stop(standing, 2);
+        long first = standing.dueMark();
+        stop(standing, 2);
+
+        standing.marked(first, 10);
+        assertThat(standing.isProven()).isFalse();
+        standing.marked(standing.dueMark(), 10);
+        standing.committed(10);
+        assertThat(standing.isProven()).isTrue();
+        standing.committed(11);
+        assertThat(standing.isProven()).isFalse();
+    }
+
+    @Test
+    void aPortThatOpensAgainEndsTheProof() throws IOException {
+        Standing standing = new Standing(voters(THREE), Set.of(), Set.of());
+        standing.linked(3, true);
+        stop(standing, 1);
+        stop(standing, 2);
+        standing.marked(standing.dueMark(), 10);
+        assertThat(standing.isProven()).isTrue();
+
+        standing.is(2, ServerWatch.State.SILENT);
+
+        assertThat(standing.isProven()).isFalse();
+    }
+
+    @Test
+    void theOperatorIsBelievedOnlyAfterALook() throws IOException {
+        Standing standing = new Standing(voters(THREE), Set.of(), Set.of(1L, 2L, 3L));
+        assertThat(standing.isDown()).isFalse();
+
+        standing.is(1, ServerWatch.State.SILENT);
+        standing.is(2, ServerWatch.State.STOPPED);
+
+        assertThat(standing.isDown()).isTrue();
+    }
+
+    @Test
+    void aDeposedLeaderIsNotFollowed() throws IOException {
+        Standing standing = new Standing(voters(THREE), Set.of(), Set.of());
+
+        assertThat(Stream.of(1L, 2L, 1L, 2L).map(standing::leadsIn)).containsExactly(true, true, false, true);
+    }
+
+    @Test
+    void theAddressOfAnyHostCountsOnlyOnItsMachine() throws IOException {
+        Voters voters = voters(THREE.replace("zk1", "0.0.0.0"));
+
+        voters.requireAddresses(1);
+        assertThatIOException().isThrownBy(() -> voters.requireAddresses(2)).withMessageContaining("server.1");
+    }
+
+    @Test
+    void aLoneServerMayHaveBeenInAnEnsemble() throws IOException {
+        ForeignTree tree = ForeignTree.initial();
+        tree.setData("/zookeeper/config", THREE.getBytes(StandardCharsets.UTF_8), -1, 1, 1);
+
+        voters("").requireThoseOf(tree);
+        voters(THREE).requireThoseOf(tree);
+        assertThatIOException()
+                .isThrownBy(() -> voters(THREE + "server.5=zk5:1:2").requireThoseOf(tree))
+                .withMessageContaining("has the voters [1, 2, 3]");
+    }
+
+    @Test
+    void aFolderWhoseLogsAreElsewhereIsRefused(@TempDir Path folder) throws IOException {
+        Files.createFile(Files.createDirectory(folder.resolve("version-2")).resolve("snapshot.0"));
+
+        assertThatIOException().isThrownBy(() -> ServerFolder.of(folder)).withMessageContaining("dataLogDir");
+    }
+
+    private static void stop(Standing standing, long server) {
+        standing.is(server, ServerWatch.State.RUNS);
+        standing.is(server, ServerWatch.State.STOPPED);
+    }
+}

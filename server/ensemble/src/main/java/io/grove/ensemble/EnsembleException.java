@@ -1,0 +1,20 @@
+package io.grove.ensemble;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** A local ensemble cannot do what was requested; the message is one human-readable line. */
+public final class EnsembleException extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    /** Creates one. */
+    public EnsembleException(String message) {
+        super(message);
+    }
+
+    /** A folder cannot be used. The messages of Java's file exceptions are often only a path, so this adds the type. */
+    public static EnsembleException ofFolder(Path folder, IOException failure) {
+        String type = failure.getClass().getSimpleName().replace("Exception", "");
+        return new EnsembleException("can't use the folder " + folder + ": " + type + ": " + failure.getMessage());
+    }
+}

@@ -1,0 +1,56 @@
+package io.grove.ensemble;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The script that starts Grove's commands. The Java VM replaces the script's process, so that the started process is
+ * the command.
+ *
+ * @param script the script
+ * @param javaFlags flags for the Java VMs that it starts, in addition to its own
+ */
+public record Launcher(Path script, String javaFlags) {
+    /** The environment variable with the path of the script. */
+    public static final String VARIABLE = "GROVE_LAUNCHER";
+
+    /** With this environment variable a command ends when its parent process ends, for any reason. */
+    public static final String STOP_WITH_PARENT = "GROVE_STOP_WITH_PARENT";
+
+    private static final String JAVA_FLAGS_VARIABLE = "GROVE_JAVA_OPTS";
+
+    /** Without additional flags. */
+    public Launcher(Path script) {
+        this(script, "");
+    }
+
+    /** The same for short-lived processes: they start at half the cost, but run slower. */
+    public Launcher shortLived() {
+        return new Launcher(script, "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+    }
+
+    /** The script that has started this program. */
+    public static Launcher ofEnvironment() throws EnsembleException {
+        String script = System.getenv(VARIABLE);
+        if (script == null || !Files.isExecutable(Path.of(script))) {
+            throw new EnsembleException("this command has to be started by the launcher script `grove`");
+        }
+        return new Launcher(Path.of(script));
+    }
+
+    /** A process for one command, which ends when this process ends; it is not started yet. */
+    public ProcessBuilder command(List<String> arguments) {
+        List<String> line = new ArrayList<>(List.of(script.toString()));
+        line.addAll(arguments);
+        ProcessBuilder builder = new ProcessBuilder(line);
+        Map<String, String> environment = builder.environment();
+        environment.put(STOP_WITH_PARENT, "yes");
+        if (!javaFlags.isEmpty()) {
+            environment.merge(JAVA_FLAGS_VARIABLE, javaFlags, (theirs, ours) -> ours + " " + theirs);
+        }
+        return builder;
+    }
+}

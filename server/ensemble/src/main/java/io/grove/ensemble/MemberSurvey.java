@@ -1,0 +1,159 @@
+package io.grove.ensemble;
+
+import io.grove.Grove;
+import io.grove.client.MemberClient;
+import io.grove.client.MemberRole;
+import io.grove.client.MemberStatus;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Asks the members for their state. Thread-safe. */
+final class MemberSurvey implements AutoCloseable {
+    /** What is missing of a member that does not answer. */
+    static final String NO_ANSWER = "does not answer yet";
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
+    /** A young Java VM on a busy machine answers late. */
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(10);
+
+    private final Supplier<EnsembleLayout> layout;
+    private final Duration timeout;
+    private final Map<String, MemberClient> clients = new ConcurrentHashMap<>();
+
+    /** Asks the members of the layout at the time of each call. */
+    MemberSurvey(Supplier<EnsembleLayout> layout) {
+        this(layout, TIMEOUT);
+    }
+
+    private MemberSurvey(Supplier<EnsembleLayout> layout, Duration timeout) {
+        this.layout = layout;
+        this.timeout = timeout;
+    }
+
+    /** The same for members that are starting. */
+    static MemberSurvey ofStart(Supplier<EnsembleLayout> layout) {
+        return new MemberSurvey(layout, START_TIMEOUT);
+    }
+
+    /** Asks these members concurrently; those that do not answer in time are left out. */
+    Map<String, MemberStatus> statuses(List<String> ids) {
+        Map<String, CompletableFuture<@Nullable MemberStatus>> questions = new TreeMap<>();
+        ids.forEach(id -> questions.put(id, client(id).status().handle((status, failure) -> status)));
+        Map<String, MemberStatus> answers = new TreeMap<>();
+        questions.forEach((id, question) -> {
+            MemberStatus status = answerTo(question);
+            if (status != null) {
+                answers.put(id, status);
+            }
+        });
+        return answers;
+    }
+
+    private static @Nullable MemberStatus answerTo(CompletableFuture<@Nullable MemberStatus> question) {
+        try {
+            return question.join();
+        } catch (CompletionException e) {
+            return null;
+        }
+    }
+
+    private MemberClient client(String id) {
+        return clients.computeIfAbsent(
+                id,
+                key -> Grove.member(
+                        layout.get().clientAddress(key), timeout, layout.get().tls()));
+    }
+
+    /**
+     * The member that reports to lead, if a majority of its voters, including itself, reports to follow it in its term.
+     */
+    Optional<String> leader(List<String> ids) {
+        Collection<MemberStatus> statuses = statuses(ids).values();
+        return statuses.stream()
+                .filter(status -> status.raft().role() == MemberRole.LEADER)
+                .filter(status ->
+                        followersOf(status, statuses) > status.raft().voters().size() / 2)
+                .map(MemberStatus::id)
+                .findFirst();
+    }
+
+    private static long followersOf(MemberStatus leader, Collection<MemberStatus> statuses) {
+        return statuses.stream()
+                .filter(status -> leader.raft().voters().contains(status.id()))
+                .filter(status -> status.raft().term() == leader.raft().term()
+                        && status.raft().leader().equals(leader.id()))
+                .count();
+    }
+
+    /** Whether all members answer, know the same leader, and are ready for clients. */
+    boolean isReady() {
+        Collection<MemberStatus> statuses = statuses(layout.get().ids()).values();
+        return isComplete(statuses)
+                && statuses.stream().allMatch(status -> status.notReady().isEmpty());
+    }
+
+    /** What is missing before each member is ready for clients; members that are ready are left out. */
+    Map<String, String> missing() {
+        List<String> ids = layout.get().ids();
+        return missing(ids, statuses(ids));
+    }
+
+    static Map<String, String> missing(List<String> ids, Map<String, MemberStatus> statuses) {
+        boolean agree = leaders(statuses.values()).size() <= 1;
+        Map<String, String> missing = new TreeMap<>();
+        for (String id : ids) {
+            MemberStatus status = statuses.get(id);
+            if (status == null) {
+                missing.put(id, NO_ANSWER);
+            } else if (status.raft().leader().isEmpty()) {
+                missing.put(id, "knows no leader yet");
+            } else if (!status.notReady().isEmpty()) {
+                missing.put(id, status.notReady());
+            } else if (!agree) {
+                missing.put(id, "follows " + status.raft().leader() + ", others do not");
+            }
+        }
+        return missing;
+    }
+
+    /** Whether all members answer and know the same leader. */
+    boolean isComplete() {
+        return isComplete(statuses(layout.get().ids()).values());
+    }
+
+    private boolean isComplete(Collection<MemberStatus> statuses) {
+        List<String> leaders = leaders(statuses);
+        return statuses.size() == layout.get().ids().size()
+                && leaders.size() == 1
+                && !leaders.get(0).isEmpty();
+    }
+
+    private static List<String> leaders(Collection<MemberStatus> statuses) {
+        return statuses.stream()
+                .map(status -> status.raft().leader())
+                .distinct()
+                .toList();
+    }
+
+    /** Closes the connection to a member that is restarted: the old one might wait long before it reconnects. */
+    void forget(String id) {
+        MemberClient client = clients.remove(id);
+        if (client != null) {
+            client.close();
+        }
+    }
+
+    @Override
+    public void close() {
+        clients.values().forEach(MemberClient::close);
+    }
+}

@@ -1,0 +1,142 @@
+package io.grove.migration;
+
+import io.grove.server.config.RequestSizes;
+import io.grove.server.config.Settings;
+import io.grove.server.config.ZooKeeperSettings;
+import io.grove.server.request.Request;
+import io.grove.tree.AclEntry;
+import io.grove.tree.AclSchemes;
+import io.grove.tree.ZnodePath;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Names the znodes of a ZooKeeper that members with default settings would serve, but refuse to write again. */
+final class BeyondLimits {
+    private static final int MIB = 1 << 20;
+
+    /** What a request to set data has besides path and data. */
+    private static final int REQUEST_BYTES = 20;
+
+    private static final int SHOWN_CHARS_MAX = 200;
+
+    private final int requestBytesMax = ZooKeeperSettings.REQUEST_BYTES_MAX.defaultValue();
+    private final List<Finding> findings = new ArrayList<>();
+    private int neededBytes;
+
+    private record Finding(String text, boolean hasSetting) {}
+
+    void check(String path, ForeignZnode znode) {
+        int bytes = znode.data == null ? 0 : znode.data.length;
+        if (bytes > RequestSizes.DATA_BYTES_MAX) {
+            refuse(path, "has " + bytes + " bytes of data, more than any setting lets a client write");
+        } else if (bytes + path.getBytes(StandardCharsets.UTF_8).length + REQUEST_BYTES > requestBytesMax) {
+            neededBytes = Math.max(neededBytes, Math.max(1, bytes));
+            findings.add(new Finding(
+                    shown(path) + " has " + bytes + " bytes of data, too many for the default settings", true));
+        }
+        checkPath(path);
+        if (!ForeignTree.OPEN.equals(znode.acl)) {
+            checkList(path, ImportedState.acl(znode.acl).entries());
+        }
+    }
+
+    private void checkPath(String path) {
+        int names;
+        try {
+            names = new ZnodePath(path).depth();
+        } catch (IllegalArgumentException invalid) {
+            refuse(path, "can't be a znode of Grove: " + invalid.getMessage());
+            return;
+        }
+        int namesMax = Math.min(Request.PATH_NAMES_MAX, Request.ANCESTOR_CHARS_MAX / path.length());
+        if (names > namesMax) {
+            refuse(path, "has " + names + " names; a client can create a path of this length with at most " + namesMax);
+        }
+    }
+
+    private void checkList(String path, List<AclEntry> entries) {
+        if (entries.size() > AclSchemes.ENTRIES_MAX) {
+            refuse(
+                    path,
+                    "has a list of " + entries.size() + " entries; a client can set at most " + AclSchemes.ENTRIES_MAX);
+        }
+        entries.stream()
+                .filter(entry -> !AclSchemes.isValid(entry.identity(), true))
+                .map(entry -> entry.identity().scheme())
+                .distinct()
+                .forEach(scheme ->
+                        refuse(path, "has a list with an entry of the scheme " + scheme + " that no client can set"));
+    }
+
+    private void refuse(String path, String why) {
+        findings.add(new Finding(shown(path) + " " + why, false));
+    }
+
+    private static String shown(String path) {
+        return path.length() <= SHOWN_CHARS_MAX
+                ? path
+                : path.substring(0, SHOWN_CHARS_MAX / 2) + "..." + path.substring(path.length() - SHOWN_CHARS_MAX / 2);
+    }
+
+    /** The largest data that needs other settings, and for which there are some; 0 if there is none. */
+    int neededBytes() {
+        return neededBytes;
+    }
+
+    /** One sentence for each znode that other settings allow. */
+    List<String> large() {
+        return findings.stream().filter(Finding::hasSetting).map(Finding::text).toList();
+    }
+
+    /** One sentence for each znode that no setting allows. */
+    List<String> decisions() {
+        return findings.stream()
+                .filter(finding -> !finding.hasSetting())
+                .map(Finding::text)
+                .toList();
+    }
+
+    /** One sentence for each znode, and the settings that the large ones need. */
+    List<String> lines() {
+        List<String> all = new ArrayList<>(findings.stream().map(Finding::text).toList());
+        if (neededBytes > 0) {
+            long heapMib = heapBytes(neededBytes) / MIB;
+            all.add(settings(neededBytes).entrySet().stream()
+                    .map(setting -> setting.getKey() + "=" + setting.getValue())
+                    .collect(Collectors.joining(
+                            " ",
+                            "give the members ",
+                            heapMib == 0 ? "" : ", and GROVE_HEAP=" + heapMib + "m or more")));
+        }
+        return all;
+    }
+
+    /** The settings with which clients of ZooKeeper write data of this size, as far as any allow it. */
+    static Map<String, String> settings(int dataBytes) {
+        int data = rounded(dataBytes);
+        int request = RequestSizes.requestBytes(data);
+        Map<String, String> settings = new LinkedHashMap<>();
+        settings.put(Settings.DATA_BYTES_MAX.key(), data / MIB + "MiB");
+        if (request > Settings.REQUEST_BYTES_MAX.defaultValue()) {
+            settings.put(Settings.REQUEST_BYTES_MAX.key(), request / MIB + "MiB");
+        }
+        settings.put(ZooKeeperSettings.REQUEST_BYTES_MAX.key(), request / MIB + "MiB");
+        if (request > Settings.OUTBOX_BYTES_MAX.defaultValue()) {
+            settings.put(Settings.OUTBOX_BYTES_MAX.key(), request / MIB + "MiB");
+        }
+        return settings;
+    }
+
+    /** The heap that these settings need; 0 if any will do. */
+    static long heapBytes(int dataBytes) {
+        return RequestSizes.heapBytes(rounded(dataBytes), RequestSizes.requestBytes(rounded(dataBytes)));
+    }
+
+    private static int rounded(int dataBytes) {
+        return (Math.min(dataBytes, RequestSizes.DATA_BYTES_MAX) + MIB - 1) / MIB * MIB;
+    }
+}

@@ -1,0 +1,176 @@
+package io.grove.migration;
+
+import io.grove.api.internal.pem.Password;
+import io.grove.api.internal.pem.PemException;
+import io.grove.api.internal.pem.PemFiles;
+import io.grove.cli.CredentialsFile;
+import io.grove.client.Credential;
+import io.grove.tree.ZnodePath;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.ProtocolException;
+import java.net.Socket;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options of an import through the client port, and the connection that they describe. */
+final class ClientPortOptions {
+    @Option(
+            names = "--client-port",
+            description = "FROM is a client's HOST:PORT,...[/chroot], of a hosted ZooKeeper or of ClickHouse Keeper."
+                    + " Containers and znodes with a time to live become persistent.")
+    private boolean isChosen;
+
+    @Option(names = "--allow-changes", description = "With --client-port: accepts a tree that changes meanwhile.")
+    private boolean allowsChanges;
+
+    @Option(
+            names = "--auth-file",
+            paramLabel = "FILE",
+            description = "With --client-port: a file with credentials, such as digest:user:password, one per line.")
+    private @Nullable Path credentialsFile;
+
+    @Option(
+            names = "--jaas-file",
+            paramLabel = "FILE",
+            description = "With --client-port: logs in with SASL, as the section Client of this file says.")
+    private @Nullable Path jaasFile;
+
+    @Option(names = "--tls", description = "With --client-port: TLS, with the authorities that Java trusts.")
+    private boolean hasTls;
+
+    @Option(
+            names = "--tls-ca",
+            paramLabel = "FILE",
+            description = "With --client-port: TLS, with the authorities in this file: PEM, DER, PKCS #12 or JKS.")
+    private @Nullable Path authority;
+
+    @Option(names = "--tls-cert", paramLabel = "FILE", description = "Certificate to show, or a key store.")
+    private @Nullable Path certificate;
+
+    @Option(names = "--tls-key", paramLabel = "FILE", description = "Its private key, if that has a file of its own.")
+    private @Nullable Path key;
+
+    @Option(names = "--tls-ca-password-file", paramLabel = "FILE", description = "Has the trust store's password.")
+    private @Nullable Path authorityPassword;
+
+    @Option(names = "--tls-key-password-file", paramLabel = "FILE", description = "Has the key's password.")
+    private @Nullable Path keyPassword;
+
+    boolean isChosen() {
+        return isChosen;
+    }
+
+    /** Why the options do not go together; null if they do. */
+    @Nullable String conflict() {
+        Stream<@Nullable Path> files =
+                Stream.of(credentialsFile, jaasFile, authority, certificate, key, authorityPassword, keyPassword);
+        if (!isChosen && (allowsChanges || hasTls || files.anyMatch(Objects::nonNull))) {
+            return "--allow-changes, --auth-file, --jaas-file and --tls... need --client-port";
+        }
+        if (certificate == null && (key != null || keyPassword != null)) {
+            return "--tls-key and --tls-key-password-file need --tls-cert";
+        }
+        return authority == null && authorityPassword != null ? "--tls-ca-password-file needs --tls-ca" : null;
+    }
+
+    /** Copies the tree of the first server that opens a session and keeps the connection. */
+    ForeignTree read(
+            List<InetSocketAddress> servers, ZnodePath top, Consumer<String> progress, Consumer<String> remarks)
+            throws IOException {
+        List<Credential> credentials =
+                credentialsFile == null ? List.of() : CredentialsFile.read(credentialsFile, progress);
+        SaslLogin login = jaasFile == null ? null : SaslLogin.read(jaasFile, "Client");
+        Dialer dialer = dialer();
+        String service = System.getProperty("zookeeper.sasl.client.username", "zookeeper");
+        IOException problem = new IOException("no server has given its tree");
+        for (InetSocketAddress server : servers) {
+            String name = server.getHostString() + ":" + server.getPort();
+            try (Socket socket = dialer.connect(server, ClientSession.TIMEOUT_MS)) {
+                ClientSession session = new ClientSession(name, socket.getInputStream(), socket.getOutputStream());
+                if (login != null) {
+                    session.prove(login, service + "/" + server.getHostString().toLowerCase(Locale.ROOT));
+                }
+                for (Credential credential : credentials) {
+                    session.prove(credential);
+                }
+                return copy(session, top, progress, remarks);
+            } catch (ClientCopy.Refusal refusal) {
+                throw refusal;
+            } catch (AccessRefused refused) {
+                if (problem instanceof AccessRefused) {
+                    progress.accept(String.valueOf(problem.getMessage()));
+                }
+                problem = refused;
+            } catch (IOException failed) {
+                progress.accept(name + " can't be read: " + reason(failed, dialer));
+            }
+        }
+        throw problem;
+    }
+
+    private ForeignTree copy(ClientSession session, ZnodePath top, Consumer<String> progress, Consumer<String> remarks)
+            throws IOException {
+        ClientCopy copy = new ClientCopy(session, progress);
+        try {
+            ForeignTree tree = copy.read(top, allowsChanges);
+            copy.remarks().forEach(remarks);
+            session.end();
+            return tree;
+        } catch (ClientCopy.Refusal refusal) {
+            session.end();
+            throw refusal;
+        }
+    }
+
+    private Dialer dialer() throws IOException {
+        if (!hasTls && authority == null && certificate == null) {
+            return Dialer.PLAIN;
+        }
+        try {
+            return Dialer.ofClient(
+                    certificate == null
+                            ? null
+                            : PemFiles.identity(
+                                    certificate,
+                                    key == null ? certificate : key,
+                                    Password.read(keyPassword, "give --tls-key-password-file")),
+                    authority == null
+                            ? List.of()
+                            : PemFiles.certificates(
+                                    authority, Password.read(authorityPassword, "give --tls-ca-password-file")));
+        } catch (PemException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    private static String reason(IOException failure, Dialer dialer) {
+        if (failure instanceof ConnectException) {
+            return "its port is closed";
+        }
+        if (failure instanceof UnknownHostException) {
+            return "there is no such host";
+        }
+        if (failure instanceof SocketTimeoutException) {
+            return "it has not answered for " + ClientSession.TIMEOUT_MS / 1000 + " s";
+        }
+        if (failure instanceof EOFException || failure instanceof SocketException || failure instanceof SSLException) {
+            return "it has hung up, as a server does that has no leader or "
+                    + (dialer.hasTls() ? "wants another certificate (--tls-cert)" : "wants TLS (--tls, --tls-ca)");
+        }
+        boolean mayBeTls = failure instanceof ProtocolException && !dialer.hasTls();
+        return failure.getMessage() + (mayBeTls ? ", or it wants TLS (--tls, --tls-ca)" : "");
+    }
+}

@@ -1,0 +1,129 @@
+package io.grove.migration;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The data folder of a stopped ZooKeeper server, or a copy of it. */
+final class DataFolder {
+    private static final String SNAPSHOT = "snapshot.";
+    private static final String LOG = "log.";
+    /** The folder in which ZooKeeper keeps its files. */
+    private static final String INNER = "version-2";
+
+    private DataFolder() {}
+
+    /**
+     * Reads the newest complete snapshot, and the later transactions from the logs. Logs that begin with the first
+     * transaction need no snapshot.
+     *
+     * @param snapshots {@code dataDir}
+     * @param logs {@code dataLogDir}, the same by default; null for the snapshot only
+     * @param progress receives a line for each file
+     * @throws IOException if there is no data, or if it has a gap or is damaged
+     */
+    static ForeignTree read(Path snapshots, @Nullable Path logs, Consumer<String> progress) throws IOException {
+        ForeignTree newest = newest(snapshots, progress);
+        if (newest == null && (logs == null || !beginAtFirst(snapshots, logs))) {
+            throw new IOException(
+                    files(snapshots, SNAPSHOT).isEmpty()
+                            ? "there is no snapshot of ZooKeeper in " + snapshots
+                            : "no snapshot in " + snapshots + " is whole");
+        }
+        ForeignTree tree = newest == null ? ForeignTree.initial() : newest;
+        if (logs == null) {
+            return tree;
+        }
+        long begin = tree.zxid();
+        Transactions transactions = new Transactions(tree, begin);
+        if (files(logs, LOG).isEmpty()) {
+            throw new IOException("there are no logs in " + logs + ": name the dataLogDir with --logs, or say"
+                    + " --snapshot-only if all that came after the snapshot may be missing");
+        }
+        for (Path file : logsAfter(logs, begin)) {
+            LogFile.read(file, transactions);
+            progress.accept("read " + file + ": " + transactions.count() + " transactions so far");
+        }
+        return tree;
+    }
+
+    /** The logs that may have transactions after a zxid, in their order. */
+    static List<Path> logsAfter(Path logs, long zxid) throws IOException {
+        List<Path> files = files(logs, LOG);
+        List<Path> later = new ArrayList<>();
+        for (int i = 0; i < files.size(); i++) {
+            boolean isBefore = i + 1 < files.size() && zxid(files.get(i + 1), LOG) <= zxid + 1;
+            if (!isBefore && Files.size(files.get(i)) > 0) {
+                later.add(files.get(i));
+            }
+        }
+        return later;
+    }
+
+    /** The zxid in the name of the newest snapshot; 0 without one. */
+    static long newestSnapshotZxid(Path snapshots) throws IOException {
+        return files(snapshots, SNAPSHOT).stream()
+                .mapToLong(file -> zxid(file, SNAPSHOT))
+                .max()
+                .orElse(0);
+    }
+
+    /**
+     * Whether the logs begin with the very first transaction, as in a young ZooKeeper 3.4, which has no snapshot yet.
+     * That is 1, or in an ensemble the first one of epoch 1.
+     */
+    private static boolean beginAtFirst(Path snapshots, Path logs) throws IOException {
+        List<Path> files = files(logs, LOG);
+        // Files that were moved elsewhere may be incomplete.
+        if (files.isEmpty() || !inner(logs).endsWith(INNER)) {
+            return false;
+        }
+        long first = zxid(files.get(0), LOG);
+        // Only the dataDir has this file. In a dataLogDir alone, epoch 1 may continue the data of a single server.
+        return first == 1
+                || (first == (1L << 32 | 1) && Files.exists(inner(snapshots).resolve("currentEpoch")));
+    }
+
+    private static @Nullable ForeignTree newest(Path folder, Consumer<String> progress) throws IOException {
+        List<Path> files = files(folder, SNAPSHOT);
+        for (int i = files.size() - 1; i >= 0; i--) {
+            Path file = files.get(i);
+            try {
+                ForeignTree tree = SnapshotFile.read(file);
+                tree.seen(zxid(file, SNAPSHOT));
+                progress.accept("read " + file + ": " + tree.count() + " znodes");
+                return tree;
+            } catch (IOException damaged) {
+                progress.accept("passed over " + file + ": " + damaged.getMessage());
+            }
+        }
+        return null;
+    }
+
+    static Path inner(Path folder) {
+        Path inner = folder.resolve(INNER);
+        return Files.isDirectory(inner) ? inner : folder;
+    }
+
+    /** Sorted by their zxids. */
+    private static List<Path> files(Path folder, String prefix) throws IOException {
+        try (Stream<Path> files = Files.list(inner(folder))) {
+            return files.filter(file ->
+                            file.getFileName().toString().matches("\\Q" + prefix + "\\E[0-9a-f]+(\\.gz|\\.snappy)?"))
+                    .sorted(Comparator.comparingLong(file -> zxid(file, prefix)))
+                    .toList();
+        }
+    }
+
+    private static long zxid(Path file, String prefix) {
+        String name = file.getFileName().toString();
+        int dot = name.indexOf('.', prefix.length());
+        return Long.parseLong(name.substring(prefix.length(), dot < 0 ? name.length() : dot), 16);
+    }
+}

@@ -1,0 +1,287 @@
+package io.grove.migration;
+
+import io.grove.server.time.Ticker;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A ZooKeeper ensemble that is followed from leader to leader until it has stopped. One thread reads from the leader,
+ * so that the leader never waits for Grove; a {@link ServerWatch} looks at each server.
+ */
+final class FollowedEnsemble implements Source, ServerWatch.Listener, LeaderLink.Reader {
+    private static final long LOOK_EVERY_MS = 10;
+    /** Each attempt may cost the leader a whole snapshot. */
+    private static final long AFTER_REPEATED_FAILURE_MS = 2_000;
+    /** After this time without any sign of ZooKeeper, there is no use in waiting. */
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private final Voters voters;
+    private final QuorumAccess access;
+    private final FolderProof folders;
+    private final Standing standing;
+    private final Ticker ticker;
+    private final Consumer<String> progress;
+    private final List<ServerWatch> watches = new ArrayList<>();
+    private final Backlog backlog = new Backlog(Runtime.getRuntime().maxMemory() / 8);
+    private final CountDownLatch closed = new CountDownLatch(1);
+    /** The last link that has caught up, also when it has ended. */
+    private volatile @Nullable LeaderLink link;
+
+    // For the thread that reads.
+    private long zxid;
+    private long epoch = -1;
+    /** Whether the server of the present link has begun to send. */
+    private boolean hasBegun;
+
+    private final Set<String> problems = new HashSet<>();
+
+    private FollowedEnsemble(
+            Voters voters,
+            QuorumAccess access,
+            FolderProof folders,
+            Set<Long> declared,
+            Ticker ticker,
+            Consumer<String> progress) {
+        this.voters = voters;
+        this.access = access;
+        this.folders = folders;
+        this.ticker = ticker;
+        this.progress = progress;
+        standing = new Standing(voters, folders.folders().keySet(), declared);
+    }
+
+    /** Begins to follow. The operator has declared that some servers are stopped. */
+    static FollowedEnsemble start(
+            Voters voters,
+            QuorumAccess access,
+            FolderProof folders,
+            Set<Long> declared,
+            Ticker ticker,
+            Consumer<String> progress) {
+        FollowedEnsemble ensemble = new FollowedEnsemble(voters, access, folders, declared, ticker, progress);
+        voters.servers().values().forEach(server -> ensemble.watches.add(new ServerWatch(server, access, ensemble)));
+        ensemble.watches.forEach(ServerWatch::start);
+        Thread reader = new Thread(ensemble::run, "grove-follow");
+        reader.setDaemon(true);
+        reader.setUncaughtExceptionHandler((thread, defect) -> ensemble.backlog.fail(new IOException(
+                defect instanceof OutOfMemoryError
+                        ? "the tree does not fit into the heap: GROVE_JAVA_OPTS=-Xmx4g gives a command more memory"
+                        : "ZooKeeper sent something that can't be read: " + defect,
+                defect)));
+        reader.start();
+        return ensemble;
+    }
+
+    private void run() {
+        try {
+            long aliveNanos = ticker.nanos();
+            while (!closed.await(LOOK_EVERY_MS, TimeUnit.MILLISECONDS)) {
+                for (ServerWatch watch : watches) {
+                    if (standing.runs(watch.server().number()) && !backlog.isFull()) {
+                        follow(watch);
+                        aliveNanos = ticker.nanos();
+                    }
+                }
+                boolean isSettled =
+                        standing.unknown().isEmpty() || epoch >= 0 || ticker.nanos() - aliveNanos > PATIENCE_NANOS;
+                if (standing.isDown() && isSettled) {
+                    end();
+                    return;
+                }
+                if (!standing.isAnyRunning() && ticker.nanos() - aliveNanos > PATIENCE_NANOS) {
+                    throw new IOException(
+                            "the servers " + standing.unknown() + " do not answer at their ports for elections,"
+                                    + " and were not seen to stop. Check their addresses, or name them"
+                                    + " with --stopped if you know"
+                                    + " that they have");
+                }
+            }
+        } catch (IOException e) {
+            backlog.fail(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Follows a server for as long as it leads, if it does. */
+    private void follow(ServerWatch watch) throws AccessRefused, InterruptedException {
+        hasBegun = false;
+        Voters.Server server = watch.server();
+        boolean isOld = standing.isOldVersion(server.number());
+        try (LeaderLink opened = LeaderLink.open(watch.quorumAddress(), access, ServerWatch.ANSWER_MS)) {
+            ForeignTree tree = opened.catchUp(
+                    isOld ? LeaderLink.Role.OBSERVER : LeaderLink.Role.FOLLOWER_WITHOUT_VOTE, zxid, this);
+            if (tree != null) {
+                zxid = tree.zxid();
+                backlog.add(new Tree(tree));
+            }
+            epoch = opened.epoch();
+            link = opened;
+            problems.clear();
+            standing.linked(server.number(), !isOld);
+            progress.accept("following " + server + ", which leads");
+            markIfDue();
+            while (!backlog.isFull()) {
+                opened.readOne(this);
+            }
+            progress.accept("Grove is too far behind; ZooKeeper is followed again when it has caught up");
+        } catch (ConnectException follower) {
+            // Only the leader listens there.
+        } catch (AccessRefused e) {
+            if (epoch < 0 && watch.leads()) {
+                throw e;
+            }
+        } catch (IOException e) {
+            zxid = e instanceof LeaderLink.OtherHistory ? 0 : zxid;
+            String problem = "not following " + server + ": " + RunningEnsemble.reason(e);
+            if (problems.add(problem) && closed.getCount() > 0) {
+                progress.accept(problem);
+            } else if (hasBegun) {
+                closed.await(AFTER_REPEATED_FAILURE_MS, TimeUnit.MILLISECONDS);
+            }
+
+        } finally {
+            standing.unlinked();
+        }
+    }
+
+    /** ZooKeeper has stopped. Proposals that it has not committed are kept, as a restart of its leader would do. */
+    private void end() throws IOException {
+        LeaderLink last = link;
+        if (last != null && standing.isProven()) {
+            last.commitUpTo(Long.MAX_VALUE, (proposed, entry) -> backlog.add(new Transaction(entry)));
+            backlog.add(new End("the leader has sent all its proposals after it had lost its quorum", epoch));
+        } else if (folders.isEnoughFor(voters)) {
+            folders.rest(zxid == 0 ? -1 : epoch, zxid, progress).forEach(backlog::add);
+        } else {
+            throw new IOException(
+                    "ZooKeeper has stopped, but its last acknowledged writes may not have arrived, so Grove does"
+                            + " not serve. Start ZooKeeper and this command again, and stop the servers"
+                            + " in the order that it names;"
+                            + " or give it the folders of a majority of the servers");
+        }
+    }
+
+    @Override
+    public void committed(long committed, byte[] entry) {
+        standing.committed(committed);
+        if (committed > zxid) {
+            zxid = committed;
+            backlog.add(new Transaction(entry));
+        }
+    }
+
+    @Override
+    public void leadsIn(long its) throws IOException {
+        hasBegun = true;
+        if (!standing.leadsIn(its)) {
+            throw new IOException("another server has led after it");
+        }
+    }
+
+    @Override
+    public void marked(long number) {
+        standing.marked(number, Math.max(zxid, Objects.requireNonNull(link).proposedZxid()));
+        backlog.wake();
+    }
+
+    private void markIfDue() {
+        long mark = standing.dueMark();
+        LeaderLink current = link;
+        try {
+            if (mark != 0 && current != null) {
+                current.mark(mark);
+            }
+        } catch (IOException ended) {
+            // The thread that reads notices it, too.
+        }
+    }
+
+    @Override
+    public void is(Voters.Server server, ServerWatch.State state) {
+        boolean isNew = standing.is(server.number(), state);
+        markIfDue();
+        if (isNew && state == ServerWatch.State.STOPPED) {
+            progress.accept(server + " is not running");
+        }
+    }
+
+    /** Two servers lead for a while when the old one is cut off or paused. Then its link proves nothing. */
+    @Override
+    public boolean look(ServerWatch watch) {
+        long leader = standing.leader();
+        LeaderLink current = link;
+        if (current != null && leader >= 0 && leader != watch.server().number() && watch.leads()) {
+            standing.unlinked();
+            standing.forgetProof();
+            current.close();
+            return true;
+        }
+        return false;
+    }
+
+    @Override
+    public void refused(IOException why) {
+        // Later on, a server that hangs up is one that stops.
+        if (link == null) {
+            backlog.fail(why);
+        }
+    }
+
+    @Override
+    public List<Item> next() throws IOException, InterruptedException {
+        return backlog.take();
+    }
+
+    @Override
+    public String instruction() {
+        long leader = standing.leader();
+        if (standing.isProven()) {
+            return "stop the rest of ZooKeeper now: it can no longer write, and all its writes are here";
+        }
+        if (leader < 0) {
+            if (link == null || !standing.isAnyRunning() || voters.mayCommitWithout(standing.stopped())) {
+                return "";
+            }
+            return folders.isEnoughFor(voters)
+                    ? "stop the rest of ZooKeeper now: it can no longer write"
+                    : "do not stop the rest of ZooKeeper: the leader gave up before it had answered."
+                            + " Start the other servers again";
+        }
+        if (folders.isEnoughFor(voters)) {
+            return "stop all servers of ZooKeeper, at once or with the leader " + leader + " last";
+        }
+        return standing.canProve()
+                ? "stop the servers " + standing.followers() + ", but not yet the leader " + leader
+                : "do not stop ZooKeeper: for this ensemble, the command has to be repeated with the"
+                        + " folders of its servers";
+    }
+
+    @Override
+    public Optional<String> doubt() {
+        return Optional.of(standing.unknown())
+                .filter(unknown -> !unknown.isEmpty())
+                .map(unknown ->
+                        "the servers " + unknown + " do not answer, which does not count as stopped; see --stopped");
+    }
+
+    @Override
+    public void close() {
+        closed.countDown();
+        watches.forEach(ServerWatch::close);
+        LeaderLink current = link;
+        if (current != null) {
+            current.close();
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package io.grove.migration;
+
+import io.grove.command.MoveEdit;
+import io.grove.tree.SessionId;
+import io.grove.tree.Stat;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.LongUnaryOperator;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.StatPersisted;
+import org.jspecify.annotations.Nullable;
+
+/** A znode of ZooKeeper while its files are read. Its {@code cversion} counts creations of children. */
+final class ForeignZnode {
+    final TreeMap<String, ForeignZnode> children = new TreeMap<>();
+    final StatPersisted stat;
+    byte @Nullable [] data;
+    List<ACL> acl;
+
+    /** Its terms of the digests when a {@link Mirror} last sent it; null before. */
+    Mirror.@Nullable Terms sent;
+
+    ForeignZnode(byte @Nullable [] data, List<ACL> acl, StatPersisted stat) {
+        this.data = data;
+        this.acl = acl;
+        this.stat = stat;
+    }
+
+    long creations() {
+        return Integer.toUnsignedLong(stat.getCversion());
+    }
+
+    /**
+     * Its metadata in Grove. The clocks of ZooKeeper's leaders may have gone back; Grove requires that a znode is not
+     * changed before its creation.
+     *
+     * @param session its owner, if it is ephemeral
+     * @param numChildren the number of children to count
+     * @param time corrects a time from a wrong clock
+     */
+    Stat stat(SessionId session, int numChildren, LongUnaryOperator time) {
+        long owner = stat.getEphemeralOwner();
+        long ttlMs = session.isNone() && Owners.hasTtl(owner) ? Owners.ttlMs(owner) : 0;
+        long ctimeMs = time.applyAsLong(stat.getCtime());
+        return new Stat(
+                stat.getCzxid(),
+                stat.getMzxid(),
+                stat.getPzxid(),
+                ctimeMs,
+                Math.max(ctimeMs, time.applyAsLong(stat.getMtime())),
+                Integer.toUnsignedLong(stat.getVersion()),
+                2 * creations() - numChildren,
+                Integer.toUnsignedLong(stat.getAversion()),
+                session,
+                data == null ? 0 : data.length,
+                numChildren,
+                MoveEdit.PutZnode.kind(session, ttlMs, owner == Owners.CONTAINER),
+                ttlMs);
+    }
+}

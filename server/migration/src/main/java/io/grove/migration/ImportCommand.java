@@ -1,0 +1,265 @@
+package io.grove.migration;
+
+import io.grove.cli.GroveCli;
+import io.grove.cli.JsonLine;
+import io.grove.cli.Output;
+import io.grove.cli.OutputOptions;
+import io.grove.cli.file.PartFile;
+import io.grove.cli.file.UserPath;
+import io.grove.file.PrivateFiles;
+import io.grove.machine.MachineState;
+import io.grove.server.time.SystemTicker;
+import io.grove.snapshot.SnapshotSummary;
+import io.grove.snapshot.SnapshotWriter;
+import io.grove.tree.ZnodePath;
+import java.io.BufferedOutputStream;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code grove import}: makes a backup of Grove out of what a ZooKeeper has, or out of an export. */
+@Command(
+        name = "import",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Makes a backup out of what a ZooKeeper 3.4 to 3.9 has, with which a new ensemble begins.",
+            "Versions, zxids, times, access control lists and quotas are kept; sessions and ephemerals are not.",
+            "It also reads what 'grove export' prints, and refuses it if a znode is missing."
+        },
+        footer = {
+            "",
+            "What ZooKeeper writes later is missing. A folder may be a copy; that of a running server can change"
+                    + " while it is read.",
+            "Exit codes: 1 FROM can't be read or the backup not be written, 2 usage."
+        })
+public final class ImportCommand implements Callable<Integer> {
+    private static final int BUFFER_BYTES = 256 << 10;
+    private static final String SERVER = "(\\[[^/\\],]+]|[^/:,]+):\\d{1,5}";
+    private static final Pattern SERVERS = Pattern.compile(SERVER + "(," + SERVER + ")*");
+
+    @Parameters(
+            index = "0",
+            paramLabel = "FROM",
+            description = {
+                "ZooKeeper's dataDir, or the zoo.cfg that names it; or of servers that run, HOST:PORT,..."
+                        + " where they listen for each other: the first port of each server.N of their"
+                        + " configuration, 2888 by convention.",
+                "Or a file with the output of 'grove export', which may be compressed with gzip; - reads the"
+                        + " standard input."
+            })
+    private String from = "";
+
+    @Parameters(index = "1", paramLabel = "FILE", description = "The backup to write. It must not exist.")
+    private Path file = Path.of("");
+
+    @Option(names = "--logs", paramLabel = "FOLDER", description = "ZooKeeper's dataLogDir. Default: its dataDir")
+    private @Nullable Path logs;
+
+    @Option(names = "--snapshot-only", description = "Leaves out what is in the logs, if there are any.")
+    private boolean isSnapshotOnly;
+
+    @Option(
+            names = "--config",
+            paramLabel = "ZOO.CFG",
+            description = "The configuration of a server, for servers that want TLS or SASL of each other.")
+    private @Nullable Path config;
+
+    @Mixin
+    private final ClientPortOptions clientPort = new ClientPortOptions();
+
+    @Mixin
+    private final OutputOptions output = new OutputOptions();
+
+    @Spec
+    @SuppressWarnings("NullAway.Init")
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() throws AccessDeniedException {
+        if (Files.exists(file)) {
+            throw wrongUsage(file + " exists");
+        }
+        String conflict = clientPort.conflict();
+        if (conflict != null) {
+            throw wrongUsage(conflict);
+        }
+        if (config != null && (clientPort.isChosen() || !SERVERS.matcher(from).matches())) {
+            throw wrongUsage("--config is for the ports at which servers listen for each other");
+        }
+        try {
+            List<String> remarks = new ArrayList<>();
+            MachineState state = !clientPort.isChosen() && isExport() ? ofExport(remarks) : ofZooKeeper(remarks);
+            write(state);
+            remarks.forEach(this::progress);
+            say(SnapshotSummary.of(state));
+            return 0;
+        } catch (AccessDeniedException e) {
+            throw e; // Its message is only the path. All commands share the sentence for it.
+        } catch (IOException | IllegalArgumentException e) {
+            progress("grove: " + e.getMessage());
+            return GroveCli.REFUSED;
+        }
+    }
+
+    /** A pipe can be read only once, and only an export comes through one. */
+    private boolean isExport() throws IOException {
+        Path source = UserPath.of(from);
+        return from.equals("-")
+                || (Files.isRegularFile(source)
+                        ? ExportFile.isOne(source)
+                        : Files.exists(source) && !Files.isDirectory(source));
+    }
+
+    private MachineState ofExport(List<String> remarks) throws IOException {
+        refuseOptionsOfFolders();
+        // The streams of Files cannot say how much a pipe holds, which buffers ask.
+        try (InputStream in = from.equals("-")
+                ? System.in
+                : new FileInputStream(UserPath.of(from).toFile())) {
+            return ExportFile.read(in, remarks::add);
+        } catch (IllegalArgumentException e) {
+            throw new IOException(from + ": " + e.getMessage(), e);
+        }
+    }
+
+    private MachineState ofZooKeeper(List<String> remarks) throws IOException {
+        ForeignTree tree;
+        if (clientPort.isChosen()) {
+            tree = ofClientPort(remarks);
+        } else {
+            tree = SERVERS.matcher(from).matches() ? ofServers() : ofFolder();
+        }
+        long nowMs = new SystemTicker().wallMillis();
+        remarks.addAll(Remarks.about(tree, nowMs).lines());
+        return ImportedState.of(tree, nowMs);
+    }
+
+    private void refuseOptionsOfFolders() {
+        if (logs != null || isSnapshotOnly) {
+            throw wrongUsage("--logs and --snapshot-only are for a dataDir");
+        }
+    }
+
+    private ForeignTree ofClientPort(List<String> remarks) throws IOException {
+        refuseOptionsOfFolders();
+        int slash = from.indexOf('/');
+        String servers = slash < 0 ? from : from.substring(0, slash);
+        if (!SERVERS.matcher(servers).matches()) {
+            throw wrongUsage("with --client-port, FROM is HOST:PORT,...[/chroot]");
+        }
+        ZnodePath top = slash < 0 ? ZnodePath.ROOT : new ZnodePath(from.substring(slash));
+        return clientPort.read(addresses(servers), top, this::progress, remarks::add);
+    }
+
+    private ForeignTree ofServers() throws IOException {
+        refuseOptionsOfFolders();
+        List<InetSocketAddress> servers = addresses(from);
+        QuorumAccess access = config == null ? QuorumAccess.PLAIN : QuorumAccess.of(readConfig(config));
+        try {
+            return RunningEnsemble.read(servers, access, this::progress);
+        } catch (IOException e) {
+
+            boolean hasAnswered = Stream.of(e.getSuppressed())
+                    .anyMatch(one -> !(one instanceof ConnectException || one instanceof UnknownHostException));
+            if (config == null && hasAnswered) {
+                progress("servers that want TLS or SASL of each other need --config,"
+                        + " and a port for clients needs --client-port");
+            }
+            throw e;
+        }
+    }
+
+    private ZooCfg readConfig(Path named) throws IOException {
+        if (!Files.exists(named) || Files.isDirectory(named)) {
+            throw wrongUsage("there is no file " + named);
+        }
+        return ZooCfg.read(named);
+    }
+
+    private List<InetSocketAddress> addresses(String list) {
+        List<InetSocketAddress> servers = new ArrayList<>();
+        for (String server : list.split(",", -1)) {
+            int colon = server.lastIndexOf(':');
+            int port = Integer.parseInt(server.substring(colon + 1));
+            if (port > 65_535) {
+                throw wrongUsage("there is no port " + port);
+            }
+            servers.add(new InetSocketAddress(server.substring(0, colon), port));
+        }
+        return servers;
+    }
+
+    private ForeignTree ofFolder() throws IOException {
+        Path folder = UserPath.of(from);
+        Path logFolder = logs == null ? folder : logs;
+        if (Files.isRegularFile(folder)) {
+            ServerConfig server = ServerConfig.read(folder);
+            folder = server.snapshots();
+            logFolder = logs == null ? server.logs() : logs;
+        }
+        for (Path needed : new Path[] {folder, logFolder}) {
+            if (!Files.isDirectory(needed)) {
+                throw wrongUsage("there is no folder " + needed);
+            }
+        }
+        return DataFolder.read(folder, isSnapshotOnly ? null : logFolder, this::progress);
+    }
+
+    private ParameterException wrongUsage(String problem) {
+        return new ParameterException(spec.commandLine(), problem);
+    }
+
+    /** The file gets its name when it is complete and on the disk, so that no reader sees half of it. */
+    private void write(MachineState state) throws IOException {
+        Path parent = file.toAbsolutePath().getParent();
+        if (parent != null && !Files.isDirectory(parent)) {
+            throw new IOException("there is no folder " + parent);
+        }
+        try (PartFile part = new PartFile(file, PrivateFiles.fileAttributes(file))) {
+            OutputStream out = new BufferedOutputStream(part.out(), BUFFER_BYTES);
+            SnapshotWriter.write(state, out);
+            out.flush();
+            part.moveTo(file);
+        }
+    }
+
+    private void say(SnapshotSummary summary) {
+        String digest = HexFormat.of().toHexDigits(summary.digest());
+        JsonLine fields = new JsonLine()
+                .put("file", file.toString())
+                .put("znodes", summary.znodes())
+                .put("data_bytes", summary.dataBytes())
+                .put("quotas", summary.quotas())
+                .put("zxid", summary.zxid())
+                .put("digest", digest);
+        String text = "%s: %,d znodes, %,d bytes of data, %,d quotas, zxid %d, digest %s"
+                .formatted(file, summary.znodes(), summary.dataBytes(), summary.quotas(), summary.zxid(), digest);
+        String next = "Try it: grove up --data NEW-FOLDER --set restore.file=" + file.toAbsolutePath();
+        output.output().result(fields, summary.zxid(), List.of(text, next));
+    }
+
+    private void progress(String line) {
+        Output.say(spec.commandLine().getErr(), line);
+    }
+}

@@ -1,0 +1,252 @@
+package io.grove.migration;
+
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.security.SecureRandom;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import org.apache.jute.BinaryInputArchive;
+import org.apache.jute.BinaryOutputArchive;
+import org.apache.jute.InputArchive;
+import org.apache.jute.OutputArchive;
+import org.apache.zookeeper.server.quorum.QuorumPacket;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A connection to the leader of a ZooKeeper ensemble, as a server that no configuration names and that has no vote. The
+ * leader sends its tree, or what came after a zxid, and then all that it does. Follows ZooKeeper's {@code Learner} and
+ * {@code LearnerHandler}. One thread reads; any may call {@link #mark} and {@link #close}.
+ */
+final class LeaderLink implements AutoCloseable {
+    private static final int TIMEOUT_MS = 30_000;
+    private static final int CONNECT_MS = 2_000;
+    private static final int PROPOSAL = 2;
+    private static final int ACK = 3;
+    private static final int COMMIT = 4;
+    private static final int PING = 5;
+    private static final int REVALIDATE = 6;
+    private static final int INFORM = 8;
+    private static final int COMMIT_AND_ACTIVATE = 9;
+    private static final int NEW_LEADER = 10;
+    private static final int FOLLOWER_INFO = 11;
+    private static final int UP_TO_DATE = 12;
+    private static final int DIFF = 13;
+    private static final int TRUNC = 14;
+    private static final int SNAP = 15;
+    private static final int OBSERVER_INFO = 16;
+    private static final int LEADER_INFO = 17;
+    private static final int ACK_EPOCH = 18;
+    private static final int INFORM_AND_ACTIVATE = 19;
+    private static final int PROTOCOL = 0x10000;
+
+    private final Socket socket;
+    private final InputArchive in;
+    private final OutputArchive out;
+    private final OutputStream buffer;
+    private final Deque<QuorumPacket> proposed = new ArrayDeque<>();
+    private long epoch;
+    private boolean isAcknowledging;
+
+    /** How the leader treats the connection. */
+    enum Role {
+        /** It sends transactions when they are committed. */
+        OBSERVER,
+        /** It sends them before that. Only for servers from 3.5 on: earlier ones would count it as a voter. */
+        FOLLOWER_WITHOUT_VOTE
+    }
+
+    /** Receives what the leader sends. */
+    interface Reader {
+        /** A committed transaction with its header. */
+        void committed(long zxid, byte[] entry) throws IOException;
+
+        /** The leader has answered this {@link #mark}, so all that it had proposed before has arrived. */
+        default void marked(long number) {}
+
+        /** The server leads in this epoch. Comes before all else. */
+        default void leadsIn(long epoch) throws IOException {}
+    }
+
+    /** The leader does not have the zxid after which it was asked to continue. */
+    static final class OtherHistory extends IOException {
+        private static final long serialVersionUID = 1;
+
+        OtherHistory() {
+            super("it lacks transactions that an earlier leader has committed");
+        }
+    }
+
+    private LeaderLink(Socket socket) throws IOException {
+        this.socket = socket;
+        buffer = new BufferedOutputStream(socket.getOutputStream());
+        out = BinaryOutputArchive.getArchive(buffer);
+        in = new BinaryInputArchive(
+                new DataInputStream(new BufferedInputStream(socket.getInputStream(), 1 << 16)),
+                SnapshotFile.LENGTH_MAX,
+                0);
+    }
+
+    /** A server number that no server has, and no other run of a command. */
+    static long stranger() {
+        return 1L << 40 | (new SecureRandom().nextInt() & Integer.MAX_VALUE);
+    }
+
+    /** Connects to the port at which a server listens while it leads. */
+    static LeaderLink open(InetSocketAddress server, QuorumAccess access) throws IOException {
+        return open(server, access, TIMEOUT_MS);
+    }
+
+    /** The same for a server that has this time to say that it leads. */
+    static LeaderLink open(InetSocketAddress server, QuorumAccess access, int answerMs) throws IOException {
+        Socket socket = access.connect(server, CONNECT_MS);
+        try {
+            socket.setSoTimeout(answerMs);
+            access.authenticate(socket, server.getHostString());
+            return new LeaderLink(socket);
+        } catch (IOException e) {
+            socket.close();
+            throw e;
+        }
+    }
+
+    /**
+     * Asks for what came after a zxid, and reads until that is one state of the leader.
+     *
+     * @param afterZxid 0 for everything
+     * @param later receives the transactions, if the leader continues from that zxid
+     * @return null in that case; otherwise the whole tree
+     */
+    @Nullable ForeignTree catchUp(Role role, long afterZxid, Reader later) throws IOException {
+        introduce(role, afterZxid);
+        later.leadsIn(epoch);
+        QuorumPacket first = next();
+        if (first.getType() == TRUNC) {
+            throw new OtherHistory();
+        }
+        if (first.getType() == DIFF && afterZxid != 0) {
+            readUntilUpToDate(later);
+            return null;
+        }
+        ForeignTree tree = switch (first.getType()) {
+            case SNAP -> SnapshotFile.readContent(in);
+            case DIFF -> ForeignTree.initial();
+            default -> throw unexpected(first);
+        };
+        if (first.getType() == SNAP) {
+            in.readString(""); // Its signature.
+            tree.seen(first.getZxid());
+        }
+        // The leader went on while it sent the tree, which has only parts of those transactions.
+        Transactions transactions = new Transactions(tree, tree.zxid());
+        readUntilUpToDate((zxid, entry) -> LogFile.take(entry, transactions));
+        return tree;
+    }
+
+    private void introduce(Role role, long afterZxid) throws IOException {
+        // The rest is the version of its configuration: none.
+        ByteBuffer who = ByteBuffer.allocate(20).putLong(stranger()).putInt(PROTOCOL);
+        send(role == Role.OBSERVER ? OBSERVER_INFO : FOLLOWER_INFO, 0, who.array());
+        QuorumPacket leader = next();
+        if (leader.getType() != LEADER_INFO) {
+            throw new IOException("it speaks the protocol of ZooKeeper 3.3, or another");
+        }
+        socket.setSoTimeout(TIMEOUT_MS);
+        epoch = leader.getZxid() >>> Integer.SIZE;
+        // A server that sends -1 does not take part in the choice of an epoch.
+        send(ACK_EPOCH, afterZxid, ByteBuffer.allocate(4).putInt(-1).array());
+    }
+
+    private void readUntilUpToDate(Reader reader) throws IOException {
+        for (QuorumPacket packet = next(); packet.getType() != UP_TO_DATE; packet = next()) {
+            take(packet, reader);
+        }
+    }
+
+    /** Reads one packet, and answers it. */
+    void readOne(Reader reader) throws IOException {
+        take(next(), reader);
+    }
+
+    private void take(QuorumPacket packet, Reader reader) throws IOException {
+        byte[] data = packet.getData();
+        long zxid = packet.getZxid();
+        switch (packet.getType()) {
+            case PROPOSAL -> {
+                proposed.add(packet);
+                // The leader counts nothing, but would drop a link that does not answer.
+                if (isAcknowledging) {
+                    send(ACK, zxid, null);
+                }
+            }
+            case NEW_LEADER -> {
+                send(ACK, zxid, null);
+                isAcknowledging = true;
+            }
+            case COMMIT, COMMIT_AND_ACTIVATE -> commitUpTo(zxid, reader);
+            case INFORM -> inform(zxid, data, reader);
+            case INFORM_AND_ACTIVATE -> inform(zxid, Arrays.copyOfRange(data, Long.BYTES, data.length), reader);
+            case PING -> send(PING, zxid, new byte[0]); // It keeps no session alive.
+            case REVALIDATE -> reader.marked(ByteBuffer.wrap(data).getLong());
+            default -> throw unexpected(packet);
+        }
+    }
+
+    private void inform(long zxid, byte[] entry, Reader reader) throws IOException {
+        proposed.removeIf(packet -> packet.getZxid() <= zxid);
+        reader.committed(zxid, entry);
+    }
+
+    /** Passes on the proposals up to a zxid. */
+    void commitUpTo(long zxid, Reader reader) throws IOException {
+        while (!proposed.isEmpty() && proposed.getFirst().getZxid() <= zxid) {
+            QuorumPacket packet = proposed.removeFirst();
+            reader.committed(packet.getZxid(), packet.getData());
+        }
+    }
+
+    /** The zxid of the newest proposal that is not committed; 0 without one. For the thread that reads. */
+    long proposedZxid() {
+        return proposed.isEmpty() ? 0 : proposed.getLast().getZxid();
+    }
+
+    /** The epoch in which the server leads. */
+    long epoch() {
+        return epoch;
+    }
+
+    /** Asks whether a session with this small number exists. None does, but the answer queues behind all proposals. */
+    void mark(long number) throws IOException {
+        send(REVALIDATE, -1, ByteBuffer.allocate(12).putLong(number).putInt(1).array());
+    }
+
+    private static IOException unexpected(QuorumPacket packet) {
+        return new IOException("it sent a packet of the type " + packet.getType());
+    }
+
+    private synchronized void send(int type, long zxid, byte @Nullable [] data) throws IOException {
+        out.writeRecord(new QuorumPacket(type, zxid, data, null), "");
+        buffer.flush();
+    }
+
+    private QuorumPacket next() throws IOException {
+        QuorumPacket packet = new QuorumPacket();
+        in.readRecord(packet, "");
+        return packet;
+    }
+
+    @Override
+    public void close() {
+        try {
+            socket.close();
+        } catch (IOException closed) {
+            // Nothing waits to be sent.
+        }
+    }
+}

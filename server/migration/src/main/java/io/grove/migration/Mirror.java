@@ -1,0 +1,201 @@
+package io.grove.migration;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.grove.command.MoveEdit;
+import io.grove.machine.StateDigest;
+import io.grove.server.endpoint.zookeeper.QuotaZnodes;
+import io.grove.server.session.SecretHash;
+import io.grove.server.time.Ticker;
+import io.grove.tree.Acl;
+import io.grove.tree.SessionId;
+import io.grove.tree.SystemPaths;
+import io.grove.tree.ZnodePath;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns a tree of ZooKeeper, and then its changes, into the edits that make Grove's equal. A znode that changes often
+ * between two calls of {@link #update} is sent once. Every prefix of the edits leaves a sound state.
+ */
+final class Mirror implements ForeignTree.Listener {
+    /** ZooKeeper seeds the passwords of sessions with their ids and this number. */
+    private static final long PASSWORD_SEED = 0xB3415C00L;
+
+    private static final int PASSWORD_BYTES = 16;
+
+    /** For the owner of an ephemeral that ZooKeeper has failed to delete. A restart would delete it, too. */
+    private static final int TIMEOUT_OF_LOST_MS = 1;
+
+    /** Later times come from a wrong clock. */
+    private static final long AHEAD_MS_MAX = 30_000;
+
+    private final ForeignTree tree;
+    private final boolean isQuotaEnforced;
+    private final Ticker ticker;
+    /** Sorted, so that parents come first. */
+    private final SortedMap<String, ForeignZnode> changed = new TreeMap<>();
+
+    private final List<String> deleted = new ArrayList<>();
+    private final Set<Long> changedSessions = new HashSet<>();
+    private final Map<Long, Long> sessionTerms = new HashMap<>();
+    private final Map<ZnodePath, Long> quotaTerms = new HashMap<>();
+    private long groveDigest;
+    private long zooKeeperDigest;
+    private long asciiDigest;
+
+    /** The terms of a znode in Grove's digest, and in ZooKeeper's with either encoding of paths. */
+    record Terms(long ofGrove, long ofZooKeeper, long ofAscii) {
+        static final Terms NONE = new Terms(0, 0, 0);
+    }
+
+    /** Receives the edits. */
+    interface Target {
+        void add(MoveEdit edit) throws IOException;
+    }
+
+    Mirror(ForeignTree tree, boolean isQuotaEnforced, Ticker ticker) {
+        this.isQuotaEnforced = isQuotaEnforced;
+        this.tree = tree;
+        this.ticker = ticker;
+        tree.tell(this);
+    }
+
+    /** The digest that Grove's copy has after all edits up to now. */
+    long groveDigest() {
+        return groveDigest;
+    }
+
+    /**
+     * Whether the same znodes have this digest by ZooKeeper's method. That encodes paths as its JVM does by default:
+     * before Java 18 in ASCII, if the process has no locale.
+     */
+    boolean hasZooKeeperDigest(long digest) {
+        return digest == zooKeeperDigest || digest == asciiDigest;
+    }
+
+    /** Gives all sessions and znodes. Comes before the first transaction is applied. */
+    void copy(Target target) throws IOException {
+        for (long session : tree.sessions().keySet()) {
+            putSession(session, target);
+        }
+        tree.walk((path, znode) -> put(path, znode, target));
+    }
+
+    /** Gives what has changed since the last call. */
+    void update(Target target) throws IOException {
+        for (String path : deleted) {
+            target.add(new MoveEdit.RemoveZnode(new ZnodePath(path)));
+            putQuota(path, null, target);
+        }
+        for (Map.Entry<String, ForeignZnode> znode : changed.entrySet()) {
+            put(znode.getKey(), znode.getValue(), target);
+        }
+        for (long session : changedSessions) {
+            if (tree.sessions().containsKey(session)) {
+                putSession(session, target);
+            } else if (sessionTerms.containsKey(session)) {
+                groveDigest -= sessionTerms.remove(session);
+                target.add(new MoveEdit.RemoveSession(new SessionId(session)));
+            }
+        }
+        deleted.clear();
+        changed.clear();
+        changedSessions.clear();
+    }
+
+    /** Gives {@code /zookeeper} again, because Grove takes its list only with the last step. */
+    void finish(Target target) throws IOException {
+        put(SystemPaths.ZOOKEEPER.value(), Objects.requireNonNull(tree.find(SystemPaths.ZOOKEEPER.value())), target);
+    }
+
+    @Override
+    public void changed(String path, ForeignZnode znode) {
+        changed.put(path, znode);
+    }
+
+    @Override
+    public void deleted(String path, ForeignZnode znode) {
+        changed.remove(path);
+        if (znode.sent != null) {
+            deleted.add(path);
+            count(znode, Terms.NONE);
+        }
+    }
+
+    @Override
+    public void sessionChanged(long session) {
+        changedSessions.add(session);
+    }
+
+    private void put(String path, ForeignZnode znode, Target target) throws IOException {
+        if (path.equals(SystemPaths.CONFIG.value())) {
+            return; // It describes the old ensemble; the new one writes its own.
+        }
+        long owner = znode.stat.getEphemeralOwner();
+        SessionId session = tree.isSession(owner) ? new SessionId(owner) : SessionId.NONE;
+        if (!session.isNone()) {
+            putSession(owner, target);
+        }
+        long nowMs = ticker.wallMillis();
+        MoveEdit.PutZnode put = new MoveEdit.PutZnode(
+                path.isEmpty() ? ZnodePath.ROOT : new ZnodePath(path),
+                znode.stat(session, 0, time -> time > nowMs + AHEAD_MS_MAX ? nowMs : Math.max(0, time)),
+                ForeignTree.OPEN.equals(znode.acl) ? Acl.OPEN : ImportedState.acl(znode.acl),
+                znode.data);
+        try {
+            long term = TreeDigest.term(path, UTF_8, znode);
+            long ascii = path.chars().allMatch(c -> c < 0x80) ? term : TreeDigest.term(path, US_ASCII, znode);
+            count(znode, new Terms(StateDigest.moved(put, znode.children.size()), term, ascii));
+        } catch (IllegalArgumentException e) {
+            throw new IOException(put.path() + " can't be moved: " + e.getMessage(), e);
+        }
+        target.add(put);
+        putQuota(path, znode.data, target);
+    }
+
+    private void count(ForeignZnode znode, Terms terms) {
+        Terms old = Objects.requireNonNullElse(znode.sent, Terms.NONE);
+        groveDigest += terms.ofGrove() - old.ofGrove();
+        zooKeeperDigest += terms.ofZooKeeper() - old.ofZooKeeper();
+        asciiDigest += terms.ofAscii() - old.ofAscii();
+        znode.sent = terms;
+    }
+
+    private void putQuota(String path, byte @Nullable [] data, Target target) throws IOException {
+        var meant = QuotaZnodes.quota(path, data);
+        if (meant != null) {
+            MoveEdit.PutQuota put =
+                    new MoveEdit.PutQuota(meant.path(), (isQuotaEnforced ? meant : QuotaZnodes.warning(meant)).quota());
+            long term = StateDigest.moved(put);
+            groveDigest += term - Objects.requireNonNullElse(quotaTerms.put(put.path(), term), 0L);
+            target.add(put);
+        }
+    }
+
+    /** Gives a session, unless Grove has it. */
+    private void putSession(long session, Target target) throws IOException {
+        if (!sessionTerms.containsKey(session)) {
+            byte[] password = new byte[PASSWORD_BYTES];
+            new Random(session ^ PASSWORD_SEED).nextBytes(password);
+            MoveEdit.PutSession put = new MoveEdit.PutSession(
+                    new SessionId(session),
+                    tree.sessions().getOrDefault(session, TIMEOUT_OF_LOST_MS),
+                    SecretHash.of(password));
+            sessionTerms.put(session, StateDigest.moved(put));
+            groveDigest += StateDigest.moved(put);
+            target.add(put);
+        }
+    }
+}

@@ -1,0 +1,152 @@
+package io.grove.migration;
+
+import io.grove.command.MoveEdit;
+import io.grove.server.time.Ticker;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Copies what a {@link Source} gives to Grove, compares both, and lets Grove serve at the source's end. */
+final class Move {
+    private static final long REPORT_EVERY_NANOS = TimeUnit.SECONDS.toNanos(5);
+    /** Grove counts as caught up when the changes that had gathered were sent within this time. */
+    private static final long CAUGHT_UP_MS = 500;
+
+    private final MoveSteps steps;
+    private final Voters voters;
+    private final boolean isDigestChecked;
+    private final Ticker ticker;
+    private final Consumer<String> progress;
+    private @Nullable Copy copy;
+    private String instruction = "";
+    /** Whether Grove has caught up since the tree was copied. */
+    private boolean isReady;
+
+    private long reportedNanos;
+    private long copiedZnodes;
+
+    /** One tree on its way. */
+    private record Copy(ForeignTree tree, Voters voters, Transactions transactions, Mirror mirror) {}
+
+    /** What has moved. */
+    record Done(long znodes, int sessions, long zxid, String proof) {}
+
+    Move(MoveSteps steps, Voters voters, boolean isDigestChecked, Ticker ticker, Consumer<String> progress) {
+        this.steps = steps;
+        this.voters = voters;
+        this.isDigestChecked = isDigestChecked;
+        this.ticker = ticker;
+        this.progress = progress;
+        reportedNanos = ticker.nanos();
+    }
+
+    /** Returns when Grove serves. */
+    Done run(Source source) throws IOException, InterruptedException {
+        while (true) {
+            List<Source.Item> items = source.next();
+            long beganNanos = ticker.nanos();
+            for (Source.Item item : items) {
+                if (item instanceof Source.Tree whole) {
+                    begin(whole.tree());
+                } else if (item instanceof Source.Transaction transaction) {
+                    LogFile.take(
+                            transaction.entry(), Objects.requireNonNull(copy).transactions());
+                } else if (item instanceof Source.End end) {
+                    return finish(Objects.requireNonNull(copy), end);
+                }
+            }
+            if (copy != null && !items.isEmpty()) {
+                update(copy);
+                steps.compare(copy.mirror().groveDigest());
+            }
+            report(source, items.size(), TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - beganNanos));
+        }
+    }
+
+    private void begin(ForeignTree tree) throws IOException {
+        voters.requireThoseOf(tree);
+        progress.accept("copying %,d znodes and %,d sessions"
+                .formatted(tree.count(), tree.sessions().size()));
+
+        instruction = "";
+        isReady = false;
+        copiedZnodes = 0;
+        copy = new Copy(
+                tree,
+                Voters.in(tree),
+                new Transactions(tree, tree.zxid()),
+                new Mirror(tree, steps.isQuotaEnforced(), ticker));
+        steps.at(tree.zxid());
+        steps.begin();
+        copy.mirror().copy(edit -> {
+            steps.add(edit);
+            copiedZnodes += edit instanceof MoveEdit.PutZnode ? 1 : 0;
+            if (isReportDue()) {
+                progress.accept("copied %,d of %,d znodes".formatted(copiedZnodes, tree.count()));
+            }
+        });
+    }
+
+    private void update(Copy current) throws IOException {
+        if (!Voters.in(current.tree()).equals(current.voters())) {
+            throw new IOException(
+                    "a reconfig has changed ZooKeeper's voters: repeat the command with the current configuration");
+        }
+        steps.at(current.tree().zxid());
+        current.mirror().update(steps);
+        OptionalLong digest = current.transactions().digest();
+        if (isDigestChecked && digest.isPresent() && !current.mirror().hasZooKeeperDigest(digest.getAsLong())) {
+            throw new IOException(
+                    "at zxid 0x" + Long.toHexString(current.tree().zxid()) + " the copy differs from the digest that"
+                            + " ZooKeeper has of its tree. If its servers report the same"
+                            + " (digest_mismatches_count), restart them"
+                            + " one by one, or say --ignore-digest");
+        }
+    }
+
+    private Done finish(Copy current, Source.End end) throws IOException {
+        ForeignTree tree = current.tree();
+        tree.seen(end.seenZxid(tree.zxid()));
+        update(current);
+        current.mirror().finish(steps);
+        steps.finish(current.mirror().groveDigest());
+        return new Done(tree.count(), tree.sessions().size(), tree.zxid(), end.proof());
+    }
+
+    private void report(Source source, int transactions, long lagMs) {
+        String now = source.instruction();
+        instruction = now.isEmpty() ? "" : instruction;
+        if (copy != null && !now.isEmpty() && !now.equals(instruction) && (isReady || lagMs < CAUGHT_UP_MS)) {
+            isReady = true;
+            instruction = now;
+            progress.accept(state(copy, transactions, lagMs));
+            source.doubt().ifPresent(progress);
+            progress.accept("next: " + now);
+        } else if (isReportDue()) {
+            progress.accept(copy == null || now.isEmpty() ? "waiting for ZooKeeper" : state(copy, transactions, lagMs));
+            source.doubt().ifPresent(progress);
+        }
+    }
+
+    private String state(Copy current, int transactions, long lagMs) {
+        boolean isCompared = isDigestChecked && current.transactions().digest().isPresent();
+        return "zxid 0x%x, %,d znodes, %,d sessions; lag: %,d transactions, %,d ms; Grove's tree equals %s"
+                .formatted(
+                        current.tree().zxid(),
+                        current.tree().count(),
+                        current.tree().sessions().size(),
+                        transactions,
+                        lagMs,
+                        isCompared ? "ZooKeeper's by its digest" : "what ZooKeeper sent");
+    }
+
+    private boolean isReportDue() {
+        boolean isDue = ticker.nanos() - reportedNanos > REPORT_EVERY_NANOS;
+        reportedNanos = isDue ? ticker.nanos() : reportedNanos;
+        return isDue;
+    }
+}

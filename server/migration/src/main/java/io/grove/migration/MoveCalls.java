@@ -1,0 +1,57 @@
+package io.grove.migration;
+
+import io.grove.client.ClientConfig;
+import io.grove.client.GroveException;
+import io.grove.client.internal.InternalCalls;
+import io.grove.codec.MoveCodec;
+import io.grove.command.Command;
+import io.grove.move.v1.MoveRequest;
+import io.grove.move.v1.MoveResponse;
+import io.grove.move.v1.MoveServiceGrpc;
+import java.util.concurrent.CompletionException;
+
+/** Calls the service for moves at any member that answers. Failures are thrown as {@link GroveException}. */
+public final class MoveCalls implements AutoCloseable {
+    private final InternalCalls calls;
+
+    /**
+     * How far the move is.
+     *
+     * @param isFinished whether the ensemble serves after a move
+     * @param sourceZxid ZooKeeper's zxid at the last applied step
+     * @param stepBytesMax the largest step that the member takes
+     * @param isQuotaEnforced whether hard quotas refuse writes there
+     */
+    public record Progress(boolean isFinished, long sourceZxid, long stepBytesMax, boolean isQuotaEnforced) {}
+
+    /** Connects with the first call. */
+    public MoveCalls(ClientConfig config) {
+        calls = new InternalCalls(config);
+    }
+
+    /** Asks, and changes nothing. */
+    public Progress ask() {
+        return call(MoveRequest.getDefaultInstance());
+    }
+
+    /** Applies a step, unless it was applied before. */
+    public Progress apply(Command.Move step) {
+        return call(MoveRequest.newBuilder().setStep(MoveCodec.bytes(step)).build());
+    }
+
+    private Progress call(MoveRequest request) {
+        try {
+            MoveResponse answer =
+                    calls.call(MoveServiceGrpc.getMoveMethod(), request).join();
+            return new Progress(
+                    answer.getFinished(), answer.getSourceZxid(), answer.getStepBytesMax(), answer.getQuotaEnforced());
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof GroveException refused ? refused : e;
+        }
+    }
+
+    @Override
+    public void close() {
+        calls.close();
+    }
+}

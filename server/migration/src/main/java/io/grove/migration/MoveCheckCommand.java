@@ -1,0 +1,167 @@
+package io.grove.migration;
+
+import io.grove.api.internal.text.SavedText;
+import io.grove.cli.GroveCli;
+import io.grove.cli.Output;
+import io.grove.cli.OutputOptions;
+import io.grove.server.config.ConfigException;
+import io.grove.server.config.ConfigLoader;
+import io.grove.server.sasl.Mechanisms;
+import io.grove.server.sasl.SaslSetupException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code grove move-check}: says what members need to replace a ZooKeeper. */
+@Command(
+        name = "move-check",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Prints the configuration that members need to replace a ZooKeeper.",
+            "It reads the settings and the data of one server, which may run, and changes nothing."
+                    + " Comments name the heap,"
+                    + " each setting without an equal, and each znode that members would refuse to write."
+        },
+        footer = {"", "Exit codes: 1 something needs a decision (DECIDE in the output), or can't be read; 2 usage."})
+public final class MoveCheckCommand implements Callable<Integer> {
+    private static final int ID_BYTES_MAX = 100;
+
+    @Parameters(index = "0", paramLabel = "ZOO.CFG", description = "The configuration of a server of ZooKeeper.")
+    private Path file = Path.of("");
+
+    @Option(
+            names = "--jvm-flags",
+            paramLabel = "FLAGS",
+            description = "The flags of the server's Java, with blanks between them. Default: those in"
+                    + " zookeeper-env.sh and java.env beside ZOO.CFG")
+    private @Nullable String jvmFlags;
+
+    @Option(
+            names = "--data",
+            paramLabel = "FOLDER",
+            description = "ZooKeeper's dataDir, or a copy. Default: as in ZOO.CFG")
+    private @Nullable Path data;
+
+    @Option(
+            names = "--logs",
+            paramLabel = "FOLDER",
+            description = "ZooKeeper's dataLogDir. Default: --data, or as in ZOO.CFG")
+    private @Nullable Path logs;
+
+    @Option(names = "--settings-only", description = "Does not read the data.")
+    private boolean isSettingsOnly;
+
+    @Mixin
+    private final OutputOptions output = new OutputOptions();
+
+    @Spec
+    @SuppressWarnings("NullAway.Init")
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() throws AccessDeniedException {
+        if (!Files.isRegularFile(file)) {
+            throw new ParameterException(spec.commandLine(), "there is no file " + file);
+        }
+        if (isSettingsOnly && (data != null || logs != null)) {
+            throw new ParameterException(spec.commandLine(), "--settings-only reads neither --data nor --logs");
+        }
+        try {
+            MoveAdvice advice = new MoveAdvice();
+            long heapBytes = check(ZooCfg.read(file), advice);
+            String heap = (heapBytes >> 20) + "m";
+            output.output().result(advice.json(heap), heap, advice.lines(heap));
+            if (advice.decisions() > 0) {
+                say("grove: points that need a decision: " + advice.decisions());
+            }
+            return advice.decisions() == 0 ? 0 : GroveCli.REFUSED;
+        } catch (AccessDeniedException e) {
+            throw e; // Its message is only the path. All commands share the sentence for it.
+        } catch (IOException | IllegalArgumentException e) {
+            say("grove: " + e.getMessage());
+            return GroveCli.REFUSED;
+        }
+    }
+
+    /** Fills the advice, and returns the heap of a member in bytes. */
+    private long check(ZooCfg config, MoveAdvice advice) throws IOException {
+        // Every configuration names a dataDir, so no line of another file is shown as an unknown key.
+        ServerConfig named = ServerConfig.of(config);
+        Path snapshots = data == null ? named.snapshots() : data;
+        ZooSettings zoo = new ZooSettings(config, flags(advice));
+        ServerList.translate(zoo, myId(snapshots), advice);
+        Translation translation = new Translation(zoo, advice);
+        translation.limits();
+        new SecurityTranslation(zoo, advice).translate();
+        TreeNeeds needs = new TreeNeeds();
+        if (isSettingsOnly) {
+            advice.remark("the data was not read, so heap and sizes may be too small");
+        } else {
+            needs.measure(read(snapshots, logs != null ? logs : data != null ? data : named.logs()));
+        }
+        long heapBytes = needs.advise(translation.number("jute.maxbuffer").orElse(0), advice);
+        translation.rest();
+        tryOut(advice, heapBytes);
+        return heapBytes;
+    }
+
+    private JvmFlags flags(MoveAdvice advice) throws IOException {
+        JvmFlags flags = jvmFlags == null ? JvmFlags.beside(file) : JvmFlags.of(jvmFlags, "--jvm-flags");
+        flags.doubts()
+                .forEach(doubt -> advice.decide(doubt + ": give the flags of the running server with --jvm-flags"));
+        advice.remark(
+                flags.origins().isEmpty()
+                        ? "no flags of Java were found; if the server has some, such as"
+                                + " jute.maxbuffer, give them with --jvm-flags"
+                        : "the flags of Java are from " + String.join(" and ", flags.origins()));
+        return flags;
+    }
+
+    private static String myId(Path snapshots) throws IOException {
+        Path id = snapshots.resolve("myid");
+        if (!Files.isRegularFile(id) || !Files.isReadable(id)) {
+            return "";
+        }
+        try (InputStream in = Files.newInputStream(id)) {
+            return SavedText.orLatin1(in.readNBytes(ID_BYTES_MAX)).strip();
+        }
+    }
+
+    private ForeignTree read(Path snapshots, Path logFolder) throws IOException {
+        for (Path needed : new Path[] {snapshots, logFolder}) {
+            if (!Files.isDirectory(needed)) {
+                throw new IOException(
+                        "there is no folder " + needed + ": name it with --data or --logs, or say --settings-only");
+            }
+        }
+        return DataFolder.read(snapshots, logFolder, this::say);
+    }
+
+    /** Reads the settings and the JAAS file as a member does. */
+    private static void tryOut(MoveAdvice advice, long heapBytes) {
+        try {
+            Mechanisms unused = Mechanisms.read(
+                    ConfigLoader.load(advice.flags(), Map.of(), heapBytes).config());
+        } catch (ConfigException e) {
+            e.problems().forEach(problem -> advice.decide("a member would not start: " + problem));
+        } catch (SaslSetupException e) {
+            advice.decide("a member would not start on this machine: " + e.getMessage());
+        }
+    }
+
+    private void say(String line) {
+        Output.say(spec.commandLine().getErr(), line);
+    }
+}

@@ -1,0 +1,188 @@
+package io.grove.migration;
+
+import io.grove.cli.ConnectionOptions;
+import io.grove.cli.GroveCli;
+import io.grove.cli.JsonLine;
+import io.grove.cli.Output;
+import io.grove.cli.OutputOptions;
+import io.grove.client.GroveException;
+import io.grove.server.time.SystemTicker;
+import io.grove.server.time.Ticker;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.Security;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code grove move}: moves the znodes and sessions of a ZooKeeper into an empty ensemble. */
+@Command(
+        name = "move",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Moves a ZooKeeper 3.4 to 3.9 with its sessions into an empty ensemble, so that clients"
+                    + " notice only a restart.",
+            "It copies and follows ZooKeeper while that serves, and says when you may stop it. Then it proves that"
+                    + " it has all acknowledged writes, and lets Grove serve. Needs ADMIN on /zookeeper."
+        },
+        footer = {
+            "",
+            "The command changes nothing in ZooKeeper, and can be repeated after any failure. 'grove move-check' prints"
+                    + " the settings that the members need.",
+            "Exit codes: 0 Grove serves, 1 refused, 2 usage, 3 no connection to Grove."
+        })
+public final class MoveCommand implements Callable<Integer> {
+    @Parameters(
+            index = "0",
+            paramLabel = "ZOO.CFG",
+            description = "The configuration of one of ZooKeeper's servers, or a copy of it.")
+    private Path file = Path.of("");
+
+    @Parameters(
+            index = "1..*",
+            paramLabel = "FOLDER",
+            description = "The dataDir of another server, or the zoo.cfg that names it. With the folders of a majority,"
+                    + " the servers may stop at the same time, or be stopped already.")
+    private List<Path> others = new ArrayList<>();
+
+    @Option(
+            names = "--stopped",
+            paramLabel = "N",
+            split = ",",
+            description =
+                    "The numbers of servers that you know to be stopped for good, although their ports do not show it.")
+    private Set<Long> stopped = new TreeSet<>();
+
+    @Option(
+            names = "--ignore-digest",
+            description = "Continues although the digests in ZooKeeper's transactions differ from its tree.")
+    private boolean isDigestIgnored;
+
+    @Mixin
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @Mixin
+    private final OutputOptions output = new OutputOptions();
+
+    @Spec
+    @SuppressWarnings("NullAway.Init")
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() throws AccessDeniedException, InterruptedException {
+        if (!Files.isRegularFile(file)) {
+            throw new ParameterException(
+                    spec.commandLine(), file + " is no file: give the configuration of a server (zoo.cfg)");
+        }
+        // A pod that starts again has another address under the same name.
+        Security.setProperty("networkaddress.cache.ttl", "1");
+        Ticker ticker = new SystemTicker();
+        try (MoveSteps steps = new MoveSteps(connection.configWithoutSession(), ticker, this::progress)) {
+            ZooCfg config = ZooCfg.read(file);
+            Voters voters = Voters.of(config);
+            if (!voters.servers().keySet().containsAll(stopped) || (voters.isLone() && !others.isEmpty())) {
+                throw new ParameterException(
+                        spec.commandLine(),
+                        "--stopped or a FOLDER is not of the voters in " + file + ": "
+                                + voters.servers().keySet());
+            }
+            MoveCalls.Progress before = steps.ask(connection.waiting());
+            if (before.isFinished()) {
+                requireMoved(config, voters, before.sourceZxid());
+                String text = "A move into this ensemble has finished already, at ZooKeeper's zxid 0x%x;"
+                        + " nothing was copied now.";
+                JsonLine fields =
+                        new JsonLine().put("zxid", before.sourceZxid()).put("finished_before", true);
+                output.output().result(fields, before.sourceZxid(), text.formatted(before.sourceZxid()));
+                return 0;
+            }
+            try (Source source = source(config, voters, ticker)) {
+                say(new Move(steps, voters, !isDigestIgnored, ticker, this::progress).run(source));
+            }
+            return 0;
+        } catch (AccessDeniedException e) {
+            throw e; // Its message is only the path. All commands share the sentence for it.
+        } catch (GroveException e) {
+            output.output().failure(e.reason().name(), String.valueOf(e.getMessage()), Optional.empty());
+            return GroveCli.exitCode(e);
+        } catch (IOException | IllegalArgumentException e) {
+            output.output().failure("REFUSED", String.valueOf(e.getMessage()), Optional.empty());
+            return GroveCli.REFUSED;
+        }
+    }
+
+    /** A move has finished. That is no success for another ZooKeeper, or for one that has started again. */
+    private void requireMoved(ZooCfg config, Voters voters, long zxid) throws IOException {
+        String sign = "";
+        if (voters.isLone()) {
+            long last = LoneServer.of(config, voters, this::progress).lastZxid();
+            sign = last == zxid ? "" : "the server in %s is at 0x%x".formatted(file, last);
+        } else {
+            QuorumAccess access = QuorumAccess.of(config);
+            sign = voters.servers().values().stream()
+                    .filter(server -> ServerWatch.answers(server, access))
+                    .findFirst()
+                    .map(server -> server + " runs")
+                    .orElse("");
+        }
+        if (!sign.isEmpty()) {
+            throw new IOException(
+                    "a move into this ensemble has finished at ZooKeeper's zxid 0x" + Long.toHexString(zxid) + ", but "
+                            + sign + ": that is another ZooKeeper, or it has started again. Nothing was copied");
+        }
+    }
+
+    private Source source(ZooCfg config, Voters voters, Ticker ticker) throws IOException {
+        if (voters.isLone()) {
+            return LoneServer.of(config, voters, this::progress);
+        }
+        List<ServerFolder> folders = new ArrayList<>();
+        // Where the file is a copy, its folder is on another machine.
+        ServerFolder own = config.get("dataDir").isEmpty() ? null : new ServerFolder(ServerConfig.of(config));
+        if (own != null
+                && own.exists()
+                && voters.servers().containsKey(own.number().orElse(-1))) {
+            folders.add(own);
+        }
+        voters.requireAddresses(folders.isEmpty() ? -1 : folders.get(0).number().orElse(-1));
+        for (Path other : others) {
+            folders.add(ServerFolder.of(other));
+        }
+        return FollowedEnsemble.start(
+                voters, QuorumAccess.of(config), FolderProof.of(folders, voters), stopped, ticker, this::progress);
+    }
+
+    private void say(Move.Done done) {
+        JsonLine fields = new JsonLine()
+                .put("znodes", done.znodes())
+                .put("sessions", done.sessions())
+                .put("zxid", done.zxid())
+                .put("finished_before", false);
+        String text = "Grove serves: %,d znodes, %,d sessions, ZooKeeper's zxid 0x%x."
+                .formatted(done.znodes(), done.sessions(), done.zxid());
+        output.output()
+                .result(
+                        fields,
+                        done.zxid(),
+                        List.of(
+                                text,
+                                "It has all acknowledged writes: " + done.proof() + ".",
+                                "Make sure that ZooKeeper does not start again."));
+    }
+
+    private void progress(String line) {
+        Output.say(spec.commandLine().getErr(), line);
+    }
+}

@@ -1,0 +1,133 @@
+package io.grove.migration;
+
+import io.grove.client.ClientConfig;
+import io.grove.client.GroveException;
+import io.grove.command.Command;
+import io.grove.command.MoveEdit;
+import io.grove.command.MoveProgress;
+import io.grove.server.time.Ticker;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Sends the edits of a move to Grove in steps, one at a time, each until Grove has answered it. */
+final class MoveSteps implements Mirror.Target, AutoCloseable {
+    /** A larger step would keep the members from their other work for too long. */
+    private static final long BYTES_MAX = 1 << 20;
+
+    /** The fields of a step, besides its edits. */
+    private static final long STEP_BYTES = 256;
+
+    /** How long Grove may be without a leader. Meanwhile the changes of ZooKeeper wait here. */
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    private static final Set<GroveException.Reason> PASSING = Set.of(
+            GroveException.Reason.NO_LEADER,
+            GroveException.Reason.OUTCOME_UNKNOWN,
+            GroveException.Reason.REQUEST_TIMEOUT,
+            GroveException.Reason.OVERLOADED);
+
+    private final MoveCalls calls;
+    private final Ticker ticker;
+    private final Consumer<String> progress;
+    private final List<MoveEdit> edits = new ArrayList<>();
+    private long bytes = STEP_BYTES;
+    private long bytesMax;
+    private boolean isQuotaEnforced;
+    private long run;
+    private long step;
+    private long sourceZxid;
+
+    MoveSteps(ClientConfig grove, Ticker ticker, Consumer<String> progress) {
+        calls = new MoveCalls(grove);
+        this.ticker = ticker;
+        this.progress = progress;
+    }
+
+    /** Asks how far the move is. Members that do not answer have this much time besides the request timeout. */
+    MoveCalls.Progress ask(Duration waiting) {
+        MoveCalls.Progress answer = patiently(calls::ask, waiting);
+        bytesMax = answer.stepBytesMax();
+        isQuotaEnforced = answer.isQuotaEnforced();
+        return answer;
+    }
+
+    /** Whether hard quotas refuse writes, by the last answer. */
+    boolean isQuotaEnforced() {
+        return isQuotaEnforced;
+    }
+
+    /** Empties Grove's copy. From now on Grove serves no client. */
+    void begin() {
+        run = new SecureRandom().nextLong();
+        step = 0;
+        send(OptionalLong.empty(), false);
+    }
+
+    /** The following edits are of ZooKeeper's tree at this zxid. */
+    void at(long zxid) {
+        sourceZxid = zxid;
+    }
+
+    @Override
+    public void add(MoveEdit edit) throws IOException {
+        long size = edit.encodedBytesMax();
+        if (STEP_BYTES + size > bytesMax) {
+            String what = edit instanceof MoveEdit.PutZnode put ? put.path().value() : "a path";
+            throw new IOException(what + " needs a request.bytes.max of " + (STEP_BYTES + size) + ", the members have "
+                    + bytesMax + ": `grove move-check` prints the settings that they need");
+        }
+        if (!edits.isEmpty() && bytes + size > Math.min(BYTES_MAX, bytesMax)) {
+            send(OptionalLong.empty(), false);
+        }
+        edits.add(edit);
+        bytes += size;
+    }
+
+    /** Sends the rest, which Grove refuses unless its copy then has this digest. */
+    void compare(long digest) {
+        send(OptionalLong.of(digest), false);
+    }
+
+    /** The same as the last step, after which Grove serves. */
+    void finish(long digest) {
+        try {
+            send(OptionalLong.of(digest), true);
+        } catch (GroveException e) {
+            progress.accept("Grove may have taken the last step: repeat this command before you start ZooKeeper");
+            throw e;
+        }
+    }
+
+    private void send(OptionalLong digest, boolean isLast) {
+        Command.Move move = new Command.Move(new MoveProgress(run, ++step, sourceZxid, isLast), edits, digest);
+        edits.clear();
+        bytes = STEP_BYTES;
+        patiently(() -> calls.apply(move), PATIENCE);
+    }
+
+    private MoveCalls.Progress patiently(Supplier<MoveCalls.Progress> call, Duration patience) {
+        long beganNanos = ticker.nanos();
+        while (true) {
+            try {
+                return call.get();
+            } catch (GroveException e) {
+                if (!PASSING.contains(e.reason()) || ticker.nanos() - beganNanos > patience.toNanos()) {
+                    throw e;
+                }
+                progress.accept("waiting for Grove: " + e.getMessage());
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        calls.close();
+    }
+}

@@ -1,0 +1,100 @@
+package io.grove.migration;
+
+import io.grove.access.AccessTable;
+import io.grove.machine.MachineState;
+import io.grove.tree.Identity;
+import io.grove.tree.NodeKind;
+import io.grove.tree.TreeWalk;
+import io.grove.tree.ZnodePath;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Information for the user who migrates a tree.
+ *
+ * @param lines one sentence each
+ */
+record Remarks(List<String> lines) {
+    private static final String SASL = "sasl";
+    private static final Set<String> OWN_SCHEMES = Set.of(Identity.USER, Identity.JWT);
+
+    /** Copies the list. */
+    Remarks {
+        lines = List.copyOf(lines);
+    }
+
+    /** About a tree with which Grove begins at this time. */
+    static Remarks about(ForeignTree tree, long nowMs) {
+        long[] counts = new long[3];
+        BeyondLimits large = new BeyondLimits();
+        tree.walk((path, znode) -> {
+            large.check(path.isEmpty() ? "/" : path, znode);
+            counts[0] += Owners.isSession(znode.stat.getEphemeralOwner()) ? 1 : 0;
+            counts[1] += znode.acl.stream()
+                            .anyMatch(entry -> SASL.equals(entry.getId().getScheme()))
+                    ? 1
+                    : 0;
+            counts[2] += Math.max(znode.stat.getCtime(), znode.stat.getMtime()) > nowMs ? 1 : 0;
+        });
+        List<String> lines = new ArrayList<>();
+        if (counts[0] > 0) {
+            lines.add("ephemerals left out, as their sessions end with the old ensemble: " + counts[0]);
+        }
+        if (counts[1] > 0) {
+            lines.add(
+                    "znodes with lists that name users of SASL, who can log in only at members with settings for SASL: "
+                            + counts[1]);
+        }
+        if (counts[2] > 0) {
+            lines.add("znodes with times in the future, which become " + Instant.ofEpochMilli(nowMs) + ", the time of"
+                    + " this machine: " + counts[2]);
+        }
+        lines.addAll(large.lines());
+        return new Remarks(lines);
+    }
+
+    /** That an export lacks the policy; empty if there is none. */
+    static Optional<String> aboutLost(AccessTable policy) {
+        int users = policy.users().size();
+        int roles = policy.roles().size();
+        int paths = policy.paths().size();
+        return users + roles + paths == 0
+                ? Optional.empty()
+                : Optional.of("the export lacks the policy (users: " + users + ", roles: " + roles
+                        + ", closed or reported paths: " + paths + "), so only their access control lists protect the"
+                        + " znodes; a backup keeps the policy, and 'grove access show -o yaml' prints it");
+    }
+
+    /** About a tree that moves to ZooKeeper. */
+    static Remarks about(MachineState state) {
+        boolean hasTtl = false;
+        long withOwnSchemes = 0;
+        long withHighNumbers = 0;
+        for (TreeWalk walk = state.tree().walk(ZnodePath.ROOT); walk.advance(); ) {
+            hasTtl |= walk.znode().kind() == NodeKind.TTL;
+            withHighNumbers += Math.max(walk.znode().version(), walk.znode().createCount()) > Integer.MAX_VALUE ? 1 : 0;
+            withOwnSchemes += walk.znode().acl().entries().stream()
+                            .anyMatch(entry ->
+                                    OWN_SCHEMES.contains(entry.identity().scheme()))
+                    ? 1
+                    : 0;
+        }
+        List<String> lines = new ArrayList<>();
+        if (hasTtl) {
+            lines.add("There are znodes with a time to live, which a ZooKeeper deletes at once"
+                    + " unless it has zookeeper.extendedTypesEnabled=true");
+        }
+        if (withOwnSchemes > 0) {
+            lines.add("Znodes with lists that name user: or jwt:, which no client of a ZooKeeper can prove: "
+                    + withOwnSchemes);
+        }
+        if (withHighNumbers > 0) {
+            lines.add("Znodes whose versions or sequence numbers are beyond ZooKeeper's 32 bits, and wrap around: "
+                    + withHighNumbers);
+        }
+        return new Remarks(lines);
+    }
+}

@@ -1,0 +1,55 @@
+package io.grove.migration;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/**
+ * Reads the tree of a running ZooKeeper ensemble, as a new observer would. That is the whole tree at one zxid, with
+ * containers, times to live and access control lists, which no client could read.
+ */
+final class RunningEnsemble {
+    private RunningEnsemble() {}
+
+    /**
+     * Reads the tree of the leader.
+     *
+     * @param servers addresses for other servers; only the leader listens there
+     * @param progress receives a line for each step
+     * @throws IOException if no server leads, or the connection breaks
+     */
+    static ForeignTree read(List<InetSocketAddress> servers, QuorumAccess access, Consumer<String> progress)
+            throws IOException {
+        IOException problem = new IOException("no server leads there. Name the first port of each server.N, 2888 by"
+                + " convention; a server that stands alone has none: import a copy of its dataDir");
+        for (InetSocketAddress server : servers) {
+            try (LeaderLink link = LeaderLink.open(server, access)) {
+                ForeignTree tree =
+                        Objects.requireNonNull(link.catchUp(LeaderLink.Role.OBSERVER, 0, (zxid, entry) -> {}));
+                progress.accept("read " + tree.count() + " znodes of " + server);
+                return tree;
+            } catch (AccessRefused refused) {
+                problem = refused;
+            } catch (IOException failed) {
+                problem.addSuppressed(failed);
+                progress.accept(server + " is not the leader: " + reason(failed));
+            }
+        }
+        throw problem;
+    }
+
+    static String reason(IOException failure) {
+        if (failure instanceof ConnectException) {
+            return "its port is closed, as that of a follower is";
+        }
+        if (failure instanceof UnknownHostException) {
+            return "there is no such host";
+        }
+        return failure instanceof EOFException ? "it has hung up" : String.valueOf(failure.getMessage());
+    }
+}

@@ -1,0 +1,204 @@
+package io.grove.migration;
+
+import io.grove.server.config.SaslSettings;
+import io.grove.server.config.Setting;
+import io.grove.server.config.Settings;
+import io.grove.server.config.TlsSettings;
+import io.grove.server.config.ZooKeeperSettings;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Translates ZooKeeper's settings for TLS and authentication. No password or digest gets into the advice. */
+final class SecurityTranslation {
+    private static final Pattern BUILT_IN =
+            Pattern.compile("org\\.apache\\.zookeeper\\.server\\.auth\\.(SASL|X509|IP|Digest)AuthenticationProvider");
+    private static final String PASSWORD_FOLDER = "/etc/grove/";
+
+    private final ZooSettings zoo;
+    private final MoveAdvice advice;
+
+    SecurityTranslation(ZooSettings zoo, MoveAdvice advice) {
+        this.zoo = zoo;
+        this.advice = advice;
+    }
+
+    void translate() throws IOException {
+        clientTls();
+        peerTls();
+        digests();
+        boolean hasJaasFile = zoo.has("java.security.auth.login.config");
+        sasl();
+        Map<String, String> providers = zoo.takeAll("authProvider\\..+");
+        providers.forEach((name, provider) -> {
+            if (!BUILT_IN.matcher(provider).matches()) {
+                advice.decide(name
+                        + " has no equal: members do not load ZooKeeper's providers, so its scheme can't be proven");
+            }
+        });
+        if (zoo.take("ssl.authProvider")
+                .filter(scheme -> !scheme.equals("x509"))
+                .isPresent()) {
+            advice.decide("ssl.authProvider has no equal: a certificate always proves an identity of the scheme x509");
+        }
+        boolean needsSasl = zoo.takeSwitch("sessionRequireClientSASLAuth");
+        boolean hasSasl = providers.values().stream().anyMatch(name -> name.endsWith(".SASLAuthenticationProvider"));
+        if ((hasSasl || needsSasl) && !hasJaasFile) {
+            advice.decide("the server is set up for SASL, but no flag names its JAAS file, without which no"
+                    + " client can log in: give -Djava.security.auth.login.config with --jvm-flags");
+        }
+        boolean needsAny = zoo.takeSwitch("enforce.auth.enabled");
+        String schemes = zoo.take("enforce.auth.schemes").orElse("");
+        if (needsAny && !needsSasl && schemes.matches(".*\\b(digest|ip)\\b.*")) {
+            advice.decide("enforce.auth.schemes has no equal: authentication.required refuses clients"
+                    + " that have only an address, or a digest that no role names");
+        }
+        if (needsSasl || needsAny) {
+            advice.remark("authentication.required accepts each kind of proof: SASL, a certificate, a token or a user");
+            advice.set(
+                    Settings.AUTHENTICATION_REQUIRED,
+                    true,
+                    needsSasl ? "sessionRequireClientSASLAuth" : "enforce.auth.enabled");
+        }
+    }
+
+    private void clientTls() throws IOException {
+        Optional<String> port = zoo.take("secureClientPort");
+        boolean isHttps = zoo.takeSwitch("admin.forceHttps");
+        if (port.isEmpty()
+                || !store(
+                        "ssl.keyStore",
+                        TlsSettings.CLIENT_TLS_KEY_PASSWORD_FILE,
+                        List.of(TlsSettings.CLIENT_TLS_CERTIFICATE_FILE, TlsSettings.CLIENT_TLS_KEY_FILE))) {
+            if (isHttps) {
+                advice.decide("admin.forceHttps: admin.tls needs a certificate in client.tls, which also"
+                        + " secures the port for gRPC");
+            }
+            return;
+        }
+        advice.set(ZooKeeperSettings.SECURE_PORT, port.get(), "secureClientPort");
+        advice.remark("with client.tls the port for gRPC speaks only TLS, so commands need --tls-ca");
+        if (isHttps) {
+            advice.set(Settings.ADMIN_TLS, true, "admin.forceHttps");
+        }
+        String asked = zoo.take("ssl.clientAuth").orElse("need").toLowerCase(Locale.ROOT);
+        if (!asked.equals("none")
+                && store(
+                        "ssl.trustStore",
+                        TlsSettings.CLIENT_TLS_TRUST_PASSWORD_FILE,
+                        List.of(TlsSettings.CLIENT_TLS_TRUST_FILE))) {
+            advice.set(
+                    TlsSettings.CLIENT_TLS_CLIENT_AUTH,
+                    asked.equals("want") ? "optional" : "required",
+                    "ssl.clientAuth");
+        }
+    }
+
+    private void peerTls() throws IOException {
+        boolean hasSasl = zoo.takeSwitch("quorum.auth.enableSasl");
+        if (!zoo.takeSwitch("sslQuorum")) {
+            if (hasSasl) {
+                advice.decide("quorum.auth.enableSasl has no equal: members prove themselves to each"
+                        + " other by TLS, with peer.tls.mode");
+            }
+            return;
+        }
+        if (store(
+                        "ssl.quorum.keyStore",
+                        TlsSettings.PEER_TLS_KEY_PASSWORD_FILE,
+                        List.of(TlsSettings.PEER_TLS_CERTIFICATE_FILE, TlsSettings.PEER_TLS_KEY_FILE))
+                && store(
+                        "ssl.quorum.trustStore",
+                        TlsSettings.PEER_TLS_TRUST_PASSWORD_FILE,
+                        List.of(TlsSettings.PEER_TLS_TRUST_FILE))) {
+            advice.set(TlsSettings.PEER_TLS_MODE, "required", "sslQuorum");
+            advice.step("sslQuorum: see that each certificate has its member's host as an alternative"
+                    + " name ('grove certs show'); the common name does not count");
+        }
+        if (zoo.take("ssl.quorum.hostnameVerification")
+                .filter("false"::equalsIgnoreCase)
+                .isPresent()) {
+            advice.decide("ssl.quorum.hostnameVerification has no equal: members always compare the host"
+                    + " with the certificate");
+        }
+    }
+
+    /** Members read a store in JKS, PKCS #12 or PEM as it is. Returns whether there is one. */
+    private boolean store(String name, Setting<?> password, List<Setting<?>> files) throws IOException {
+        Optional<String> location = zoo.take(name + ".location");
+        if (location.isEmpty()) {
+            advice.decide(name + ".location is missing, and members have no default: give "
+                    + files.get(0).key());
+            return false;
+        }
+        for (Setting<?> file : files) {
+            advice.set(file, zoo.path(location.get()), name);
+        }
+        String type = zoo.take(name + ".type").orElse(location.get()).toUpperCase(Locale.ROOT);
+        if (type.endsWith("BCFKS")) {
+            advice.decide(name + " is in BCFKS, which members do not read: convert it to PKCS #12 with its provider");
+        }
+        Optional<String> passwordFile = zoo.take(name + ".passwordPath");
+        boolean hasPassword = zoo.take(name + ".password").isPresent();
+        if (passwordFile.isPresent()) {
+            advice.set(password, zoo.path(passwordFile.get()), name);
+        } else if (hasPassword) {
+            String file = PASSWORD_FOLDER + name + ".password";
+            advice.set(password, file, name);
+            advice.step("write the value of " + name + ".password into " + file + ", which only the member may read");
+        }
+        return true;
+    }
+
+    private void digests() {
+        zoo.take("DigestAuthenticationProvider.digestAlg")
+                .ifPresent(
+                        hash -> advice.set(Settings.DIGEST_ALGORITHM, hash, "DigestAuthenticationProvider.digestAlg"));
+        if (zoo.take("DigestAuthenticationProvider.superDigest").isPresent()) {
+            advice.step("add super.digest with the value of DigestAuthenticationProvider.superDigest,"
+                    + " which is a secret and not shown");
+        }
+        if (zoo.take("DigestAuthenticationProvider.enabled")
+                .filter("false"::equalsIgnoreCase)
+                .isPresent()) {
+            advice.decide("DigestAuthenticationProvider.enabled has no equal: members always accept the scheme digest");
+        }
+    }
+
+    private void sasl() throws IOException {
+        Optional<String> file = zoo.take("java.security.auth.login.config");
+        if (file.isPresent()) {
+            // A second equals sign makes it the only file of the Java VM.
+            advice.set(
+                    SaslSettings.JAAS_FILE,
+                    zoo.path(file.get().replaceFirst("^=?(file:)?", "")),
+                    "java.security.auth.login.config");
+        }
+        zoo.take("sasl.serverconfig")
+                .ifPresent(name -> advice.set(SaslSettings.JAAS_SECTION, name, "sasl.serverconfig"));
+        List<String> superusers =
+                new ArrayList<>(zoo.takeAll("superUser(\\..+)?").values());
+        if (zoo.take("SASLAuthenticationProvider.superPassword").isPresent()) {
+            superusers.add("super");
+            advice.step("add user_super with the value of SASLAuthenticationProvider.superPassword to the JAAS file");
+        }
+        if (!superusers.isEmpty()) {
+            advice.set(SaslSettings.SUPERUSERS, String.join(",", superusers), "superUser");
+        }
+        if (zoo.takeSwitch("kerberos.removeHostFromPrincipal")) {
+            advice.set(SaslSettings.REMOVE_HOST, true, "kerberos.removeHostFromPrincipal");
+        }
+        if (zoo.takeSwitch("kerberos.removeRealmFromPrincipal")) {
+            advice.set(SaslSettings.REMOVE_REALM, true, "kerberos.removeRealmFromPrincipal");
+        }
+        zoo.take("security.auth_to_local")
+                .ifPresent(rules ->
+                        advice.set(SaslSettings.RULES, rules.replaceAll("\\s+", " "), "security.auth_to_local"));
+        zoo.take("java.security.krb5.conf")
+                .ifPresent(path -> advice.step("give members GROVE_JAVA_OPTS=-Djava.security.krb5.conf=" + path));
+    }
+}

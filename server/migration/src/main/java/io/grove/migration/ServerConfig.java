@@ -1,0 +1,26 @@
+package io.grove.migration;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+/**
+ * The folders that the configuration of a ZooKeeper server names.
+ *
+ * @param snapshots {@code dataDir}
+ * @param logs {@code dataLogDir}, the same by default
+ */
+record ServerConfig(Path snapshots, Path logs) {
+    static ServerConfig read(Path file) throws IOException {
+        return of(ZooCfg.read(file));
+    }
+
+    static ServerConfig of(ZooCfg config) throws IOException {
+        String snapshots = config.get("dataDir");
+        String logs = config.get("dataLogDir");
+        if (snapshots.isEmpty()) {
+            throw new IOException(config.file()
+                    + " names no dataDir: give that folder, or the configuration of the server (zoo.cfg)");
+        }
+        return new ServerConfig(config.find(snapshots), config.find(logs.isEmpty() ? snapshots : logs));
+    }
+}

@@ -1,0 +1,94 @@
+package io.grove.migration;
+
+import io.grove.api.internal.text.SavedText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The data folder of one ZooKeeper server, whose logs may still grow. Not thread-safe. */
+final class ServerFolder {
+    private final ServerConfig paths;
+    /** The log in which the last call of {@link #after} ended. */
+    private @Nullable Path log;
+
+    private long position;
+
+    ServerFolder(ServerConfig paths) {
+        this.paths = paths;
+    }
+
+    /** The folder that a configuration names, or a dataDir that has the logs, too. */
+    static ServerFolder of(Path path) throws IOException {
+        ServerFolder folder =
+                new ServerFolder(Files.isRegularFile(path) ? ServerConfig.read(path) : new ServerConfig(path, path));
+        if (!folder.exists()) {
+            throw new IOException("there is no folder " + folder + ", or none for its logs");
+        }
+        // Without its logs, a folder would pass for that of a server that has missed everything.
+        if (!Files.isRegularFile(path) && DataFolder.logsAfter(path, 0).isEmpty()) {
+            throw new IOException("there are no logs in " + folder + ": give the zoo.cfg that names its dataLogDir");
+        }
+        return folder;
+    }
+
+    boolean exists() {
+        return Files.isDirectory(paths.snapshots()) && Files.isDirectory(paths.logs());
+    }
+
+    /** The number of its server; empty if the folder does not say. */
+    OptionalLong number() throws IOException {
+        return number(paths.snapshots().resolve("myid"));
+    }
+
+    /** The epoch of the last leader whose history its server took over. */
+    long epoch() throws IOException {
+        return number(DataFolder.inner(paths.snapshots()).resolve("currentEpoch"))
+                .orElse(0);
+    }
+
+    private static OptionalLong number(Path file) throws IOException {
+        String text = Files.isRegularFile(file)
+                ? SavedText.orLatin1(Files.readAllBytes(file)).strip()
+                : "";
+        return text.matches("\\d{1,18}") ? OptionalLong.of(Long.parseLong(text)) : OptionalLong.empty();
+    }
+
+    /** The newest zxid in its files. */
+    long lastZxid() throws IOException {
+        long[] last = {DataFolder.newestSnapshotZxid(paths.snapshots())};
+        for (Path file : DataFolder.logsAfter(paths.logs(), last[0])) {
+            LogFile.readFrom(file, 0, entry -> last[0] = Math.max(last[0], LogFile.zxid(entry)));
+        }
+        return last[0];
+    }
+
+    /** All that it has. A server that never had a client has no logs. */
+    ForeignTree tree(Consumer<String> progress) throws IOException {
+        boolean isUnused = DataFolder.logsAfter(paths.logs(), 0).isEmpty() && lastZxid() == 0;
+        return DataFolder.read(paths.snapshots(), isUnused ? null : paths.logs(), progress);
+    }
+
+    /** The transactions after a zxid, which must not be smaller than at the last call. */
+    List<byte[]> after(long zxid) throws IOException {
+        List<byte[]> entries = new ArrayList<>();
+        for (Path file : DataFolder.logsAfter(paths.logs(), zxid)) {
+            position = LogFile.readFrom(file, file.equals(log) ? position : 0, entry -> {
+                if (LogFile.zxid(entry) > zxid) {
+                    entries.add(entry);
+                }
+            });
+            log = file;
+        }
+        return entries;
+    }
+
+    @Override
+    public String toString() {
+        return paths.snapshots().toString();
+    }
+}

@@ -1,0 +1,169 @@
+package io.grove.migration;
+
+import io.grove.server.config.Settings;
+import io.grove.server.config.ZooKeeperSettings;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/** Translates the servers of a ZooKeeper and their ports to members on the same hosts. */
+final class ServerList {
+    private static final Set<String> ANY_ADDRESS = Set.of("0.0.0.0", "::", "[::]", "[0:0:0:0:0:0:0:0]");
+    private static final int FIRST_PORT = 4101;
+    private static final int PORTS_OF_MEMBER = 100;
+    private static final int FOUNDERS_MAX = 5;
+
+    private final ZooSettings zoo;
+    private final MoveAdvice advice;
+
+    /** A line {@code server.N}; address and port for clients may be empty. */
+    private record Server(long number, String host, boolean votes, String clientHost, String clientPort) {}
+
+    private ServerList(ZooSettings zoo, MoveAdvice advice) {
+        this.zoo = zoo;
+        this.advice = advice;
+    }
+
+    /** Adds the settings for the member that replaces the server of this id, which may be empty. */
+    static void translate(ZooSettings zoo, String myId, MoveAdvice advice) {
+        new ServerList(zoo, advice).translate(myId);
+    }
+
+    private void translate(String myId) {
+        List<Server> servers = new ArrayList<>();
+        zoo.takeAll(ServerLine.KEY).forEach((name, value) -> parse(name, value).ifPresent(servers::add));
+        servers.sort(Comparator.comparing(Server::number));
+        List<Server> founders = founders(servers);
+        Server self = self(myId, servers, founders);
+        Optional<String> clientPort =
+                zoo.take("clientPort").or(() -> Optional.of(self.clientPort())).filter(port -> !port.isEmpty());
+        String bound = bound(self, clientPort.isPresent(), founders.size());
+        List<String> members = new ArrayList<>();
+        for (int i = 0; i < founders.size(); i++) {
+            Server server = founders.get(i);
+            long before = founders.stream()
+                    .limit(i)
+                    .filter(other -> other.host().equals(server.host()))
+                    .count();
+            long port = FIRST_PORT + PORTS_OF_MEMBER * before;
+            String host = founders.size() == 1 && !bound.isEmpty() ? inBrackets(bound) : server.host();
+            members.add("m" + server.number() + "=" + host + ":" + port + ":" + (port + 1) + ":" + (port + 2));
+        }
+        advice.set(
+                Settings.MEMBERS,
+                String.join(",", members),
+                "server.N: members on the same hosts, with ports of their own");
+        advice.set(Settings.MEMBER, "m" + self.number(), "myid: each member has its own");
+        advice.set(Settings.DATA, "/var/lib/grove", "an empty folder, not ZooKeeper's");
+        clientPort.ifPresent(port -> advice.set(ZooKeeperSettings.PORT, port, "clientPort"));
+        if (!bound.isEmpty()) {
+            advice.set(Settings.LISTEN_HOST, bound, "clientPortAddress: for all ports; each member has its own");
+        }
+        advice.step("for 'grove move' on ZooKeeper's own hosts, add " + ZooKeeperSettings.AFTER_MOVE.key()
+                + "=true until the move has finished");
+        adminPort(bound);
+    }
+
+    /** The server whose member is described; the first founder if that of this id is none. */
+    private Server self(String myId, List<Server> servers, List<Server> founders) {
+        Server first = founders.get(0);
+        Server self = servers.stream()
+                .filter(server -> myId.equals(Long.toString(server.number())))
+                .findFirst()
+                .orElse(null);
+        if (self == null) {
+            if (founders.size() > 1) {
+                advice.step("no file myid names one of the servers, so see that member is the one of this host");
+            }
+            return first;
+        }
+        if (!founders.contains(self)) {
+            advice.decide("myid names a server that is not in members, so this file is for m" + first.number()
+                    + ": start no second member of that name on this host");
+            return first;
+        }
+        return self;
+    }
+
+    /** The port is not taken over, because ZooKeeper holds it while the members start. */
+    private void adminPort(String bound) {
+        Optional<String> port = zoo.take("admin.serverPort").filter(number -> number.matches("[1-9]\\d{0,4}"));
+        String address = address(zoo.take("admin.serverAddress").orElse(""));
+        if (zoo.take("admin.enableServer").filter("false"::equalsIgnoreCase).isPresent()) {
+            return;
+        }
+        port.ifPresent(number -> advice.step("admin.serverPort: for tools that read /commands there, add "
+                + Settings.ADMIN_PORT.key() + "=" + number + " when ZooKeeper has stopped"));
+        if (!address.isEmpty() && !address.equals(bound)) {
+            advice.decide("admin.serverAddress has no equal: admin.port is bound to listen.host, as all ports are;"
+                    + " protect it with admin.password");
+        }
+    }
+
+    private Optional<Server> parse(String name, String value) {
+        ServerLine line = ServerLine.parse(value).orElse(null);
+        if (line == null) {
+            advice.decide(name + " is not HOST:PORT:PORT, and is left out of members");
+            return Optional.empty();
+        }
+        if (line.options().contains("|")) {
+            advice.decide(name + " has several addresses; a member has one, here the first");
+        }
+        if (line.hasSecurePort()) {
+            advice.decide(name + " names a secure port for clients; give it as zookeeper.secure.port");
+        }
+        if (ANY_ADDRESS.contains(line.host())) {
+            advice.decide(name + " names no host; put the name by which the others reach it into members");
+        }
+        boolean votes = !line.options().toLowerCase(Locale.ROOT).contains("observer");
+        return Optional.of(
+                new Server(ServerLine.number(name), line.host(), votes, line.clientHost(), line.clientPort()));
+    }
+
+    /** An ensemble begins with 1, 3 or 5 voters. */
+    private List<Server> founders(List<Server> servers) {
+        List<Server> voters = servers.stream().filter(Server::votes).toList();
+        if (voters.isEmpty()) {
+            return List.of(new Server(1, "localhost", true, "", ""));
+        }
+        List<Server> founders = voters.subList(0, Math.min(FOUNDERS_MAX, voters.size() - (voters.size() + 1) % 2));
+        for (Server server : servers) {
+            if (!founders.contains(server)) {
+                advice.step("server." + server.number() + (server.votes() ? "" : ", an observer,")
+                        + " is not in members, as an ensemble begins with 1, 3 or 5 voters:"
+                        + " add it when the ensemble runs ('grove members add')");
+            }
+        }
+        return founders;
+    }
+
+    /** A member binds all its ports to one address, so the others must reach it there. Empty for all addresses. */
+    private String bound(Server self, boolean hasPlainPort, int members) {
+        String plain = address(zoo.take("clientPortAddress").orElse(self.clientHost()));
+        String secure = address(zoo.take("secureClientPortAddress").orElse(""));
+        boolean hasSecurePort = zoo.has("secureClientPort");
+        String wanted = hasSecurePort && !hasPlainPort ? secure : plain;
+        String problem;
+        if (hasSecurePort && hasPlainPort && !plain.equals(secure)) {
+            problem = "clientPortAddress differs from secureClientPortAddress";
+        } else if (wanted.isEmpty() || members == 1 || wanted.equals(address(self.host()))) {
+            return wanted;
+        } else {
+            problem = (hasPlainPort ? "clientPortAddress" : "secureClientPortAddress")
+                    + " differs from the host of this server";
+        }
+        advice.decide(problem + ", but a member binds all its ports to one address, listen.host, by default to all");
+        return "";
+    }
+
+    private static String address(String text) {
+        return ANY_ADDRESS.contains(text) ? "" : text.replaceAll("[\\[\\]]", "");
+    }
+
+    private static String inBrackets(String address) {
+        return address.contains(":") ? "[" + address + "]" : address;
+    }
+}

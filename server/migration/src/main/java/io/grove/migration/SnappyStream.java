@@ -1,0 +1,99 @@
+package io.grove.migration;
+
+import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
+import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
+import io.grpc.netty.shaded.io.netty.handler.codec.compression.Snappy;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+
+/**
+ * Unpacks the stream of snappy-java, which ZooKeeper writes: a header, and then blocks of Snappy, each behind its
+ * length. Netty unpacks the blocks, so no native code is needed. The blocks have no checksum; the snapshot has one.
+ * The import reads snapshots with it; it is here because only adapters know Netty. Not thread-safe.
+ */
+public final class SnappyStream extends InputStream {
+    private static final long MAGIC = 0x8253_4e41_5050_5900L; // 0x82, "SNAPPY", 0
+
+    /** ZooKeeper's blocks have 32 KiB. Without a limit a damaged length could use all memory. */
+    private static final int BLOCK_BYTES_MAX = 4 << 20;
+
+    private final DataInputStream in;
+    private ByteBuffer block = ByteBuffer.allocate(0);
+
+    /** Reads the header. */
+    public SnappyStream(InputStream packed) throws IOException {
+        in = new DataInputStream(packed);
+        if (in.readLong() != MAGIC) {
+            throw new IOException("it is not packed with Snappy");
+        }
+        in.readLong(); // Two versions, which have always been 1.
+    }
+
+    @Override
+    public int read() throws IOException {
+        return hasMore() ? block.get() & 0xff : -1;
+    }
+
+    @Override
+    public int read(byte[] target, int offset, int length) throws IOException {
+        if (length == 0) {
+            return 0;
+        }
+        if (!hasMore()) {
+            return -1;
+        }
+        int count = Math.min(length, block.remaining());
+        block.get(target, offset, count);
+        return count;
+    }
+
+    private boolean hasMore() throws IOException {
+        while (!block.hasRemaining()) {
+            int first = in.read();
+            if (first < 0) {
+                return false;
+            }
+            int length = first << 24 | in.readUnsignedByte() << 16 | in.readUnsignedShort();
+            if (length <= 0 || length > BLOCK_BYTES_MAX) {
+                throw new IOException("a block of Snappy has a damaged length");
+            }
+            byte[] packed = new byte[length];
+            in.readFully(packed);
+            block = unpacked(packed);
+        }
+        return true;
+    }
+
+    private static ByteBuffer unpacked(byte[] packed) throws IOException {
+        byte[] bytes = new byte[announced(packed)];
+        ByteBuf target = Unpooled.wrappedBuffer(bytes).clear();
+        try {
+            new Snappy().decode(Unpooled.wrappedBuffer(packed), target);
+        } catch (RuntimeException e) {
+            throw new IOException("a block of Snappy is damaged", e);
+        }
+        if (target.writerIndex() != bytes.length) {
+            throw new IOException("a block of Snappy is damaged");
+        }
+        return ByteBuffer.wrap(bytes);
+    }
+
+    /** A block begins with its unpacked length, seven bits in each byte. */
+    private static int announced(byte[] packed) throws IOException {
+        int length = 0;
+        for (int i = 0; i < Math.min(4, packed.length); i++) {
+            length |= (packed[i] & 0x7f) << (7 * i);
+            if (packed[i] >= 0 && length <= BLOCK_BYTES_MAX) {
+                return length;
+            }
+        }
+        throw new IOException("a block of Snappy has a damaged length");
+    }
+
+    @Override
+    public void close() throws IOException {
+        in.close();
+    }
+}

@@ -1,0 +1,49 @@
+package io.grove.migration;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** Where a move takes ZooKeeper's state from, until ZooKeeper has stopped. */
+interface Source extends AutoCloseable {
+    /** What a source gives, in the order in which it has to be applied. */
+    sealed interface Item {}
+
+    /** The whole state, which replaces all that came before. */
+    record Tree(ForeignTree tree) implements Item {}
+
+    /** The next transaction, with its header. */
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    record Transaction(byte[] entry) implements Item {}
+
+    /**
+     * ZooKeeper can commit nothing more, and the items before this one have all that it has acknowledged.
+     *
+     * @param proof how that is known, as a sentence
+     * @param epoch that of its last leader. Clients may have seen its first zxid, which no transaction has
+     */
+    record End(String proof, long epoch) implements Item {
+        /** The newest zxid that a client may have seen, if the last transaction has this one. */
+        long seenZxid(long lastZxid) {
+            return Math.max(lastZxid, epoch << Integer.SIZE);
+        }
+    }
+
+    /**
+     * The items since the last call. Waits a moment if there are none.
+     *
+     * @throws IOException if the source can't go on, or can't prove that it has everything
+     */
+    List<Item> next() throws IOException, InterruptedException;
+
+    /** What the operator has to do to end the move; empty while the source is not in contact with ZooKeeper. */
+    String instruction();
+
+    /** What may keep the move from ending. It is no part of the instruction, which scripts read, and may pass. */
+    default Optional<String> doubt() {
+        return Optional.empty();
+    }
+
+    @Override
+    void close();
+}

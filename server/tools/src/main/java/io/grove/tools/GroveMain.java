@@ -1,0 +1,94 @@
+package io.grove.tools;
+
+import io.grove.cli.GroveCli;
+import io.grove.cli.StandardOutput;
+import io.grove.cli.program.Supervisor;
+import io.grove.ensemble.Launcher;
+import io.grove.migration.ExportCommand;
+import io.grove.migration.ImportCommand;
+import io.grove.migration.MoveCheckCommand;
+import io.grove.migration.MoveCommand;
+import io.grove.server.ReloadSignal;
+import io.grove.server.ServerMain;
+import io.grove.server.ServerVersion;
+import io.grove.server.config.SourceCommit;
+import io.grove.tools.demo.DemoCommand;
+import io.grove.tools.demo.WorkerCommand;
+import io.grove.tools.kubernetes.PodCertificateCommand;
+import io.grove.tools.rehearsal.PrepareCommand;
+import io.grove.tools.snapshot.ServerFolders;
+import io.grove.tools.snapshot.SnapshotCommand;
+import io.grove.tools.up.UpCommand;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import picocli.CommandLine;
+
+/** The program: runs the commands of this module and of the client. */
+public final class GroveMain {
+    private GroveMain() {}
+
+    /** Runs one command and ends with its exit code. */
+    public static void main(String[] arguments) {
+        if (arguments.length > 0 && arguments[0].equals("server")) {
+            ReloadSignal.handle(() -> {}); // Before anything else is loaded, or the signal would end a starting member.
+        }
+        // Programs read the output, so digits and dates must not depend on the locale.
+        Locale.setDefault(Locale.ROOT);
+        List<String> given = List.of(arguments);
+        Supervisor.connect(given);
+        if (System.getenv(Launcher.STOP_WITH_PARENT) != null) {
+            stopWithParent();
+        }
+        if (ServerCommand.isPlain(given)) {
+            System.exit(ServerMain.run(given.subList(1, given.size())));
+        }
+        StandardOutput output = StandardOutput.install();
+        try {
+            System.exit(output.exitCode(commandLineFor(given).execute(arguments)));
+        } catch (OutOfMemoryError e) {
+            System.err.println(
+                    "grove: the data does not fit into " + (Runtime.getRuntime().maxMemory() >> 20)
+                            + " MiB: GROVE_JAVA_OPTS=-Xmx4g gives a command more memory");
+            System.exit(GroveCli.INTERNAL);
+        }
+    }
+
+    /** All commands of the program. */
+    public static CommandLine commandLine() {
+        return GroveCli.fullCommandLine(new ServerFolders(), ownCommands());
+    }
+
+    /** The commands of the program that a call with these arguments needs. */
+    public static CommandLine commandLineFor(List<String> arguments) {
+        CommandLine line = GroveCli.commandLineFor(arguments, new ServerFolders(), ownCommands());
+        // Only when it is asked for: to find it, the VM opens most of the files of the program.
+        line.getCommandSpec().versionProvider(() ->
+                new String[] {"grove " + ServerVersion.read() + " (commit " + SourceCommit.NAME + ")"});
+        return line;
+    }
+
+    /** As classes, of which a call creates the one that it needs. */
+    private static Object[] ownCommands() {
+        return new Object[] {
+            ServerCommand.class,
+            UpCommand.class,
+            DemoCommand.class,
+            PrepareCommand.class,
+            WorkerCommand.class,
+            PodCertificateCommand.class,
+            SnapshotCommand.class,
+            MoveCheckCommand.class,
+            ImportCommand.class,
+            MoveCommand.class,
+            ExportCommand.class
+        };
+    }
+
+    /** Ends this process when its parent ends, even if the parent was killed. */
+    private static void stopWithParent() {
+        Supervisor.commandProcess().parent().map(ProcessHandle::onExit).ifPresent(end -> {
+            CompletableFuture<Void> unused = end.thenRun(() -> System.exit(0));
+        });
+    }
+}

@@ -1,0 +1,79 @@
+package io.grove.tools.demo;
+
+import io.grove.ensemble.ChildProcess;
+import io.grove.ensemble.EnsembleException;
+import java.nio.file.Path;
+import java.util.OptionalLong;
+
+/**
+ * A worker process. It prints its progress to standard output: {@code registered PATH} when its ephemeral exists,
+ * {@code holds TOKEN} when it has the lock. Thread-safe.
+ */
+final class Worker {
+    private final String name;
+    private final Narrator narrator;
+    private volatile boolean registered;
+    private volatile long token = -1;
+    private volatile boolean ended;
+    private final ChildProcess process;
+
+    private Worker(String name, Narrator narrator, ProcessBuilder builder, Path folder) throws EnsembleException {
+        this.name = name;
+        this.narrator = narrator;
+        this.process = ChildProcess.start("worker-" + name, builder, folder, line -> said(line));
+    }
+
+    static Worker start(String name, Narrator narrator, ProcessBuilder builder, Path folder) throws EnsembleException {
+        return new Worker(name, narrator, builder, folder);
+    }
+
+    private void said(String line) {
+        if (line.startsWith("registered ")) {
+            registered = true;
+            narrator.say("worker " + name + ": " + line);
+        } else if (line.startsWith("holds ")) {
+            token = Long.parseLong(line.substring("holds ".length()).strip());
+            narrator.say("worker " + name + ": holds the lock, fencing token " + token);
+        }
+    }
+
+    String name() {
+        return name;
+    }
+
+    long pid() {
+        return process.pid();
+    }
+
+    boolean isRegistered() {
+        return registered;
+    }
+
+    /** The fencing token, when it has the lock. */
+    OptionalLong token() {
+        return token < 0 || ended ? OptionalLong.empty() : OptionalLong.of(token);
+    }
+
+    /** Fails when the process has ended without being killed. */
+    void requireAlive() throws DemoFailure {
+        if (!ended && !process.isAlive()) {
+            throw new DemoFailure("worker " + name + " has ended: " + process.lastWords());
+        }
+    }
+
+    /** Whether its process is running. */
+    boolean isAlive() {
+        return process.isAlive();
+    }
+
+    /** Whether it has not been killed. */
+    boolean isRunning() {
+        return !ended;
+    }
+
+    /** SIGKILL. */
+    void kill() throws InterruptedException {
+        ended = true;
+        process.kill();
+    }
+}

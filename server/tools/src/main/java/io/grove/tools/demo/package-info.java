@@ -1,0 +1,5 @@
+/** `grove demo`. */
+@NullMarked
+package io.grove.tools.demo;
+
+import org.jspecify.annotations.NullMarked;

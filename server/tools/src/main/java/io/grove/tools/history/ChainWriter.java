@@ -1,0 +1,244 @@
+package io.grove.tools.history;
+
+import io.grove.cli.file.OwnerOnly;
+import io.grove.cli.file.PartFile;
+import io.grove.cli.past.PastBackups.Plan;
+import io.grove.codec.FormatException;
+import io.grove.machine.MachineState;
+import io.grove.ratis.folder.DurableFiles;
+import io.grove.ratis.folder.FileFault;
+import io.grove.replay.CommandFile;
+import io.grove.replay.HistoryException;
+import io.grove.replay.Mark;
+import io.grove.replay.Moment;
+import io.grove.replay.Replay;
+import io.grove.snapshot.SnapshotWriter;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes what a replay proves into the folder of one ensemble: files of commands that follow each other without a gap,
+ * and full backups at their boundaries. A second thread writes the full backups, so that the commands do not wait.
+ */
+final class ChainWriter implements Replay.Listener, AutoCloseable {
+    /** Commands of this size are worth a full backup, unless the last one was larger. */
+    private static final long COMMAND_BYTES_MIN = 64L << 20;
+
+    /** A backup that fails may fill the disk each time. */
+    private static final long RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    /** Without a full backup nothing can be restored, so the pause is then only this multiple of the failed try. */
+    private static final int URGENT_RETRY_FACTOR = 10;
+
+    private final Plan plan;
+    private final UUID ensemble;
+    private final Path folder;
+    private final Consumer<String> lines;
+
+    private boolean isLoading;
+    private boolean isProven;
+
+    /** The end of the last file. */
+    private @Nullable Mark written;
+
+    private @Nullable Pending pending;
+
+    /** The size of the files of commands since the first base. */
+    private long commandBytes;
+
+    private CompletableFuture<Void> backup = CompletableFuture.completedFuture(null);
+
+    /** The newest full backup from which the files lead to their end. */
+    private volatile @Nullable Base base;
+
+    private volatile long retryAtNanos = System.nanoTime();
+
+    private volatile @Nullable String backupFault;
+
+    private record Pending(PartFile file, CommandFile commands, Mark before) {}
+
+    /** A full backup, its size, and the count of {@link #commandBytes} at its mark. */
+    private record Base(Mark mark, long bytes, long commandBytes) {}
+
+    ChainWriter(Plan plan, UUID ensemble, Consumer<String> lines) throws IOException {
+        this.plan = plan;
+        this.ensemble = ensemble;
+        this.folder = plan.folder().resolve(ensemble.toString());
+        this.lines = lines;
+        Files.createDirectories(folder, OwnerOnly.folder());
+        DurableFiles.force(plan.folder());
+        Files.deleteIfExists(folder.resolve("full" + PartFile.SUFFIX));
+        Files.deleteIfExists(folder.resolve("commands" + PartFile.SUFFIX));
+    }
+
+    /** A replay that writes here. It continues after the files if they can be read, and else needs a snapshot. */
+    Replay resume() throws IOException {
+        FollowedFiles files = FollowedFiles.list(folder);
+        if (files.isEmpty()) {
+            return restart();
+        }
+        Replay replay = restart();
+        isLoading = true;
+        try {
+            new FollowedFolder(folder, lines).read(Moment.LATEST, replay);
+            Mark first = Objects.requireNonNull(base).mark();
+            for (FollowedFiles.Commands file : files.commands()) {
+                commandBytes += file.last() > first.index() ? Files.size(file.path()) : 0;
+            }
+            lines.accept("the files in " + folder + " end at " + written + "; the backup continues there");
+            return replay;
+        } catch (HistoryException | FormatException e) {
+            lines.accept("the files can't be continued, so a full backup follows: " + e.getMessage());
+            return restart();
+        } finally {
+            isLoading = false;
+        }
+    }
+
+    /** A replay that begins with a snapshot, and leaves a gap after the files. */
+    Replay restart() {
+        written = null;
+        base = null;
+        return new Replay(this, Replay.Progress.NONE);
+    }
+
+    @Override
+    public void entry(long index, ByteBuffer batch) throws IOException {
+        if (isLoading || written == null) {
+            return;
+        }
+        if (pending == null) {
+            PartFile file = new PartFile(folder.resolve("commands"), OwnerOnly.file());
+            try {
+                pending = new Pending(file, new CommandFile(file.out(), ensemble, written), written);
+            } catch (IOException e) {
+                file.close();
+                throw e;
+            }
+        }
+        pending.commands().entry(index, batch);
+    }
+
+    @Override
+    public boolean proven(Mark mark, MachineState state) throws IOException {
+        if (isLoading) {
+            if (base == null) {
+                base = new Base(mark, Files.size(folder.resolve(FollowedFiles.name(mark))), 0);
+            }
+            written = mark;
+            return true;
+        }
+        if (written == null) {
+            if (mark.index() < FollowedFiles.list(folder).end(ensemble)) {
+                // The member is behind the files. It has not counted as an answer, and a later mark begins the chain.
+                return true;
+            }
+            written = mark;
+        } else if (pending != null) {
+            pending.commands().end(mark);
+            commandBytes +=
+                    pending.file().complete(FollowedFiles.name(pending.before().index(), mark.index()));
+            pending = null;
+            written = mark;
+        }
+        isProven = true;
+        if (backup.isDone() && isBackupDue(written)) {
+            Mark at = written;
+            long bytes = commandBytes;
+            backup = CompletableFuture.runAsync(
+                    () -> backUp(at, state, bytes), task -> new Thread(task, "grove-backup").start());
+        }
+        return true;
+    }
+
+    private boolean isBackupDue(Mark end) {
+        Base last = base;
+        if (last != null && !Files.exists(folder.resolve(FollowedFiles.name(last.mark())))) {
+            lines.accept("the full backup of " + last.mark() + " has vanished from " + folder);
+            base = null;
+            return true;
+        }
+        if (System.nanoTime() - retryAtNanos < 0) {
+            return false;
+        }
+        return last == null
+                || (end.index() > last.mark().index()
+                        && (commandBytes - last.commandBytes() > Math.max(last.bytes(), COMMAND_BYTES_MIN)
+                                || end.timeMs() - last.mark().timeMs()
+                                        >= plan.fullEvery().toMillis()));
+    }
+
+    private void backUp(Mark mark, MachineState state, long commandBytesThen) {
+        long begin = System.nanoTime();
+        String name = FollowedFiles.name(mark);
+        try (PartFile file = new PartFile(folder.resolve("full"), OwnerOnly.file())) {
+            SnapshotWriter.write(state, Optional.of(ensemble), file.out());
+            base = new Base(mark, file.complete(name), commandBytesThen);
+            backupFault = null;
+            lines.accept("wrote the full backup " + folder.resolve(name) + ": " + mark);
+        } catch (IOException | RuntimeException | OutOfMemoryError e) {
+            long now = System.nanoTime();
+            retryAtNanos =
+                    now + (base == null ? Math.min(RETRY_NANOS, URGENT_RETRY_FACTOR * (now - begin)) : RETRY_NANOS);
+            String why = FileFault.text(e);
+            if (!why.equals(backupFault)) {
+                lines.accept("a full backup in " + folder + " has failed, and will be repeated: " + why);
+            }
+            backupFault = why;
+            return;
+        }
+        try {
+            FollowedFiles.list(folder).keep(plan.keep(), ensemble);
+        } catch (IOException e) {
+            lines.accept("old files could not be deleted: " + FileFault.text(e));
+        }
+    }
+
+    @Override
+    public void rewound() {
+        if (pending == null) {
+            return;
+        }
+        PartFile file = pending.file();
+        CommandFile commands = pending.commands();
+        pending = null;
+        try (file) {
+            commands.close();
+        } catch (IOException e) {
+            // Nothing reads the rest of this file, and the next one replaces it.
+        }
+    }
+
+    /** Whether a member has proven the end of the files since the last call. */
+    boolean takeProof() {
+        boolean was = isProven;
+        isProven = false;
+        return was;
+    }
+
+    /** The newest state that the files can restore. */
+    Optional<Mark> restorable() {
+        return base == null ? Optional.empty() : Optional.ofNullable(written);
+    }
+
+    /** Whether the folder still exists. */
+    boolean hasFolder() {
+        return Files.isDirectory(folder);
+    }
+
+    /** Waits for a full backup that is being written. */
+    @Override
+    public void close() {
+        rewound();
+        backup.join();
+    }
+}

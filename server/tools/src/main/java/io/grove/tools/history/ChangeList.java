@@ -1,0 +1,177 @@
+package io.grove.tools.history;
+
+import io.grove.cli.past.Past;
+import io.grove.cli.subtree.Change;
+import io.grove.cli.subtree.Change.Kind;
+import io.grove.client.AuditRecord;
+import io.grove.machine.Applied;
+import io.grove.machine.MachineState;
+import io.grove.replay.HistoryException;
+import io.grove.replay.Mark;
+import io.grove.replay.Moment;
+import io.grove.replay.Replay;
+import io.grove.server.audit.ChangeRecords;
+import io.grove.tree.Caller;
+import io.grove.tree.SessionId;
+import io.grove.tree.Znode;
+import io.grove.tree.ZnodePath;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the changes of a subtree in a replay, and holds them back until a mark has proven them. */
+final class ChangeList implements Replay.Listener {
+    private static final AuditRecord.Client ENSEMBLE = new AuditRecord.Client(List.of(), "", 0, "", true);
+
+    private final ZnodePath top;
+    private final int depth;
+    private final Moment after;
+    private final Moment until;
+    private final Past.Timeline timeline;
+    private final @Nullable Consumer<String> remarks;
+    private final List<Past.Entry> unproven = new ArrayList<>();
+
+    /** The zxid of the last step of a move among the unproven commands; 0 for none. */
+    private long movedAt;
+
+    /** Whether the list is to continue after the last proof. */
+    private boolean wantsMore;
+
+    /** The last proof; null before the first. */
+    private @Nullable Mark proven;
+
+    /** Names the gap before the unproven commands. It waits for a proof, because another gap may follow at once. */
+    private Runnable gap = () -> {};
+
+    /** Who sent the next command, if the history says so. */
+    private io.grove.server.audit.AuditRecord.@Nullable Client sender;
+
+    /** With remarks, the list begins wherever the history does, and says where that is. */
+    ChangeList(
+            ZnodePath top,
+            int depth,
+            Moment after,
+            Moment until,
+            Past.Timeline timeline,
+            @Nullable Consumer<String> remarks) {
+        this.remarks = remarks;
+        this.top = top;
+        this.depth = depth;
+        this.after = after;
+        this.until = until;
+        this.timeline = timeline;
+    }
+
+    @Override
+    public void applied(MachineState before, Applied applied) {
+        MachineState next = applied.next();
+        if (after.includes(next.zxid(), next.timeMs()) || !until.includes(next.zxid(), next.timeMs())) {
+            return;
+        }
+        if (applied.isMove()) {
+            movedAt = next.zxid();
+        }
+        Set<ZnodePath> paths = new LinkedHashSet<>();
+        applied.changes().forEach(change -> paths.add(change.path()));
+        ZnodePath withoutEvent = applied.changedWithoutEvent();
+        if (withoutEvent != null) {
+            paths.add(withoutEvent);
+        }
+        for (ZnodePath path : paths) {
+            if (path.isWithin(top) && path.depth() - top.depth() <= depth) {
+                var who = sender != null ? sender : ChangeRecords.client(before, applied);
+                AuditRecord.Client client = who == null ? ENSEMBLE : ClientValues.client(who);
+                for (Change change : changes(
+                        path.value(), before.tree().find(path), next.tree().find(path))) {
+                    unproven.add(new Past.Entry(next.zxid(), Instant.ofEpochMilli(next.timeMs()), client, change));
+                }
+            }
+        }
+    }
+
+    @Override
+    public void sentBy(Caller caller, SessionId session, String clientName, boolean isService) {
+        sender = new io.grove.server.audit.AuditRecord.Client(caller, session, clientName, isService);
+    }
+
+    @Override
+    public void moved(long zxid) {
+        movedAt = zxid;
+    }
+
+    /** What one command has made of a znode. A commit may write it several times, but no state shows that. */
+    private static List<Change> changes(String path, @Nullable Znode old, @Nullable Znode now) {
+        List<Change> changes = new ArrayList<>();
+        if (old != null && now != null && old.czxid() == now.czxid()) {
+            if (old.mzxid() != now.mzxid()) {
+                changes.add(new Change(Kind.SET, path, old.data(), now.data(), null, null));
+            }
+            if (old.aversion() != now.aversion()) {
+                changes.add(new Change(
+                        Kind.ACL, path, null, null, ClientValues.acl(old.acl()), ClientValues.acl(now.acl())));
+            }
+            return changes;
+        }
+        if (old != null) {
+            changes.add(new Change(Kind.DELETE, path, old.data(), null, null, null));
+        }
+        if (now != null) {
+            changes.add(new Change(
+                    Kind.CREATE,
+                    path,
+                    null,
+                    now.data(),
+                    null,
+                    now.acl().isOpen() ? null : ClientValues.acl(now.acl())));
+        }
+        return changes;
+    }
+
+    /** The next replay begins at this mark, after a gap. */
+    void resumeAt(Mark next, HistoryException why) {
+        rewound();
+        Consumer<String> beginning = proven == null ? remarks : null;
+        String missing = proven == null ? "the first changes" : "the changes after " + proven;
+        gap = beginning != null
+                ? () -> beginning.accept("The history begins at " + next + ".")
+                : () -> timeline.gap(missing + " are missing: " + why.getMessage());
+    }
+
+    @Override
+    public boolean proven(Mark mark, MachineState state) {
+        gap.run();
+        gap = () -> {};
+        proven = mark;
+        if (movedAt != 0) {
+            timeline.gap("the writes of a move from ZooKeeper, up to zxid " + movedAt + ", are not listed");
+        }
+        boolean isWanted = unproven.stream().allMatch(timeline::changed);
+        rewound();
+        wantsMore = isWanted && mark.isWithin(until) && mark.zxid() != until.zxid();
+        return wantsMore;
+    }
+
+    /** After the replay, names a requested zxid that the history has not reached. It may be a mistyped time. */
+    void requireZxids() {
+        if (proven == null || !wantsMore) {
+            return;
+        }
+        // The list may begin with the next write.
+        boolean isAfterEnd = after.zxid() != Long.MAX_VALUE && after.zxid() > proven.zxid();
+        long zxid = isAfterEnd ? after.zxid() + 1 : until.zxid();
+        if (zxid != Long.MAX_VALUE) {
+            timeline.gap("there is no zxid " + zxid + ": the history ends at " + proven);
+        }
+    }
+
+    @Override
+    public void rewound() {
+        unproven.clear();
+        sender = null;
+        movedAt = 0;
+    }
+}

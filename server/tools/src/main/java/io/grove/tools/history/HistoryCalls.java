@@ -1,0 +1,84 @@
+package io.grove.tools.history;
+
+import io.grove.client.ClientConfig;
+import io.grove.client.GroveException;
+import io.grove.client.MemberAddress;
+import io.grove.client.internal.BlockingStream;
+import io.grove.client.internal.InternalCalls;
+import io.grove.client.internal.StreamedBytes;
+import io.grove.history.v1.HistoryServiceGrpc;
+import io.grove.history.v1.PurgeHistoryRequest;
+import io.grove.history.v1.ReadHistoryRequest;
+import io.grove.history.v1.ReadHistoryResponse;
+import io.grove.replay.Mark;
+import io.grove.replay.Moment;
+import io.grove.tree.ZnodePath;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+/** Calls the history service of one member. Failures are thrown as {@link GroveException}. */
+public final class HistoryCalls implements AutoCloseable {
+    private final InternalCalls calls;
+
+    /** Connects with the first call. */
+    public HistoryCalls(ClientConfig config, MemberAddress member) {
+        calls = new InternalCalls(config.withLearnMembers(false).withMembers(List.of(member)));
+    }
+
+    /** What the owner of a tenant gets in place of the whole history. */
+    public record Interest(List<ZnodePath> tops, boolean isOnlyState) {}
+
+    /** Begins to read after a mark, or else with the snapshot for a moment. */
+    public Answer read(Moment from, Optional<Mark> after, boolean isStale, Interest interest) throws IOException {
+        ReadHistoryRequest.Builder request = ReadHistoryRequest.newBuilder()
+                .setZxid(from.zxid())
+                .setTimeMs(from.timeMs())
+                .setStale(isStale)
+                .setOnlyState(interest.isOnlyState());
+        interest.tops().forEach(top -> request.addPaths(top.value()));
+        after.ifPresent(mark -> request.setAfterIndex(mark.index()).setAfterZxid(mark.zxid()));
+        return new Answer(calls.stream(HistoryServiceGrpc.getReadHistoryMethod(), request.build()));
+    }
+
+    /** Purges all up to the end of this term. */
+    public CompletableFuture<?> purge(long term) {
+        return calls.call(
+                HistoryServiceGrpc.getPurgeHistoryMethod(),
+                PurgeHistoryRequest.newBuilder().setTerm(term).build());
+    }
+
+    @Override
+    public void close() {
+        calls.close();
+    }
+
+    /** The bytes of a history, and who sends them. */
+    public static final class Answer extends StreamedBytes<ReadHistoryResponse> {
+        private final ReadHistoryResponse first;
+
+        private Answer(BlockingStream<ReadHistoryRequest, ReadHistoryResponse> parts) throws IOException {
+            super(parts, ReadHistoryResponse::getData);
+            this.first = header().orElse(ReadHistoryResponse.getDefaultInstance());
+        }
+
+        /** The id of the member's ensemble, if that has one. */
+        public Optional<UUID> ensemble() {
+            return Optional.of(first.getOrigin().getEnsemble())
+                    .filter(id -> !id.isEmpty())
+                    .map(UUID::fromString);
+        }
+
+        /** Whether the member sends only the subtrees of the interest. */
+        public boolean hasOnlySubtrees() {
+            return first.getOrigin().getOnlySubtrees();
+        }
+
+        /** Whether the member has heard from a leader recently. */
+        public boolean isInContact() {
+            return first.getOrigin().getInContact();
+        }
+    }
+}

@@ -1,0 +1,186 @@
+package io.grove.tools.history;
+
+import io.grove.client.ClientConfig;
+import io.grove.client.GroveException;
+import io.grove.client.GroveException.Reason;
+import io.grove.client.MemberAddress;
+import io.grove.client.internal.MemberRoutes;
+import io.grove.codec.FormatException;
+import io.grove.replay.History;
+import io.grove.replay.HistoryException;
+import io.grove.replay.HistoryReader;
+import io.grove.replay.Mark;
+import io.grove.replay.Moment;
+import io.grove.replay.Replay;
+import io.grove.server.backup.SubtreeReader;
+import io.grove.tree.ZnodePath;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The past that the members of an ensemble keep. Each has its own, with its own gaps. When one fails, the next one
+ * continues after the last proven entry, because entries have the same index on all. A replay that has a proof
+ * continues there, whatever the moment is. For one thread.
+ */
+public final class MemberHistory implements History, AutoCloseable {
+    private static final Set<Reason> SAME_AT_ALL_MEMBERS = Set.of(Reason.NO_AUTH, Reason.AUTH_FAILED);
+
+    private final ClientConfig config;
+    private final Freshness freshness;
+    private final Consumer<String> remarks;
+    private final Map<MemberAddress, HistoryCalls> calls = new HashMap<>();
+
+    /** The members; the first one has answered last. Empty when they have to be found again. */
+    private final List<MemberAddress> members = new ArrayList<>();
+
+    /** The members that are left out, because each gap would cost a timeout at each of them. */
+    private List<MemberAddress> silent = List.of();
+
+    private Optional<UUID> ensemble = Optional.empty();
+    private boolean isExpected;
+    private HistoryCalls.Interest interest = new HistoryCalls.Interest(List.of(), false);
+
+    /** Which member may answer. */
+    public enum Freshness {
+        /** One that has all acknowledged writes. To be sure of that, it writes to the log. */
+        LINEARIZABLE,
+        /** One that has heard from a leader recently. */
+        IN_CONTACT,
+        /** Any. */
+        STALE
+    }
+
+    /** Connects with the first read. */
+    public MemberHistory(ClientConfig config, Freshness freshness, Consumer<String> remarks) {
+        this.config = config;
+        this.freshness = freshness;
+        this.remarks = remarks;
+    }
+
+    @Override
+    public Optional<UUID> ensemble() {
+        return ensemble;
+    }
+
+    @Override
+    public boolean reachesThePresent() {
+        return freshness == Freshness.LINEARIZABLE;
+    }
+
+    /** Applies to the reads from now on. */
+    @Override
+    public History about(List<ZnodePath> tops, boolean isOnlyState) {
+        interest = new HistoryCalls.Interest(tops, isOnlyState);
+        return this;
+    }
+
+    /** Refuses members of other ensembles from now on, also for a snapshot. */
+    void expect(UUID id) {
+        ensemble = Optional.of(id);
+        isExpected = true;
+    }
+
+    @Override
+    public void read(Moment from, Replay replay) throws IOException {
+        if (members.isEmpty()) {
+            MemberRoutes routes = MemberRoutes.of(config.withLearnMembers(false));
+            routes.problems().forEach(problem -> remarks.accept("grove: " + problem));
+            members.addAll(routes.addresses().isEmpty() ? config.members() : routes.addresses());
+            silent = routes.silent().size() < routes.addresses().size() ? routes.silent() : List.of();
+            members.subList(members.size() - silent.size(), members.size()).clear();
+        }
+        Map<MemberAddress, Exception> failures = new LinkedHashMap<>();
+        while (failures.size() < members.size()) {
+            MemberAddress member = members.get(0);
+            Optional<Mark> before = replay.proven();
+            try {
+                readAt(member, from, replay);
+                return;
+            } catch (HistoryException | FormatException | GroveException e) {
+                if (e instanceof GroveException refused && SAME_AT_ALL_MEMBERS.contains(refused.reason())) {
+                    throw refused;
+                }
+                replay.rewind();
+                if (!replay.proven().equals(before)) {
+                    // All members get another chance at the new place, this one too if it has only disconnected.
+                    failures.clear();
+                } else {
+                    failures.put(member, e);
+                }
+                Collections.rotate(members, -1);
+            }
+        }
+        for (MemberAddress member : silent) {
+            failures.putIfAbsent(member, new GroveException(Reason.REQUEST_TIMEOUT, "the member does not answer"));
+        }
+        members.clear();
+        close();
+        fail(failures);
+    }
+
+    private void readAt(MemberAddress member, Moment from, Replay replay) throws IOException {
+        HistoryCalls call = calls.computeIfAbsent(member, address -> new HistoryCalls(config, address));
+        try (HistoryCalls.Answer answer =
+                call.read(from, replay.proven(), freshness != Freshness.LINEARIZABLE, interest)) {
+            if (freshness == Freshness.IN_CONTACT && !answer.isInContact()) {
+                throw new GroveException(Reason.NO_LEADER, member + " has no contact with a leader");
+            }
+            if ((isExpected || replay.proven().isPresent())
+                    && ensemble.isPresent()
+                    && !ensemble.equals(answer.ensemble())) {
+                throw new HistoryException("the member belongs to another ensemble than " + ensemble.get(), null);
+            }
+            ensemble = answer.ensemble();
+            if (answer.hasOnlySubtrees()) {
+                SubtreeReader.read(answer, replay);
+            } else {
+                HistoryReader.read(answer, replay);
+            }
+        }
+    }
+
+    /** Throws the failure that says most about the history, with what each member has said. */
+    private static void fail(Map<MemberAddress, Exception> failures) throws IOException {
+        List<Exception> all = List.copyOf(failures.values());
+        String message = all.stream().map(MemberHistory::text).distinct().count() == 1
+                ? text(all.get(0))
+                : failures.entrySet().stream()
+                        .map(failure -> "at " + failure.getKey() + ", " + text(failure.getValue()))
+                        .collect(Collectors.joining(". "));
+        if (all.stream().anyMatch(HistoryException.class::isInstance)) {
+            Optional<Mark> first = all.stream()
+                    .flatMap(one -> one instanceof HistoryException gap ? gap.resumesAt().stream() : Stream.empty())
+                    .min(Comparator.comparingLong(Mark::index));
+            throw new HistoryException(message, first.orElse(null));
+        }
+        if (all.get(0) instanceof GroveException failure && all.stream().allMatch(GroveException.class::isInstance)) {
+            throw new GroveException(failure.reason(), message);
+        }
+        throw new FormatException(message);
+    }
+
+    private static String text(Exception failure) {
+        return failure instanceof GroveException old && old.reason() == Reason.UNIMPLEMENTED
+                ? "the member is of an earlier version, which keeps no history, or this is not its client port"
+                : String.valueOf(failure.getMessage());
+    }
+
+    /** Closes the connections; the next read opens them again. */
+    @Override
+    public void close() {
+        calls.values().forEach(HistoryCalls::close);
+        calls.clear();
+    }
+}

@@ -1,0 +1,194 @@
+package io.grove.tools.history;
+
+import io.grove.cli.subtree.Recovery;
+import io.grove.cli.subtree.Recovery.Branch;
+import io.grove.cli.subtree.Recovery.Listed;
+import io.grove.cli.subtree.Recovery.Used;
+import io.grove.cli.subtree.Subtree;
+import io.grove.client.Acl;
+import io.grove.client.Root;
+import io.grove.command.Change;
+import io.grove.machine.Applied;
+import io.grove.machine.MachineState;
+import io.grove.replay.History;
+import io.grove.replay.HistoryException;
+import io.grove.replay.Mark;
+import io.grove.replay.Moment;
+import io.grove.replay.Replay;
+import io.grove.replay.StateAt;
+import io.grove.tree.TreeWalk;
+import io.grove.tree.Znode;
+import io.grove.tree.ZnodePath;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Finds a subtree at a moment, and replays on to the end of the history for the highest numbers that its paths have had
+ * since. Numbers only grow while a znode lives, so they are taken at each deletion, before a gap, and at the end.
+ */
+final class RecoverySearch implements Replay.Listener {
+    private final ZnodePath source;
+    private final ZnodePath target;
+    private final Moment moment;
+    private final StateAt search;
+    private final Map<String, Used> used = new HashMap<>();
+    private final Map<String, Used> unproven = new HashMap<>();
+    private MachineState then = MachineState.EMPTY;
+    private MachineState end = MachineState.EMPTY;
+    private boolean isFound;
+
+    RecoverySearch(ZnodePath source, ZnodePath target, Moment moment) {
+        this.source = source;
+        this.target = target;
+        this.moment = moment;
+        this.search = new StateAt(moment);
+    }
+
+    /** Reads the history. A gap after the moment hides only numbers, so it is named and passed. */
+    Recovery in(History history, Replay.Progress progress) throws IOException {
+        List<String> unknown = new ArrayList<>();
+        for (Moment from = moment; ; ) {
+            try {
+                history.read(from, new Replay(this, progress));
+                break;
+            } catch (HistoryException gap) {
+                Moment failed = from;
+                Mark next = gap.resumesAt()
+                        .filter(mark -> isFound && !mark.isWithin(failed))
+                        .orElseThrow(() -> gap);
+                unknown.add("versions and sequence numbers that were used between zxid " + end.zxid() + " and "
+                        + next.zxid() + " are unknown, and may repeat: " + gap.getMessage());
+                // A deletion within the gap would hide the numbers up to it.
+                noteEnd(branch(search.found().state(), source));
+                from = Moment.ofZxid(next.zxid());
+            }
+        }
+        then = history.accepted(search.found(), moment).state();
+        Branch old = branch(then, source);
+        noteEnd(old);
+        return new Recovery(
+                then.zxid(),
+                Instant.ofEpochMilli(then.timeMs()),
+                old,
+                branch(end, target),
+                end.zxid(),
+                used,
+                unknown,
+                history.ensemble());
+    }
+
+    private void noteEnd(Branch old) {
+        for (String path : old.znodes().keySet()) {
+            Znode last = end.tree().find(new ZnodePath(path));
+            if (last != null) {
+                used.merge(path, new Used(last.version(), last.data(), true, last.createCount()), Used::max);
+            }
+        }
+    }
+
+    @Override
+    public void begun(MachineState state) {
+        unproven.clear();
+        if (!isFound) {
+            search.begun(state);
+            then = state;
+        }
+    }
+
+    @Override
+    public void applied(MachineState before, Applied applied) {
+        if (!isFound && moment.includes(applied.next().zxid(), applied.next().timeMs())) {
+            search.applied(before, applied);
+            then = applied.next();
+        } else if (applied.changes().stream().anyMatch(Change.NodeDeleted.class::isInstance)) {
+            noteDeletions(before, applied.changes());
+        }
+    }
+
+    /** A commit may also write a znode, or create children in it, before it deletes it. */
+    private void noteDeletions(MachineState before, List<Change> changes) {
+        Map<ZnodePath, Long> writes = new HashMap<>();
+        Map<ZnodePath, Long> children = new HashMap<>();
+        for (Change change : changes) {
+            ZnodePath path = change.path();
+            if (change instanceof Change.DataChanged) {
+                writes.merge(path, 1L, Long::sum);
+            } else if (change instanceof Change.NodeCreated) {
+                children.merge(path.parent(), 1L, Long::sum);
+            } else if (isRestored(path)) {
+                Znode old = before.tree().find(path);
+                if (old != null) {
+                    long written = writes.getOrDefault(path, 0L);
+                    long next = old.createCount() + children.getOrDefault(path, 0L);
+                    unproven.merge(
+                            path.value(), new Used(old.version() + written, old.data(), written == 0, next), Used::max);
+                }
+            }
+        }
+    }
+
+    private boolean isRestored(ZnodePath path) {
+        return target.isWithin(path)
+                || (path.isWithin(target) && then.tree().find(new ZnodePath(moved(path, target, source))) != null);
+    }
+
+    private static String moved(ZnodePath path, ZnodePath from, ZnodePath to) {
+        return Subtree.join(to.value(), Subtree.end(from.value(), path.value()));
+    }
+
+    @Override
+    public boolean proven(Mark mark, MachineState state) {
+        isFound = isFound || !search.proven(mark, state);
+        end = state;
+        unproven.forEach((path, numbers) -> used.merge(path, numbers, Used::max));
+        unproven.clear();
+        return true;
+    }
+
+    @Override
+    public void rewound() {
+        unproven.clear();
+        search.rewound();
+    }
+
+    /** The ancestors of the target, and the subtree at this top with the paths that it has at the target. */
+    private Branch branch(MachineState state, ZnodePath top) {
+        Map<String, Listed> znodes = new LinkedHashMap<>();
+        Map<io.grove.tree.Acl, Acl> lists = new HashMap<>();
+        List<ZnodePath> ancestors = new ArrayList<>();
+        for (ZnodePath path = target; !path.isRoot(); path = path.parent()) {
+            ancestors.add(0, path.parent());
+        }
+        for (ZnodePath path : ancestors) {
+            Znode znode = state.tree().find(path);
+            if (znode != null) {
+                znodes.put(path.value(), listed(path, znode, lists));
+            }
+        }
+        if (state.tree().find(top) != null) {
+            for (TreeWalk walk = state.tree().walk(top); walk.advance(); ) {
+                String path = moved(walk.path(), top, target);
+                if (!Subtree.isOfTheSystem(Root.NONE, path)
+                        && !Subtree.isOfTheSystem(Root.NONE, walk.path().value())) {
+                    znodes.put(path, listed(new ZnodePath(path), walk.znode(), lists));
+                }
+            }
+        }
+        List<String> quotas = new ArrayList<>();
+        for (ZnodePath limited : state.quotas().paths()) {
+            if (limited.isWithin(top)) {
+                quotas.add(moved(limited, top, target));
+            }
+        }
+        return new Branch(znodes, quotas);
+    }
+
+    private static Listed listed(ZnodePath path, Znode znode, Map<io.grove.tree.Acl, Acl> lists) {
+        return new Listed(ClientValues.znode(path, znode), lists.computeIfAbsent(znode.acl(), ClientValues::acl));
+    }
+}

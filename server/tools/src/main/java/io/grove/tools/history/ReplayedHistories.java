@@ -1,0 +1,121 @@
+package io.grove.tools.history;
+
+import io.grove.api.internal.health.SizedLimits;
+import io.grove.cli.past.Histories;
+import io.grove.cli.past.Past;
+import io.grove.cli.past.PastBackups;
+import io.grove.client.ClientConfig;
+import io.grove.client.GroveException;
+import io.grove.client.MemberAddress;
+import io.grove.client.MemberStatus;
+import io.grove.client.internal.EnsembleSurvey;
+import io.grove.client.internal.MemberRoutes;
+import io.grove.command.FeatureLevel;
+import io.grove.replay.History;
+import io.grove.tools.history.MemberHistory.Freshness;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** The histories of {@code grove server}. */
+public final class ReplayedHistories implements Histories {
+    /** A command waits this much longer than a member tries to purge. */
+    private static final Duration BEYOND_PURGE = Duration.ofSeconds(30);
+
+    /** After this time, the members that have not finished are named. */
+    private static final long QUIET_S = 5;
+
+    @Override
+    public Past ofEnsemble(ClientConfig config, boolean isStale, Consumer<String> remarks) {
+        MemberHistory history = new MemberHistory(config, isStale ? Freshness.STALE : Freshness.LINEARIZABLE, remarks);
+        return new ReplayedPast(history, history::close, remarks);
+    }
+
+    @Override
+    public Past ofFiles(Path source, Consumer<String> remarks) {
+        return new ReplayedPast(files(source, remarks), () -> {}, remarks);
+    }
+
+    /** The history in a continuous backup, or in a single one. */
+    static History files(Path source, Consumer<String> remarks) {
+        return Files.isDirectory(source) ? new FollowedFolder(source, remarks) : new BackupHistory(source, remarks);
+    }
+
+    @Override
+    public PastBackups backups() {
+        return new ReplayedBackups();
+    }
+
+    @Override
+    public List<String> purge(ClientConfig config, Consumer<String> remarks) {
+        EnsembleSurvey survey = EnsembleSurvey.of(config, true);
+        survey.outage().ifPresent(outage -> {
+            throw new GroveException(GroveException.Reason.NO_LEADER, outage + "; nothing was purged");
+        });
+        MemberRoutes routes = MemberRoutes.of(config);
+        if (!routes.problems().isEmpty()
+                || survey.answers().size() < routes.addresses().size()) {
+            // A purge that leaves a copy would only cost the history.
+            String why =
+                    routes.problems().stream().findFirst().or(survey::defect).orElse("a member does not answer");
+            return List.of(why + "; nothing was purged, because all members have to take part");
+        }
+        for (MemberStatus member : survey.answers()) {
+            if (member.state().knownFeatureLevel() < FeatureLevel.ACCESS) {
+                return List.of(member.id() + " is of an earlier version, which cannot purge; nothing was purged");
+            }
+        }
+        long term = survey.answers().stream()
+                .mapToLong(status -> status.raft().term())
+                .max()
+                .orElseThrow();
+        long stateBytes = survey.answers().stream()
+                .mapToLong(status -> status.state().bytes())
+                .max()
+                .orElseThrow();
+        Duration limit = SizedLimits.purge(stateBytes).plus(BEYOND_PURGE);
+        List<HistoryCalls> calls = new ArrayList<>();
+        try {
+            Map<MemberAddress, CompletableFuture<?>> purges = new LinkedHashMap<>();
+            for (MemberAddress member : routes.addresses()) {
+                calls.add(new HistoryCalls(config.withRequestTimeout(limit), member));
+                purges.put(member, calls.get(calls.size() - 1).purge(term));
+            }
+            CompletableFuture.delayedExecutor(QUIET_S, TimeUnit.SECONDS)
+                    .execute(() -> purges.forEach((member, purge) -> {
+                        if (!purge.isDone()) {
+                            remarks.accept("waiting for " + member + ", for at most " + limit.toSeconds() + " s");
+                        }
+                    }));
+            return failures(purges);
+        } finally {
+            calls.forEach(HistoryCalls::close);
+        }
+    }
+
+    private static List<String> failures(Map<MemberAddress, CompletableFuture<?>> purges) {
+        List<String> failures = new ArrayList<>();
+        purges.forEach((member, purge) -> {
+            try {
+                purge.join();
+            } catch (CompletionException e) {
+                if (!(e.getCause() instanceof GroveException failure)) {
+                    throw e;
+                }
+                if (failure.reason() == GroveException.Reason.NO_AUTH) {
+                    throw failure.rethrown();
+                }
+                failures.add(member + " may still have its past: " + failure.reason() + ": " + failure.getMessage());
+            }
+        });
+        return failures;
+    }
+}

@@ -1,0 +1,128 @@
+package io.grove.tools.history;
+
+import io.grove.cli.past.Past;
+import io.grove.cli.past.PastException;
+import io.grove.cli.past.PastPoint;
+import io.grove.cli.subtree.Recovery;
+import io.grove.cli.subtree.Subtree;
+import io.grove.client.Acl;
+import io.grove.client.ScannedZnode;
+import io.grove.codec.FormatException;
+import io.grove.codec.NewerVersionException;
+import io.grove.machine.MachineState;
+import io.grove.replay.History;
+import io.grove.replay.HistoryException;
+import io.grove.replay.Mark;
+import io.grove.replay.Moment;
+import io.grove.replay.Replay;
+import io.grove.tree.TreeWalk;
+import io.grove.tree.ZnodePath;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers the questions of commands by replaying a history.
+ *
+ * @param closer releases the history
+ */
+public record ReplayedPast(History history, Runnable closer, Consumer<String> remarks) implements Past {
+    /** The same point for the state machine. */
+    public static Moment moment(PastPoint point) {
+        return new Moment(point.zxid(), point.timeMs());
+    }
+
+    /** The failure of a replay, as commands report it. */
+    public static PastException failure(IOException cause) {
+        String reason = cause instanceof HistoryException
+                ? "NO_HISTORY"
+                : cause instanceof NewerVersionException
+                        ? "NEWER_VERSION"
+                        : cause instanceof FormatException ? "DAMAGED" : "UNREADABLE";
+        return new PastException(reason, String.valueOf(cause.getMessage()));
+    }
+
+    @Override
+    public Then subtree(String path, int depth, PastPoint at) {
+        try (ReplayProgress progress = new ReplayProgress(remarks)) {
+            return then(
+                    history.about(List.of(new ZnodePath(path)), true)
+                            .stateAt(moment(at), progress)
+                            .state(),
+                    new ZnodePath(path),
+                    depth);
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    static Then then(MachineState state, ZnodePath top, int depth) {
+        List<ScannedZnode> znodes = new ArrayList<>();
+        Map<String, Acl> lists = new HashMap<>();
+        Map<io.grove.tree.Acl, Acl> translated = new HashMap<>();
+        if (state.tree().find(top) != null) {
+            for (TreeWalk walk = state.tree().walk(top); walk.advance(); ) {
+                znodes.add(ClientValues.znode(walk.path(), walk.znode()));
+                lists.put(
+                        walk.path().value(),
+                        translated.computeIfAbsent(walk.znode().acl(), ClientValues::acl));
+                if (walk.path().depth() - top.depth() >= depth) {
+                    walk.skipDescendants();
+                }
+            }
+        }
+        List<String> quotas = new ArrayList<>();
+        for (ZnodePath limited : state.quotas().paths()) {
+            if (limited.isWithin(top)) {
+                quotas.add(limited.value());
+            }
+        }
+        return new Then(
+                state.zxid(), Instant.ofEpochMilli(state.timeMs()), Subtree.of(top.value(), znodes), lists, quotas);
+    }
+
+    @Override
+    public Recovery recovery(String path, String to, PastPoint at) {
+        try (ReplayProgress progress = new ReplayProgress(remarks)) {
+            return new RecoverySearch(new ZnodePath(path), new ZnodePath(to), moment(at))
+                    .in(history.about(List.of(new ZnodePath(path), new ZnodePath(to)), false), progress);
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    @Override
+    public void changes(String path, int depth, @Nullable PastPoint after, PastPoint until, Timeline timeline) {
+        Moment from = after == null ? Moment.ofZxid(0) : moment(after);
+        ChangeList list = new ChangeList(
+                new ZnodePath(path), depth, from, moment(until), timeline, after == null ? remarks : null);
+        try (ReplayProgress progress = new ReplayProgress(remarks)) {
+            while (true) {
+                try {
+                    history.about(List.of(new ZnodePath(path)), false).read(from, new Replay(list, progress));
+                    list.requireZxids();
+                    return;
+                } catch (HistoryException gap) {
+                    Moment failed = from;
+                    Mark next = gap.resumesAt()
+                            .filter(mark -> !mark.isWithin(failed) && mark.isWithin(moment(until)))
+                            .orElseThrow(() -> gap);
+                    list.resumeAt(next, gap);
+                    from = Moment.ofZxid(next.zxid());
+                }
+            }
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    @Override
+    public void close() {
+        closer.run();
+    }
+}

@@ -1,0 +1,100 @@
+package io.grove.tools.kubernetes;
+
+import io.grove.cli.GroveCli;
+import io.grove.cli.certs.CertsException;
+import io.grove.cli.certs.SharedCertificate;
+import io.grove.server.kubernetes.KubernetesApi;
+import io.grove.server.kubernetes.KubernetesException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** For the start script of the Helm chart, which renders the same empty secret each time. */
+@Command(
+        name = "pod-certificate",
+        hidden = true,
+        mixinStandardHelpOptions = true,
+        description = "Fills an empty secret of Kubernetes with a certificate, or publishes its authority.")
+public final class PodCertificateCommand implements Callable<Integer> {
+    private static final String AUTHORITY = "ca.crt";
+    private static final List<String> FILES = List.of(AUTHORITY, "tls.crt", "tls.key");
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final int TRIES = 5;
+
+    @Option(names = "--api", required = true, paramLabel = "HOST:PORT", description = "The API of Kubernetes.")
+    private String address = "";
+
+    @Option(names = "--account", required = true, description = "The folder of the service account.")
+    private Path account = Path.of("");
+
+    @Option(names = "--folder", required = true, description = "The folder of ca.crt, tls.crt and tls.key.")
+    private Path folder = Path.of("");
+
+    @Option(names = "--secret", description = "Fills this secret if it is empty, and copies it into the folder.")
+    private @Nullable String secret;
+
+    @Option(names = "--hosts", split = ",", description = "The names in a new certificate.")
+    private List<String> hosts = List.of();
+
+    @Option(names = "--config-map", description = "Copies ca.crt from the folder into this ConfigMap.")
+    private @Nullable String configMap;
+
+    @Override
+    public Integer call() {
+        KubernetesApi api = new KubernetesApi(address, account, TIMEOUT);
+        try {
+            if (secret != null) {
+                copy(secret, filled(api, secret));
+            }
+            if (configMap != null) {
+                api.put(configMap, AUTHORITY, Files.readString(folder.resolve(AUTHORITY)));
+            }
+            return 0;
+        } catch (KubernetesException | CertsException e) {
+            System.err.println("grove: " + e.getMessage());
+        } catch (IOException e) {
+            System.err.println("grove: the files in " + folder + " can't be used: " + e);
+        }
+        return GroveCli.REFUSED;
+    }
+
+    /** All pods try at once. Kubernetes accepts the first certificate, and the other pods then read it. */
+    private Map<String, String> filled(KubernetesApi api, String name) throws KubernetesException, CertsException {
+        for (int tries = 1; ; tries++) {
+            KubernetesApi.Secret found = api.secret(name);
+            if (FILES.stream().anyMatch(found.files()::containsKey)) {
+                return found.files();
+            }
+            SharedCertificate made = SharedCertificate.make(hosts, Instant.now());
+            Map<String, String> files =
+                    Map.of(AUTHORITY, made.authority(), "tls.crt", made.certificate(), "tls.key", made.key());
+            try {
+                return api.seal(name, found.version(), files).files();
+            } catch (KubernetesException e) {
+                if (!e.isConflict() || tries == TRIES) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private void copy(String name, Map<String, String> files) throws IOException {
+        for (String file : FILES) {
+            String text = files.get(file);
+            if (text == null) {
+                throw new IOException("the secret " + name + " has a part of a certificate, but no " + file);
+            }
+            // It may be a link into the volume of the secret.
+            Files.deleteIfExists(folder.resolve(file));
+            Files.writeString(folder.resolve(file), text);
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** The program: the commands of {@code grove}. */
+@NullMarked
+package io.grove.tools;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,108 @@
+package io.grove.tools.rehearsal;
+
+import io.grove.cli.GroveCli;
+import io.grove.ensemble.Deadline;
+import io.grove.ensemble.EnsembleLayout;
+import io.grove.ensemble.Folders;
+import io.grove.server.GroveServer;
+import io.grove.server.ServerStartException;
+import io.grove.server.config.ConfigException;
+import io.grove.server.config.ConfigLoader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeoutException;
+import picocli.CommandLine.Command;
+
+/**
+ * Runs everything that members do once, in this process: three members on loopback, with a little of each load. The
+ * launcher runs it in a Java VM that records the loaded classes, and with Java 25 also the most used methods, with
+ * which the VMs of members then start.
+ */
+@Command(
+        name = "prepare",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Makes members start and warm up faster. Run it once after unpacking the distribution or replacing Java.",
+            "Runs three members in one process for twenty seconds, and stores the classes that their Java VM loads."
+        })
+public final class PrepareCommand implements Callable<Integer> {
+    private static final int MEMBERS = 3;
+    private static final Duration START_PATIENCE = Duration.ofMinutes(5);
+
+    /** So low that there are some snapshots during the load. */
+    private static final int SNAPSHOT_ENTRIES = 1_000;
+
+    /** The last one should be the most important, because the VM remembers it best. */
+    private static final List<String> WORKLOADS =
+            List.of("create", "ephemeral", "watch", "lock", "session", "mixed", "get-linearizable", "set");
+
+    @Override
+    public Integer call()
+            throws IOException, ConfigException, ServerStartException, InterruptedException, TimeoutException {
+        Path folder = Files.createTempDirectory("grove-rehearsal");
+        List<GroveServer> servers = new ArrayList<>();
+        try {
+            EnsembleLayout layout = EnsembleLayout.atFreePorts(folder, MEMBERS);
+            for (String id : layout.ids()) {
+                start(layout, id, servers);
+            }
+            awaitReady(servers);
+            probe(servers.get(0).adminPort());
+            int exitCode = load(layout.clientAddresses());
+            // This start finds a snapshot and a log.
+            servers.remove(0).close();
+            start(layout, layout.ids().get(0), servers);
+            awaitReady(servers);
+            return exitCode;
+        } finally {
+            servers.forEach(GroveServer::close);
+            Folders.delete(folder);
+        }
+    }
+
+    private static void start(EnsembleLayout layout, String id, List<GroveServer> servers)
+            throws ConfigException, ServerStartException {
+        List<String> flags = new ArrayList<>(layout.flags(id));
+        flags.add("--snapshot.entries=" + SNAPSHOT_ENTRIES);
+        GroveServer server = new GroveServer(ConfigLoader.load(flags, Map.of()).config(), end -> {});
+        servers.add(server);
+        server.start();
+    }
+
+    private static void awaitReady(List<GroveServer> servers) throws InterruptedException, TimeoutException {
+        Deadline.after(START_PATIENCE)
+                .await("members that are ready", () -> servers.stream().allMatch(GroveServer::isReady));
+    }
+
+    /** As probes and monitoring do, from the start on. */
+    private static void probe(int adminPort) throws IOException {
+        for (String page : List.of("readyz", "metrics")) {
+            URL url = new URL("http://127.0.0.1:" + adminPort + "/" + page);
+            try (InputStream answer = url.openStream()) {
+                answer.readAllBytes();
+            }
+        }
+    }
+
+    private int load(String addresses) {
+        int worst = 0;
+        for (String workload : WORKLOADS) {
+            int exitCode = GroveCli.commandLine()
+                    .execute("bench", "--servers=" + addresses, "--workload=" + workload, "--warmup=0", "--seconds=1");
+            // A busy machine may complete no operation within the second; the list below shows that members answer.
+            if (exitCode != GroveCli.NO_CONNECTION) {
+                worst = Math.max(worst, exitCode);
+            }
+        }
+        // In JSON, as the short commands of users ask.
+        return Math.max(worst, GroveCli.commandLine().execute("ls", "/", "--servers=" + addresses));
+    }
+}

@@ -1,0 +1,154 @@
+package io.grove.tools.rehearsal;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import java.util.List;
+
+/**
+ * Answers the rehearsal of client commands as a member would: each call with JSON with the same znode, and over gRPC
+ * one session with one write. A real member would take longer to start than the whole rehearsal.
+ */
+public final class RehearsalMember implements AutoCloseable {
+    private static final String STAT = "{\"czxid\":\"1\",\"dataLength\":1,\"kind\":\"NODE_KIND_PERSISTENT\"}";
+    private static final String ZNODE =
+            "{\"header\":{\"zxid\":\"1\"},\"names\":[\"a\"],\"data\":\"YQ==\",\"stat\":" + STAT + "}";
+
+    /** Types of the frames of HTTP/2. */
+    private static final int DATA = 0;
+
+    private static final int HEADERS = 1;
+    private static final int SETTINGS = 4;
+    private static final int END_OF_HEADERS = 4;
+    private static final int END_OF_STREAM = 1;
+
+    /** Status 200 and the type application/grpc; at the end grpc-status 0. */
+    private static final String HEAD = "880f10106170706c69636174696f6e2f67727063";
+
+    private static final String END = "000b677270632d7374617475730130";
+
+    /** {@code ConnectResponse}: the session is open, with some limits; the write was done; the session is closed. */
+    private static final List<String> ANSWERS = List.of(
+            "0a220a060801120201011202080a1a02200120642880804030643880804040e80748e807",
+            "12100a0e0a0c0801100118013a0412020801",
+            "2a020801");
+
+    /** Where a write names its operation, and its answer the result, whose field has a number higher by 2. */
+    private static final int OPERATION = 13;
+
+    private static final int RESULT = 12;
+
+    private final ServerSocket port = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+
+    /** Begins to answer. */
+    public RehearsalMember() throws IOException {
+        start(this::accept);
+    }
+
+    private static void start(Runnable task) {
+        Thread thread = new Thread(task, "rehearsal");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    /** Its address. */
+    public String address() {
+        return "127.0.0.1:" + port.getLocalPort();
+    }
+
+    private void accept() {
+        try {
+            while (true) {
+                Socket client = port.accept();
+                start(() -> serve(client));
+            }
+        } catch (IOException e) {
+            // The rehearsal is over.
+        }
+    }
+
+    private static void serve(Socket client) {
+        try (client) {
+            DataInputStream in = new DataInputStream(client.getInputStream());
+            DataOutputStream out = new DataOutputStream(client.getOutputStream());
+            if (in.readByte() == 'P' && in.readByte() == 'R') {
+                in.skipNBytes("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".length() - 2);
+                answerHttp2(in, out);
+            } else {
+                answerHttp1(in, out);
+            }
+        } catch (IOException e) {
+            // The command has ended.
+        }
+    }
+
+    private static void answerHttp1(DataInputStream in, DataOutputStream out) throws IOException {
+        String head = "HTTP/1.1 200 OK\r\ncontent-length: " + ZNODE.length() + "\r\n\r\n";
+        byte[] answer = (head + ZNODE).getBytes(US_ASCII);
+        // A request of a command arrives as a whole.
+        while (in.read(new byte[1 << 16]) > 0) {
+            out.write(answer);
+        }
+    }
+
+    private static void answerHttp2(DataInputStream in, DataOutputStream out) throws IOException {
+        write(out, SETTINGS, 0, 0, new byte[0]);
+        for (int next = 0; next < ANSWERS.size(); ) {
+            int head = in.readInt();
+            in.readByte();
+            int stream = in.readInt();
+            byte[] payload = in.readNBytes(head >>> 8);
+            if ((head & 0xff) == DATA && payload.length > 0) {
+                if (next == 0) {
+                    write(out, HEADERS, END_OF_HEADERS, stream, HexFormat.of().parseHex(HEAD));
+                }
+                write(out, DATA, 0, stream, message(next, payload));
+                next++;
+                if (next == ANSWERS.size()) {
+                    write(
+                            out,
+                            HEADERS,
+                            END_OF_HEADERS | END_OF_STREAM,
+                            stream,
+                            HexFormat.of().parseHex(END));
+                }
+            }
+        }
+    }
+
+    /** With the five bytes that gRPC puts before a message: not compressed, and the length. */
+    private static byte[] message(int place, byte[] asked) {
+        byte[] answer = HexFormat.of().parseHex(ANSWERS.get(place));
+        if (place == 1) {
+            answer[RESULT] = (byte) (asked[OPERATION] + (2 << 3));
+        }
+        return ByteBuffer.allocate(5 + answer.length)
+                .put((byte) 0)
+                .putInt(answer.length)
+                .put(answer)
+                .array();
+    }
+
+    private static void write(DataOutputStream out, int type, int flags, int stream, byte[] payload)
+            throws IOException {
+        out.write(ByteBuffer.allocate(9 + payload.length)
+                .putInt(payload.length << 8 | type)
+                .put((byte) flags)
+                .putInt(stream)
+                .put(payload)
+                .array());
+        out.flush();
+    }
+
+    @Override
+    public void close() throws IOException {
+        port.close();
+    }
+}

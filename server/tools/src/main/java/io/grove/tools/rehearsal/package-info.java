@@ -1,0 +1,5 @@
+/** A training run for the Java VM, so that members later start and warm up faster. */
+@NullMarked
+package io.grove.tools.rehearsal;
+
+import org.jspecify.annotations.NullMarked;

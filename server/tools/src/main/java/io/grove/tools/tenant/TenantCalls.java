@@ -1,0 +1,87 @@
+package io.grove.tools.tenant;
+
+import io.grove.access.Transit;
+import io.grove.client.ClientConfig;
+import io.grove.client.GroveException;
+import io.grove.client.GroveException.Reason;
+import io.grove.client.internal.InternalCalls;
+import io.grove.client.internal.StreamedBytes;
+import io.grove.codec.MoveCodec;
+import io.grove.command.Command;
+import io.grove.machine.MachineState;
+import io.grove.move.v1.BackupTenantRequest;
+import io.grove.move.v1.BackupTenantResponse;
+import io.grove.move.v1.MoveServiceGrpc;
+import io.grove.move.v1.MoveTenantRequest;
+import io.grove.move.v1.MoveTenantResponse;
+import io.grove.snapshot.SnapshotReader;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+
+/** The calls for the move of a tenant, at any member that answers. Failures are thrown as {@link GroveException}. */
+public final class TenantCalls implements AutoCloseable {
+    private final InternalCalls calls;
+
+    /**
+     * A tenant at an ensemble.
+     *
+     * @param exists whether the ensemble has it
+     * @param transit how far its move is
+     * @param sessions some of the sessions that have to end, if it has left
+     * @param ensemble the id of the ensemble
+     * @param stepBytesMax the largest step that the member takes
+     */
+    public record Standing(boolean exists, Transit transit, List<Long> sessions, String ensemble, long stepBytesMax) {}
+
+    /** Connects with the first call. */
+    public TenantCalls(ClientConfig config) {
+        calls = new InternalCalls(config);
+    }
+
+    /** Applies a step. */
+    public Standing apply(Command.MoveTenant step) {
+        MoveTenantRequest request =
+                MoveTenantRequest.newBuilder().setStep(MoveCodec.bytes(step)).build();
+        try {
+            MoveTenantResponse answer =
+                    calls.call(MoveServiceGrpc.getMoveTenantMethod(), request).join();
+            boolean exists = !answer.getPhase().isEmpty();
+            Transit.Phase phase = exists ? Transit.Phase.valueOf(answer.getPhase()) : Transit.Phase.NONE;
+            return new Standing(
+                    exists,
+                    new Transit(phase, answer.getMark(), answer.getDestination(), answer.getLeaseMs()),
+                    answer.getSessionsList(),
+                    answer.getEnsemble(),
+                    answer.getStepBytesMax());
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof GroveException refused ? refused : e;
+        }
+    }
+
+    /** Reads and checks a state that has only this tenant. */
+    public MachineState backup(String tenant, Consumer<String> omissions) {
+        BackupTenantRequest request =
+                BackupTenantRequest.newBuilder().setTenant(tenant).build();
+        try (var stream = calls.stream(MoveServiceGrpc.getBackupTenantMethod(), request)) {
+            var parts = new StreamedBytes<>(stream, BackupTenantResponse::getData);
+            BackupTenantResponse first = parts.header().orElseThrow();
+            if (!first.getRefusal().isEmpty()) {
+                throw new GroveException(Reason.BAD_ARGUMENTS, first.getRefusal());
+            }
+            first.getOmissionsList().forEach(omissions);
+            return SnapshotReader.read(parts);
+        } catch (InterruptedIOException e) {
+            throw new GroveException(Reason.CLOSED, "interrupted");
+        } catch (IOException e) {
+            throw new GroveException(Reason.INTERNAL, "the backup of " + tenant + " can't be read: " + e.getMessage());
+        }
+    }
+
+    @Override
+    public void close() {
+        calls.close();
+    }
+}

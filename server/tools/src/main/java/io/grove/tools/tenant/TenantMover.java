@@ -1,0 +1,336 @@
+package io.grove.tools.tenant;
+
+import io.grove.Grove;
+import io.grove.access.Tenant;
+import io.grove.access.Transit;
+import io.grove.access.Transit.Phase;
+import io.grove.cli.TenantMoves;
+import io.grove.client.ClientConfig;
+import io.grove.client.GroveAdmin;
+import io.grove.client.GroveException;
+import io.grove.client.GroveException.Reason;
+import io.grove.command.Command;
+import io.grove.command.MoveEdit;
+import io.grove.command.TenantStep;
+import io.grove.machine.MachineState;
+import io.grove.machine.TenantCopy;
+import io.grove.server.time.SystemTicker;
+import io.grove.server.time.Ticker;
+import io.grove.snapshot.BackupInput;
+import io.grove.snapshot.SnapshotReader;
+import io.grove.snapshot.SnapshotWriter;
+import io.grove.tools.tenant.TenantCalls.Standing;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * Moves a tenant. It keeps nothing between two runs: the two ensembles know how far the move is.
+ *
+ * <p>The source stops serving first, so the copy is final. The destination serves last, when the copy is verified and
+ * the leases of the ended sessions are over. So the tenant is never served twice, and no lock has two holders.
+ */
+public final class TenantMover implements TenantMoves {
+    /** Small steps leave room for the other clients of the destination. */
+    private static final long STEP_BYTES = 128 << 10;
+
+    /** The fields of a step, besides its edits. */
+    private static final long FIELD_BYTES = 1 << 10;
+
+    private static final int KILLS_AT_ONCE = 32;
+
+    private final String name;
+    private final Consumer<String> progress;
+    private final Ticker ticker = new SystemTicker();
+
+    /** For the tenant with this name; reports each step before it begins. */
+    public TenantMover(String name, Consumer<String> progress) {
+        Tenant.checkName(name);
+        this.name = name;
+        this.progress = progress;
+    }
+
+    @Override
+    public Arrival move(ClientConfig source, ClientConfig destination) throws InterruptedException {
+        try (TenantCalls from = new TenantCalls(source);
+                TenantCalls to = new TenantCalls(destination)) {
+            Standing here = ask(from);
+            Standing there = ask(to);
+            if (here.ensemble().equals(there.ensemble())) {
+                throw refused("the source and the destination are the same ensemble");
+            }
+            boolean hasLeft = here.transit().hasLeft();
+            if (hasLeft && there.transit().equals(Transit.settled(here.transit().mark()))) {
+                from.apply(new Command.MoveTenant(
+                        TenantStep.CONFIRM, name, here.transit().mark()));
+                return new Arrival(0, List.of());
+            }
+            if (!hasLeft || here.transit().destination().isEmpty()) {
+                if (hasLeft) {
+                    freeze(source, from, "");
+                }
+                progress.accept("Checking the destination.");
+                TenantCopy trial = copy(from, omission -> {});
+                to.apply(beginning(
+                        TenantStep.CHECK,
+                        trial,
+                        prepare(to, trial),
+                        trial.state().zxid()));
+            }
+            freeze(source, from, there.ensemble());
+            long endedNanos = ticker.nanos();
+            List<String> omissions = new ArrayList<>();
+            TenantCopy copy = copy(from, omissions::add);
+            if (copy.tenant().transit().phase() != Phase.LEFT) {
+                throw refused("another command has unfrozen the tenant " + name);
+            }
+            long mark = send(copy, to, copy.state().zxid(), endedNanos);
+            if (!ask(from).transit().equals(copy.tenant().transit())) {
+                throw refused("another command has unfrozen or discarded the tenant " + name);
+            }
+            Arrival arrival = finish(copy, to, omissions);
+            from.apply(new Command.MoveTenant(TenantStep.CONFIRM, name, mark));
+            return arrival;
+        }
+    }
+
+    @Override
+    public int freeze(ClientConfig source) {
+        try (TenantCalls from = new TenantCalls(source)) {
+            return freeze(source, from, "");
+        }
+    }
+
+    private int freeze(ClientConfig source, TenantCalls from, String destination) {
+        progress.accept("Freezing " + name + ".");
+        Standing left =
+                from.apply(new Command.MoveTenant(TenantStep.LEAVE, name, 0, 0, destination, List.of(), List.of()));
+        progress.accept("Ending its sessions.");
+        int ended = 0;
+        try (GroveAdmin admin = Grove.admin(source)) {
+            for (List<Long> ids = left.sessions();
+                    !ids.isEmpty();
+                    ids = ask(from).sessions()) {
+                for (int first = 0; first < ids.size(); first += KILLS_AT_ONCE) {
+                    ids.stream()
+                            .skip(first)
+                            .limit(KILLS_AT_ONCE)
+                            .map(admin::killSession)
+                            .toList()
+                            .forEach(TenantMover::awaitEnd);
+                }
+                ended += ids.size();
+            }
+        }
+        return ended;
+    }
+
+    private static void awaitEnd(CompletableFuture<?> kill) {
+        try {
+            kill.join();
+        } catch (CompletionException e) {
+            if (!(e.getCause() instanceof GroveException refused)) {
+                throw e;
+            }
+            if (refused.reason() != Reason.SESSION_EXPIRED) {
+                throw refused;
+            }
+        }
+    }
+
+    @Override
+    public void unfreeze(ClientConfig source, boolean isForced) throws InterruptedException {
+        try (TenantCalls from = new TenantCalls(source)) {
+            Transit transit = ask(from).transit();
+            String destination = transit.destination();
+            if (transit.phase() == Phase.LEFT && !destination.isEmpty() && !isForced) {
+                throw refused("the tenant " + name + " has left for the ensemble " + destination
+                        + ": make sure that it is not served there, then add --force");
+            }
+            awaitLeases(transit.phase() == Phase.LEFT ? transit.leaseMs() : 0);
+            from.apply(new Command.MoveTenant(TenantStep.STAY, name, 0));
+        }
+    }
+
+    @Override
+    public Backup backup(ClientConfig source) {
+        try (TenantCalls from = new TenantCalls(source)) {
+            List<String> omissions = new ArrayList<>();
+            TenantCopy copy = copy(from, omissions::add);
+            requireComplete(copy);
+            return new Backup(
+                    copy.state().zxid(), copy.znodes(), omissions, out -> SnapshotWriter.write(copy.state(), out));
+        }
+    }
+
+    @Override
+    public Arrival restore(Path file, ClientConfig destination) throws IOException, InterruptedException {
+        List<String> omissions = new ArrayList<>();
+        TenantCopy copy;
+        try (InputStream in = BackupInput.open(file)) {
+            copy = TenantCopy.of(SnapshotReader.read(in), name, omissions::add);
+        } catch (IllegalArgumentException e) {
+            throw refused("in this backup, " + e.getMessage());
+        }
+        if (copy.tenant().transit().phase() == Phase.ARRIVING) {
+            throw refused("this backup has only an incomplete copy of the tenant " + name);
+        }
+        if (!copy.tenant().transit().hasLeft()) {
+            omissions.add("The tenant was not frozen for this backup: it lacks later writes,"
+                    + " and its source may still serve it.");
+        } else if (!copy.tenant().transit().destination().isEmpty()) {
+            omissions.add("The tenant had left for the ensemble "
+                    + copy.tenant().transit().destination()
+                    + ": this backup lacks the writes there, and that ensemble may still serve it.");
+        }
+        try (TenantCalls to = new TenantCalls(destination)) {
+            if (ask(to).transit().equals(Transit.settled(mark(copy)))) {
+                return new Arrival(0, List.of());
+            }
+            // The source may have continued since the backup. As for any restore, only the clock is above its zxids.
+            send(copy, to, Math.max(copy.state().zxid(), Clock.systemUTC().millis() * 1_000), ticker.nanos());
+            return finish(copy, to, omissions);
+        }
+    }
+
+    /** Refuses a copy that can't be sent, and removes what an earlier run has left. Returns the mark of the move. */
+    private long prepare(TenantCalls to, TenantCopy copy) {
+        requireComplete(copy);
+        Standing there = ask(to);
+        copy.forEachEdit(edit -> {
+            long bytes = FIELD_BYTES + edit.encodedBytesMax();
+            if (bytes > there.stepBytesMax() && edit instanceof MoveEdit.PutZnode put) {
+                throw new GroveException(
+                        Reason.TOO_LARGE,
+                        put.path() + " needs a request.bytes.max of " + bytes + " at the destination, which has "
+                                + there.stepBytesMax());
+            }
+        });
+        if (there.transit().phase() == Phase.ARRIVING) {
+            progress.accept("Discarding an incomplete copy.");
+            discard(to, there);
+        }
+        return mark(copy);
+    }
+
+    /** Makes a verified copy that may be served. Returns the mark of the move. */
+    private long send(TenantCopy copy, TenantCalls to, long usedZxid, long endedNanos) throws InterruptedException {
+        long mark = prepare(to, copy);
+        long bytesMax = Math.min(
+                STEP_BYTES,
+                to.apply(beginning(TenantStep.BEGIN, copy, mark, usedZxid)).stepBytesMax());
+        progress.accept("Copying " + copy.znodes() + " znodes.");
+        Steps steps = new Steps(to, mark, bytesMax);
+        copy.forEachEdit(steps::add);
+        steps.send();
+        progress.accept("Verifying the copy.");
+        if (copy(to, omission -> {}).digest() != copy.digest()) {
+            throw refused("the copy of " + name + " differs from its source, and is not served: repeat the command");
+        }
+        long leaseMs = copy.tenant().transit().leaseMs();
+        awaitLeases(leaseMs - TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - endedNanos));
+        return mark;
+    }
+
+    private void awaitLeases(long restMs) throws InterruptedException {
+        if (restMs > 0) {
+            progress.accept(
+                    "Waiting " + restMs + " ms, until no client can believe that it holds a lock at the source.");
+            Thread.sleep(restMs);
+        }
+    }
+
+    private Arrival finish(TenantCopy copy, TenantCalls to, List<String> omissions) {
+        progress.accept("Serving " + name + " at the destination.");
+        to.apply(new Command.MoveTenant(TenantStep.FINISH, name, mark(copy), copy.znodes(), "", List.of(), List.of()));
+        return new Arrival(copy.znodes(), omissions);
+    }
+
+    @Override
+    public boolean discard(ClientConfig ensemble, boolean isForced) {
+        try (TenantCalls calls = new TenantCalls(ensemble)) {
+            Standing standing = ask(calls);
+            if (standing.transit().phase() == Phase.LEFT && !isForced) {
+                throw refused("no move of the tenant " + name + " has finished, so this may be its only copy:"
+                        + " repeat `grove tenant move`, or make sure that another ensemble serves it and add --force");
+            }
+            discard(calls, standing);
+            return standing.exists();
+        }
+    }
+
+    private void discard(TenantCalls calls, Standing first) {
+        Command.MoveTenant step =
+                new Command.MoveTenant(TenantStep.DISCARD, name, first.transit().mark());
+        for (Standing now = first; now.exists(); ) {
+            now = calls.apply(step);
+        }
+    }
+
+    private Standing ask(TenantCalls calls) {
+        return calls.apply(new Command.MoveTenant(TenantStep.ASK, name, 0));
+    }
+
+    private TenantCopy copy(TenantCalls calls, Consumer<String> omissions) {
+        MachineState state = calls.backup(name, omissions);
+        return new TenantCopy(
+                state, Objects.requireNonNull(state.access().tenants().get(name)));
+    }
+
+    private Command.MoveTenant beginning(TenantStep step, TenantCopy copy, long mark, long usedZxid) {
+        return new Command.MoveTenant(
+                step, name, mark, usedZxid, "", copy.state().access().edits(), List.of());
+    }
+
+    private static long mark(TenantCopy copy) {
+        Transit transit = copy.tenant().transit();
+        return transit.hasLeft() ? transit.mark() : copy.state().zxid();
+    }
+
+    private static void requireComplete(TenantCopy copy) {
+        if (copy.tenant().transit().phase() == Phase.ARRIVING) {
+            throw refused(copy.tenant().whyFrozen());
+        }
+    }
+
+    private static GroveException refused(String why) {
+        return new GroveException(Reason.BAD_ARGUMENTS, why);
+    }
+
+    /** Collects edits, and sends them in steps. */
+    private final class Steps {
+        private final TenantCalls to;
+        private final long mark;
+        private final long bytesMax;
+        private final List<MoveEdit> edits = new ArrayList<>();
+        private long bytes = FIELD_BYTES;
+
+        Steps(TenantCalls to, long mark, long bytesMax) {
+            this.to = to;
+            this.mark = mark;
+            this.bytesMax = bytesMax;
+        }
+
+        void add(MoveEdit edit) {
+            if (!edits.isEmpty() && bytes + edit.encodedBytesMax() > bytesMax) {
+                send();
+            }
+            edits.add(edit);
+            bytes += edit.encodedBytesMax();
+        }
+
+        void send() {
+            to.apply(new Command.MoveTenant(TenantStep.PUT, name, mark, 0, "", List.of(), edits));
+            edits.clear();
+            bytes = FIELD_BYTES;
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** `grove up`. */
+@NullMarked
+package io.grove.tools.up;
+
+import org.jspecify.annotations.NullMarked;
