@@ -25,7 +25,9 @@
     <module>client/test</module>
     <module>client/spring</module>
     <module>client/cli</module>
-    <module>deploy/ensemble</module>
+    <module>server/ensemble</module>
+    <module>server/migration</module>
+    <module>server/tools</module>
     <module>deploy/chaos</module>
     <module>deploy/openapi</module>
     <module>deploy</module>
@@ -218,6 +220,16 @@
       <dependency>
         <groupId>io.grove</groupId>
         <artifactId>grove-ensemble</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.grove</groupId>
+        <artifactId>grove-migration</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.grove</groupId>
+        <artifactId>grove-tools</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

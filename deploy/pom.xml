@@ -12,7 +12,7 @@
 
   <artifactId>grove-deploy</artifactId>
   <name>Grove :: deploy</name>
-  <description>The distribution, and the commands that need more than a client.</description>
+  <description>The distribution. Its own jar contains only the name of the commit.</description>
 
   <dependencies>
     <dependency>
@@ -27,6 +27,14 @@
       <groupId>io.grove</groupId>
       <artifactId>grove-ensemble</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.grove</groupId>
+      <artifactId>grove-migration</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.grove</groupId>
+      <artifactId>grove-tools</artifactId>
+    </dependency>
     <!-- Built with the rest and not installed; the launcher of a source checkout adds it for `grove chaos`. -->
     <dependency>
       <groupId>io.grove</groupId>
@@ -40,20 +48,21 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.apache.zookeeper</groupId>
-      <artifactId>zookeeper-jute</artifactId>
-    </dependency>
-    <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.jspecify</groupId>
-      <artifactId>jspecify</artifactId>
     </dependency>
   </dependencies>
 
   <build>
+    <!-- This copies nothing, but creates target/classes. The compiler of dependent modules warns if that is missing. -->
+    <resources>
+      <resource>
+        <directory>src</directory>
+        <excludes>
+          <exclude>**</exclude>
+        </excludes>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId>

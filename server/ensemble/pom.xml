@@ -12,7 +12,7 @@
   </parent>
 
   <artifactId>grove-ensemble</artifactId>
-  <name>Grove :: deploy :: ensemble</name>
+  <name>Grove :: server :: ensemble</name>
   <description>Starts members as processes on this machine, and watches over them.</description>
 
   <dependencies>

@@ -55,8 +55,9 @@ class ArchitectureTest {
         "io.grove.client.GroveClient",
         "io.grove.cli.GroveCli",
         "io.grove.ensemble.LocalEnsemble",
-        "io.grove.deploy.chaos.ChaosCommand",
-        "io.grove.tools.GroveMain"
+        "io.grove.migration.MoveCommand",
+        "io.grove.tools.GroveMain",
+        "io.grove.deploy.chaos.ChaosCommand"
     };
 
     private static final String[] PURE = {
@@ -80,6 +81,7 @@ class ArchitectureTest {
         "io.grove.client.internal..",
         "io.grove.client.grpc..",
         "io.grove.tools.history..",
+        "io.grove.tools.tenant..",
         "io.grove.migration.."
     };
 
@@ -117,7 +119,9 @@ class ArchitectureTest {
 
     private static final String INSIDE_RATIS = "io.grove.ratis.inside";
 
-    private static final String[] TALKS_TO_PEOPLE = {"io.grove.cli..", "io.grove.tools.."};
+    private static final String[] TALKS_TO_PEOPLE = {
+        "io.grove.cli..", "io.grove.ensemble..", "io.grove.migration..", "io.grove.tools..", "io.grove.deploy.."
+    };
 
     private final JavaClasses classes = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())

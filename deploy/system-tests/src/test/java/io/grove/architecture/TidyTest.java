@@ -31,8 +31,10 @@ class TidyTest {
     private static final String NOWHERE = "";
     private static final String MEASURING =
             "|deploy/bench/(Handover|History|Policy).java|deploy/helm/tests/runner/Witness.java";
-    private static final String OWN_CLOCK = ".*/io/grove/(server/time|client|cli|deploy|bench)/.*" + MEASURING;
-    private static final String MAY_SLEEP = ".*/src/main/.*/io/grove/(cli|deploy|bench)/.*" + MEASURING;
+    private static final String OWN_CLOCK =
+            ".*/io/grove/(server/time|client|cli|ensemble|migration|tools|deploy|bench)/.*" + MEASURING;
+    private static final String MAY_SLEEP =
+            ".*/src/main/.*/io/grove/(cli|ensemble|migration|tools|deploy|bench)/.*" + MEASURING;
 
     /** A pattern that may occur in the code of the allowed paths only, and what to write instead. */
     private record Ban(String pattern, String allowedPaths, String instead) {}

@@ -6,7 +6,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** A time limit for waiting, and the only clock of this module. Immutable. */
+/** A time limit for waiting, and the only clock of the tools that start members. Immutable. */
 public final class Deadline {
     private static final Duration POLL = Duration.ofMillis(20);
 

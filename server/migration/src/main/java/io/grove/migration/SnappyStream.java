@@ -11,9 +11,9 @@ import java.nio.ByteBuffer;
 /**
  * Unpacks the stream of snappy-java, which ZooKeeper writes: a header, and then blocks of Snappy, each behind its
  * length. Netty unpacks the blocks, so no native code is needed. The blocks have no checksum; the snapshot has one.
- * The import reads snapshots with it; it is here because only adapters know Netty. Not thread-safe.
+ * Not thread-safe.
  */
-public final class SnappyStream extends InputStream {
+final class SnappyStream extends InputStream {
     private static final long MAGIC = 0x8253_4e41_5050_5900L; // 0x82, "SNAPPY", 0
 
     /** ZooKeeper's blocks have 32 KiB. Without a limit a damaged length could use all memory. */
@@ -23,7 +23,7 @@ public final class SnappyStream extends InputStream {
     private ByteBuffer block = ByteBuffer.allocate(0);
 
     /** Reads the header. */
-    public SnappyStream(InputStream packed) throws IOException {
+    SnappyStream(InputStream packed) throws IOException {
         in = new DataInputStream(packed);
         if (in.readLong() != MAGIC) {
             throw new IOException("it is not packed with Snappy");

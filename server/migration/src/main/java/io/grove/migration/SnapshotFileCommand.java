@@ -42,7 +42,7 @@ public abstract class SnapshotFileCommand implements Callable<Integer> {
     private @Nullable String ensemble;
 
     /** The id of the ensemble that the file names; null if it names none. */
-    final @Nullable String ensemble() {
+    protected final @Nullable String ensemble() {
         return ensemble;
     }
 

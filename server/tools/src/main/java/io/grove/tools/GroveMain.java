@@ -24,7 +24,7 @@ import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine;
 
-/** The program: runs the commands of this module and of the client. */
+/** The program: runs the commands of this module, of the migration and of the client. */
 public final class GroveMain {
     private GroveMain() {}
 
