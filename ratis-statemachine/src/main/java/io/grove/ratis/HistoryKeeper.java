@@ -1,13 +1,13 @@
 package io.grove.ratis;
 
 import io.grove.codec.LogCodec;
+import io.grove.history.HistorySink;
+import io.grove.history.KeptHistory;
+import io.grove.history.Mark;
+import io.grove.history.Moment;
 import io.grove.ratis.folder.HistoryFiles.Base;
 import io.grove.ratis.folder.HistoryFolder;
 import io.grove.ratis.folder.HistoryWalk;
-import io.grove.replay.HistorySink;
-import io.grove.replay.KeptHistory;
-import io.grove.replay.Mark;
-import io.grove.replay.Moment;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

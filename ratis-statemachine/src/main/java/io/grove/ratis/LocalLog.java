@@ -1,7 +1,7 @@
 package io.grove.ratis;
 
 import io.grove.command.Batch;
-import io.grove.replay.KeptHistory;
+import io.grove.history.KeptHistory;
 import io.grove.replication.Identity;
 import io.grove.replication.LogEnd;
 import io.grove.replication.MemberId;

@@ -1,6 +1,6 @@
 package io.grove.ratis;
 
-import io.grove.replay.KeptHistory;
+import io.grove.history.KeptHistory;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.Gauge;

@@ -2,6 +2,7 @@ package io.grove.ratis;
 
 import io.grove.command.Batch;
 import io.grove.command.FeatureLevel;
+import io.grove.history.KeptHistory;
 import io.grove.ratis.folder.Introduction;
 import io.grove.ratis.folder.MemberFolder;
 import io.grove.ratis.folder.Quarantine;
@@ -10,7 +11,6 @@ import io.grove.ratis.folder.StartRefusedException;
 import io.grove.ratis.folder.StorageCheck;
 import io.grove.ratis.folder.StorageGuard;
 import io.grove.ratis.transport.SocketRpcType;
-import io.grove.replay.KeptHistory;
 import io.grove.replication.AppliedListener;
 import io.grove.replication.Identity;
 import io.grove.replication.Leadership;

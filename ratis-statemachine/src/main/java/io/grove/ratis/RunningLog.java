@@ -1,12 +1,12 @@
 package io.grove.ratis;
 
 import io.grove.command.Batch;
+import io.grove.history.KeptHistory;
 import io.grove.ratis.folder.RaftPeers;
 import io.grove.ratis.folder.RatisSettings;
 import io.grove.ratis.folder.StorageGuard;
 import io.grove.ratis.transport.Majority;
 import io.grove.ratis.transport.TransportSettings;
-import io.grove.replay.KeptHistory;
 import io.grove.replication.AppliedListener;
 import io.grove.replication.LogEnd;
 import io.grove.replication.MemberId;

@@ -1,10 +1,10 @@
 package io.grove.ratis;
 
+import io.grove.history.History;
+import io.grove.history.HistoryException;
+import io.grove.history.Moment;
+import io.grove.history.Replay;
 import io.grove.ratis.folder.FolderRefusedException;
-import io.grove.replay.History;
-import io.grove.replay.HistoryException;
-import io.grove.replay.Moment;
-import io.grove.replay.Replay;
 import io.grove.replication.EnsembleId;
 import java.io.IOException;
 import java.nio.file.Path;

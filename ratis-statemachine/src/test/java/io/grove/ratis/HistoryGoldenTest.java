@@ -2,9 +2,9 @@ package io.grove.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grove.replay.HistoryReader;
-import io.grove.replay.Mark;
-import io.grove.replay.Replay;
+import io.grove.history.HistoryReader;
+import io.grove.history.Mark;
+import io.grove.history.Replay;
 import io.grove.testing.Goldens;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.grove.replay.History;
-import io.grove.replay.KeptHistory;
-import io.grove.replay.Moment;
-import io.grove.replay.Replay;
+import io.grove.history.History;
+import io.grove.history.KeptHistory;
+import io.grove.history.Moment;
+import io.grove.history.Replay;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -284,7 +284,7 @@ class ArchitectureTest {
                 .resideInAnyPackage(concat(
                         PURE,
                         "io.grove.snapshot..",
-                        "io.grove.replay..",
+                        "io.grove.history..",
                         "io.grove.codec..",
                         "io.grove.replication..",
                         "io.grove.ratis.."))

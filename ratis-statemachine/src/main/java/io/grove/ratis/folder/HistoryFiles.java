@@ -1,9 +1,9 @@
 package io.grove.ratis.folder;
 
 import io.grove.codec.SnapshotItem;
+import io.grove.history.Mark;
 import io.grove.machine.MachineState;
 import io.grove.ratis.folder.LogFiles.LogFile;
-import io.grove.replay.Mark;
 import io.grove.snapshot.SnapshotOrigin;
 import java.io.IOException;
 import java.io.InputStream;

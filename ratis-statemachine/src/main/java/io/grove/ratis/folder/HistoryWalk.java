@@ -1,13 +1,13 @@
 package io.grove.ratis.folder;
 
+import io.grove.history.HistoryException;
+import io.grove.history.HistorySink;
+import io.grove.history.Mark;
+import io.grove.history.Moment;
 import io.grove.machine.MachineState;
 import io.grove.ratis.folder.HistoryFiles.Base;
 import io.grove.ratis.folder.HistoryFiles.Listing;
 import io.grove.ratis.folder.LogFiles.LogFile;
-import io.grove.replay.HistoryException;
-import io.grove.replay.HistorySink;
-import io.grove.replay.Mark;
-import io.grove.replay.Moment;
 import io.grove.snapshot.SnapshotWriter;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -6,7 +6,7 @@ import io.grove.access.Access;
 import io.grove.api.internal.undelete.UndeleteRules;
 import io.grove.command.FeatureLevel;
 import io.grove.machine.MachineState;
-import io.grove.server.past.KeptState;
+import io.grove.server.history.KeptState;
 import io.grove.server.pipeline.RequestPipeline;
 import io.grove.tree.Acl;
 import io.grove.tree.AclEntry;

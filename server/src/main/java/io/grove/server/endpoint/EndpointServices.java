@@ -1,6 +1,6 @@
 package io.grove.server.endpoint;
 
-import io.grove.replay.KeptHistory;
+import io.grove.history.KeptHistory;
 import io.grove.replication.ReplicatedLog;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.OpenPort;

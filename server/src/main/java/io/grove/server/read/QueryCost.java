@@ -1,7 +1,7 @@
 package io.grove.server.read;
 
 import io.grove.machine.MachineState;
-import io.grove.server.past.KeptState;
+import io.grove.server.history.KeptState;
 import io.grove.server.request.Query;
 import io.grove.tree.ChildFilter;
 import io.grove.tree.Permission;

@@ -2,7 +2,7 @@ package io.grove.server.read;
 
 import io.grove.access.Denial;
 import io.grove.machine.MachineState;
-import io.grove.server.past.KeptState;
+import io.grove.server.history.KeptState;
 import io.grove.server.request.Query;
 import io.grove.server.request.RefusalReason;
 import io.grove.server.request.Reply;

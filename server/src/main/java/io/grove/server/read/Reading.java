@@ -4,7 +4,7 @@ import io.grove.access.Access;
 import io.grove.access.Denial;
 import io.grove.access.Duty;
 import io.grove.machine.MachineState;
-import io.grove.server.past.KeptState;
+import io.grove.server.history.KeptState;
 import io.grove.server.request.Page;
 import io.grove.server.request.Query;
 import io.grove.server.request.Reply;

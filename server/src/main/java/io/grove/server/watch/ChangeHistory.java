@@ -4,7 +4,7 @@ import io.grove.access.Access;
 import io.grove.access.AccessTable;
 import io.grove.access.Tenant;
 import io.grove.command.Change;
-import io.grove.server.past.KeptState;
+import io.grove.server.history.KeptState;
 import io.grove.server.watch.RecentChanges.Placed;
 import io.grove.tree.ZnodePath;
 import java.util.ArrayList;

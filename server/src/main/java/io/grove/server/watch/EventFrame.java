@@ -1,6 +1,6 @@
 package io.grove.server.watch;
 
-import io.grove.server.past.KeptState;
+import io.grove.server.history.KeptState;
 import io.grove.tree.Permission;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;

@@ -2,7 +2,7 @@ package io.grove.server.watch;
 
 import io.grove.command.Change;
 import io.grove.machine.MachineState;
-import io.grove.server.past.KeptState;
+import io.grove.server.history.KeptState;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
 import java.util.ArrayList;

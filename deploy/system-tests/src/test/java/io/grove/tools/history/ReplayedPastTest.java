@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.cli.past.Past;
 import io.grove.cli.past.PastPoint;
+import io.grove.history.History;
+import io.grove.history.HistoryException;
+import io.grove.history.Mark;
+import io.grove.history.Moment;
+import io.grove.history.Replay;
 import io.grove.machine.MachineState;
-import io.grove.replay.History;
-import io.grove.replay.HistoryException;
-import io.grove.replay.Mark;
-import io.grove.replay.Moment;
-import io.grove.replay.Replay;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,13 +2,13 @@ package io.grove.server.endpoint.grpc;
 
 import com.google.protobuf.ByteString;
 import io.grove.access.Tenant;
+import io.grove.history.Moment;
 import io.grove.history.v1.Origin;
 import io.grove.history.v1.ReadHistoryRequest;
 import io.grove.history.v1.ReadHistoryResponse;
-import io.grove.replay.Moment;
-import io.grove.server.backup.TenantReplay;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.grpc.mapping.RefusedException;
+import io.grove.server.history.replay.TenantReplay;
 import io.grove.server.read.Sight;
 import io.grove.server.request.Operation;
 import io.grove.server.request.Overload;

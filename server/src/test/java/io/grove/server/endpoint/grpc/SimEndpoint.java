@@ -1,7 +1,7 @@
 package io.grove.server.endpoint.grpc;
 
 import io.grove.command.FeatureLevel;
-import io.grove.replay.KeptHistory;
+import io.grove.history.KeptHistory;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
 import io.grove.replication.ReplicatedLog;

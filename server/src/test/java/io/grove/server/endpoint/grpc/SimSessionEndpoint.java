@@ -2,7 +2,7 @@ package io.grove.server.endpoint.grpc;
 
 import io.grove.api.v1.ConnectRequest;
 import io.grove.api.v1.ConnectResponse;
-import io.grove.replay.KeptHistory;
+import io.grove.history.KeptHistory;
 import io.grove.server.config.ConfigException;
 import io.grove.server.config.ConfigLoader;
 import io.grove.server.config.GroveConfig;

@@ -1,8 +1,8 @@
 package io.grove.tools.history;
 
 import io.grove.codec.FormatException;
-import io.grove.replay.CommandFile;
-import io.grove.replay.Mark;
+import io.grove.history.CommandFile;
+import io.grove.history.Mark;
 import io.grove.snapshot.SnapshotOrigin;
 import java.io.BufferedInputStream;
 import java.io.IOException;

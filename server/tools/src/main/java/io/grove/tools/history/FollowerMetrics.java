@@ -1,7 +1,7 @@
 package io.grove.tools.history;
 
 import com.sun.net.httpserver.HttpServer;
-import io.grove.replay.Mark;
+import io.grove.history.Mark;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.grove.tools.history;
 
-import io.grove.replay.Replay;
+import io.grove.history.Replay;
 import io.grove.server.time.ScheduledTask;
 import io.grove.server.time.ThreadScheduler;
 import java.time.Instant;

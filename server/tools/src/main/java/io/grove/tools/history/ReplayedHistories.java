@@ -11,7 +11,7 @@ import io.grove.client.MemberStatus;
 import io.grove.client.internal.EnsembleSurvey;
 import io.grove.client.internal.MemberRoutes;
 import io.grove.command.FeatureLevel;
-import io.grove.replay.History;
+import io.grove.history.History;
 import io.grove.tools.history.MemberHistory.Freshness;
 import java.nio.file.Files;
 import java.nio.file.Path;

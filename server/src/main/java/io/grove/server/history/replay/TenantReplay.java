@@ -1,16 +1,16 @@
-package io.grove.server.backup;
+package io.grove.server.history.replay;
 
 import io.grove.access.Access;
 import io.grove.access.Tenant;
 import io.grove.command.Change;
+import io.grove.history.HistoryException;
+import io.grove.history.HistorySink;
+import io.grove.history.KeptHistory;
+import io.grove.history.Mark;
+import io.grove.history.Moment;
+import io.grove.history.Replay;
 import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
-import io.grove.replay.HistoryException;
-import io.grove.replay.HistorySink;
-import io.grove.replay.KeptHistory;
-import io.grove.replay.Mark;
-import io.grove.replay.Moment;
-import io.grove.replay.Replay;
 import io.grove.tree.Acl;
 import io.grove.tree.Caller;
 import io.grove.tree.Identity;

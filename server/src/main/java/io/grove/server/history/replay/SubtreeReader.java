@@ -1,4 +1,4 @@
-package io.grove.server.backup;
+package io.grove.server.history.replay;
 
 import io.grove.access.AccessTable;
 import io.grove.codec.FormatException;
@@ -10,13 +10,13 @@ import io.grove.command.CommandEnvelope;
 import io.grove.command.FeatureLevel;
 import io.grove.command.MoveProgress;
 import io.grove.command.Result;
+import io.grove.history.HistoryException;
+import io.grove.history.HistoryReader;
+import io.grove.history.Mark;
+import io.grove.history.Replay;
 import io.grove.machine.Applied;
 import io.grove.machine.Footprint;
 import io.grove.machine.MachineState;
-import io.grove.replay.HistoryException;
-import io.grove.replay.HistoryReader;
-import io.grove.replay.Mark;
-import io.grove.replay.Replay;
 import io.grove.session.SessionTable;
 import io.grove.tree.Acl;
 import io.grove.tree.Caller;

@@ -1,4 +1,4 @@
-package io.grove.server.past;
+package io.grove.server.history;
 
 import io.grove.collection.PersistentSortedMap;
 import io.grove.command.Change;

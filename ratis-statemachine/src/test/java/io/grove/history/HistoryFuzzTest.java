@@ -1,4 +1,4 @@
-package io.grove.replay;
+package io.grove.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,14 +1,14 @@
-package io.grove.server.backup;
+package io.grove.server.history.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.grove.access.Tenant;
 import io.grove.codec.FormatException;
+import io.grove.history.HistoryException;
+import io.grove.history.Mark;
+import io.grove.history.Replay;
 import io.grove.machine.MachineState;
-import io.grove.replay.HistoryException;
-import io.grove.replay.Mark;
-import io.grove.replay.Replay;
 import io.grove.testing.States;
 import io.grove.tree.ZnodePath;
 import java.io.ByteArrayInputStream;

@@ -1,14 +1,14 @@
-package io.grove.server.backup;
+package io.grove.server.history.replay;
 
 import io.grove.access.Tenant;
 import io.grove.codec.SnapshotCodec;
 import io.grove.codec.SnapshotItem;
 import io.grove.command.Change;
 import io.grove.command.Command;
+import io.grove.history.HistoryException;
+import io.grove.history.Mark;
 import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
-import io.grove.replay.HistoryException;
-import io.grove.replay.Mark;
 import io.grove.server.audit.AuditRecord;
 import io.grove.server.audit.ChangeRecords;
 import io.grove.tree.Acl;

@@ -1,4 +1,4 @@
-package io.grove.replay;
+package io.grove.history;
 
 import io.grove.machine.Applied;
 import io.grove.machine.MachineState;

@@ -1,9 +1,9 @@
-package io.grove.server.past;
+package io.grove.server.history;
 
 import io.grove.access.Access;
 import io.grove.collection.PersistentSortedMap;
 import io.grove.machine.MachineState;
-import io.grove.server.past.Deletions.Deletion;
+import io.grove.server.history.Deletions.Deletion;
 import io.grove.tree.Acl;
 import io.grove.tree.Caller;
 import io.grove.tree.Permission;

@@ -1,4 +1,4 @@
-package io.grove.replay;
+package io.grove.history;
 
 import java.io.IOException;
 import java.util.Optional;

@@ -1,5 +1,5 @@
 /** Past states, and who may read them now. */
 @NullMarked
-package io.grove.server.past;
+package io.grove.server.history;
 
 import org.jspecify.annotations.NullMarked;

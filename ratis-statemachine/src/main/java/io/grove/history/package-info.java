@@ -4,6 +4,6 @@
  * Only for the owner of a tenant, who must not get the bytes of others, a member replays them itself.
  */
 @NullMarked
-package io.grove.replay;
+package io.grove.history;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.grove.replay;
+package io.grove.history;
 
 import io.grove.tree.ZnodePath;
 import java.io.IOException;
