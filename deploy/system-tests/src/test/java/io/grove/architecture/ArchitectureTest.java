@@ -90,7 +90,7 @@ class ArchitectureTest {
             server("console"),
             server("endpoint", "peer", "admin"),
             server("http"),
-            server("members", "audit", "tracing", "backup"),
+            server("members", "audit", "tracing", "backup", "history.replay"),
             server("pipeline"),
             server("tenant"),
             server("read"),
@@ -99,7 +99,9 @@ class ArchitectureTest {
             server("session", "metrics"),
             server("request"),
             server("watch", "token", "sasl", "heap"),
-            server("collection", "config", "time", "security", "shares", "text", "past", "kubernetes"));
+            concat(
+                    server("collection", "config", "time", "security", "shares", "text", "kubernetes"),
+                    "io.grove.server.history"));
 
     /** The packages below {@code io.grove.client.internal}, from the highest layer to the lowest. */
     private static final List<String[]> CLIENT_LAYERS = List.of(
@@ -246,7 +248,7 @@ class ArchitectureTest {
                 .resideInAnyPackage(
                         "io.grpc..",
                         "io.grove.api.v1..",
-                        "io.grove.history..",
+                        "io.grove.history.v1..",
                         "io.grove.move..",
                         "io.grove.peer..",
                         "com.google.rpc..")
