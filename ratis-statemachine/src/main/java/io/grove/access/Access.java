@@ -188,7 +188,7 @@ public final class Access {
     }
 
     private boolean hides(Tenant tenant, ZnodePath path) {
-        return tenant.transit().isAway() && !isSuper && path.isWithin(tenant.root());
+        return tenant.moveState().isAway() && !isSuper && path.isWithin(tenant.root());
     }
 
     /**

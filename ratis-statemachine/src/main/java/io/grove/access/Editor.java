@@ -69,18 +69,18 @@ final class Editor {
 
     /** An edit of a client knows nothing of a move. It must not open a copy that is outdated or incomplete. */
     private Tenant changed(Tenant old, Tenant next) throws EditRefusedException {
-        if (!next.transit().equals(Transit.NONE)) {
+        if (!next.moveState().equals(MoveState.NONE)) {
             return next;
         }
         if (!next.isFrozen()) {
             requireServed(old);
         }
-        return new Tenant(next.name(), next.root(), next.limits(), next.isFrozen(), old.transit());
+        return new Tenant(next.name(), next.root(), next.limits(), next.isFrozen(), old.moveState());
     }
 
     private void requireServed(Tenant tenant) throws EditRefusedException {
         require(
-                !tenant.transit().isAway(),
+                !tenant.moveState().isAway(),
                 Kind.LIMIT,
                 tenant.whyFrozen() + ": see `grove tenant` with move, unfreeze and discard");
     }

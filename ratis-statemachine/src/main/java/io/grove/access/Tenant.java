@@ -14,10 +14,11 @@ import java.util.Map;
  * @param root the top of its subtree
  * @param limits what it may use
  * @param isFrozen whether all writes to its subtree are refused, because it moves to another ensemble
- * @param transit how far such a move is
+ * @param moveState how far such a move is
  * @param sinceZxid zxid of the change that added it, before which its owners see nothing; 0 until it is in a policy
  */
-public record Tenant(String name, ZnodePath root, Limits limits, boolean isFrozen, Transit transit, long sinceZxid) {
+public record Tenant(
+        String name, ZnodePath root, Limits limits, boolean isFrozen, MoveState moveState, long sinceZxid) {
     private static final int NAME_CHARS_MAX = 40;
     private static final int ROOT_DEPTH_MAX = 16;
     private static final char ROLE_SEPARATOR = '.';
@@ -65,28 +66,28 @@ public record Tenant(String name, ZnodePath root, Limits limits, boolean isFroze
 
     /** One that has never moved. */
     public Tenant(String name, ZnodePath root, Limits limits, boolean isFrozen) {
-        this(name, root, limits, isFrozen, Transit.NONE);
+        this(name, root, limits, isFrozen, MoveState.NONE);
     }
 
     /** One for an edit. */
-    public Tenant(String name, ZnodePath root, Limits limits, boolean isFrozen, Transit transit) {
-        this(name, root, limits, isFrozen, transit, 0);
+    public Tenant(String name, ZnodePath root, Limits limits, boolean isFrozen, MoveState moveState) {
+        this(name, root, limits, isFrozen, moveState, 0);
     }
 
     /** This tenant with another beginning. */
     public Tenant since(long zxid) {
-        return new Tenant(name, root, limits, isFrozen, transit, zxid);
+        return new Tenant(name, root, limits, isFrozen, moveState, zxid);
     }
 
     /** This tenant in another phase of a move. It is frozen while it is away. */
-    public Tenant in(Transit next) {
+    public Tenant in(MoveState next) {
         return new Tenant(name, root, limits, next.isAway(), next, sinceZxid);
     }
 
     /** Says why it refuses requests while it is frozen. */
     public String whyFrozen() {
         return "the tenant " + name
-                + switch (transit.phase()) {
+                + switch (moveState.phase()) {
                     case LEFT -> " has left this ensemble, and is no longer served here";
                     case MOVED -> " has left this ensemble, and is served by another one";
                     case ARRIVING -> " is incomplete here, because it is being restored or discarded";

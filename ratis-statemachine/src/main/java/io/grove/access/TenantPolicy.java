@@ -119,7 +119,7 @@ public record TenantPolicy(AccessTable table, Tenant tenant) {
     /** The edits that remove the tenant and the roles that serve only it. Its root stays closed, and users stay. */
     public List<AccessEdit> removal() {
         List<AccessEdit> edits = new ArrayList<>();
-        edits.add(new AccessEdit.SetTenant(tenant.in(Transit.settled(0))));
+        edits.add(new AccessEdit.SetTenant(tenant.in(MoveState.settled(0))));
         edits.add(new AccessEdit.RemoveTenant(tenant.name()));
         for (Map.Entry<String, Role> role : table.roles()) {
             if (moves(role) && tenant.confines(role.getValue())) {

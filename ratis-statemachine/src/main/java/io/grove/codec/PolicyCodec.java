@@ -4,10 +4,10 @@ import com.google.protobuf.Message;
 import io.grove.access.AccessEdit;
 import io.grove.access.AccessTable;
 import io.grove.access.EditRefusedException;
+import io.grove.access.MoveState;
 import io.grove.access.PathMode;
 import io.grove.access.Secret;
 import io.grove.access.Tenant;
-import io.grove.access.Transit;
 import io.grove.command.Command.ChangeAccess;
 import io.grove.log.v1.AccessEditEntry;
 import io.grove.log.v1.AccessRecord;
@@ -97,14 +97,14 @@ final class PolicyCodec {
 
     private static TenantEntry.Builder encode(Tenant tenant) {
         Tenant.Limits limits = tenant.limits();
-        Transit transit = tenant.transit();
+        MoveState moveState = tenant.moveState();
         TenantEntry.Builder entry = TenantEntry.newBuilder();
-        if (!transit.equals(Transit.NONE)) {
+        if (!moveState.equals(MoveState.NONE)) {
             entry.setTransit(TransitEntry.newBuilder()
-                    .setPhase(transit.phase().name())
-                    .setMark(transit.mark())
-                    .setDestination(transit.destination())
-                    .setLeaseMs(transit.leaseMs()));
+                    .setPhase(moveState.phase().name())
+                    .setMark(moveState.mark())
+                    .setDestination(moveState.destination())
+                    .setLeaseMs(moveState.leaseMs()));
         }
         return entry.setName(tenant.name())
                 .setRoot(tenant.root().value())
@@ -131,17 +131,17 @@ final class PolicyCodec {
                 Strict.path(entry, entry.getRoot()),
                 limits,
                 entry.getFrozen(),
-                entry.hasTransit() ? transit(entry.getTransit()) : Transit.NONE,
+                entry.hasTransit() ? moveState(entry.getTransit()) : MoveState.NONE,
                 entry.getSinceZxid());
     }
 
-    private static Transit transit(TransitEntry entry) throws FormatException {
+    private static MoveState moveState(TransitEntry entry) throws FormatException {
         Strict.refuseUnknownFields(entry);
-        if (entry.getPhase().equals(Transit.Phase.NONE.name())) {
+        if (entry.getPhase().equals(MoveState.Phase.NONE.name())) {
             throw Strict.missing(entry, "phase");
         }
-        return new Transit(
-                Transit.Phase.valueOf(entry.getPhase()), entry.getMark(), entry.getDestination(), entry.getLeaseMs());
+        return new MoveState(
+                MoveState.Phase.valueOf(entry.getPhase()), entry.getMark(), entry.getDestination(), entry.getLeaseMs());
     }
 
     private static AccessEditEntry.Builder encodeOfRole(AccessEdit edit, AccessEditEntry.Builder entry) {

@@ -44,7 +44,7 @@ final class ReapHandler implements Handler<Command.Reap> {
         }
         // The znodes of a tenant that moves must stay as they are: the children of a container may be still to come.
         Tenant tenant = draft.policy().tenantAt(path);
-        if ((tenant != null && tenant.transit().isAway())
+        if ((tenant != null && tenant.moveState().isAway())
                 || !isOver(draft, znode)
                 || znode.pzxid() != reap.expectedPzxid()) {
             return Result.Failure.of(ErrorCode.BAD_VERSION, path);

@@ -1,8 +1,8 @@
 package io.grove.machine;
 
 import io.grove.access.AccessTable;
+import io.grove.access.MoveState;
 import io.grove.access.Tenant;
-import io.grove.access.Transit;
 import io.grove.command.FeatureLevel;
 import io.grove.command.MoveEdit;
 import io.grove.command.MoveProgress;
@@ -236,10 +236,10 @@ public final class StateDigest {
                 .add(limits.sessions())
                 .add(limits.watches());
         fingerprint.add(limits.requestsPerSecond()).add(limits.burst()).add(tenant.sinceZxid());
-        Transit transit = tenant.transit();
-        if (!transit.equals(Transit.NONE)) {
-            fingerprint.add(transit.phase().name()).add(transit.mark());
-            fingerprint.add(transit.destination()).add(transit.leaseMs());
+        MoveState moveState = tenant.moveState();
+        if (!moveState.equals(MoveState.NONE)) {
+            fingerprint.add(moveState.phase().name()).add(moveState.mark());
+            fingerprint.add(moveState.destination()).add(moveState.leaseMs());
         }
     }
 

@@ -1,8 +1,8 @@
 package io.grove.machine;
 
+import io.grove.access.MoveState;
 import io.grove.access.Tenant;
 import io.grove.access.TenantPolicy;
-import io.grove.access.Transit;
 import io.grove.command.MoveEdit;
 import io.grove.session.Session;
 import io.grove.session.SessionTable;
@@ -39,7 +39,7 @@ public record TenantCopy(MachineState state, Tenant tenant) {
         if (tenant == null) {
             throw new IllegalArgumentException("there is no tenant " + name);
         }
-        if (tenant.transit().phase() == Transit.Phase.LEFT
+        if (tenant.moveState().phase() == MoveState.Phase.LEFT
                 && !sessionsOf(whole, tenant).isEmpty()) {
             throw new IllegalArgumentException(
                     "the tenant " + name + " still has sessions: repeat `grove tenant freeze`");

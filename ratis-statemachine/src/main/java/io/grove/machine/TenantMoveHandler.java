@@ -5,10 +5,10 @@ import io.grove.access.AccessEdit;
 import io.grove.access.AccessTable;
 import io.grove.access.Denial;
 import io.grove.access.EditRefusedException;
+import io.grove.access.MoveState;
+import io.grove.access.MoveState.Phase;
 import io.grove.access.Tenant;
 import io.grove.access.TenantPolicy;
-import io.grove.access.Transit;
-import io.grove.access.Transit.Phase;
 import io.grove.command.Command;
 import io.grove.command.ErrorCode;
 import io.grove.command.Feature;
@@ -38,7 +38,7 @@ final class TenantMoveHandler implements Handler<Command.MoveTenant> {
     /** Leaves as many zxids again below 2^53, up to which they are exact as floating-point numbers. */
     private static final long SOURCE_ZXID_MAX = 1L << 52;
 
-    private static final Transit INCOMPLETE = new Transit(Phase.ARRIVING, 0, "", 0);
+    private static final MoveState INCOMPLETE = new MoveState(Phase.ARRIVING, 0, "", 0);
     private static final int DISCARDED_MAX = 500;
     private static final int NAMED_CONFLICTS_MAX = 10;
 
@@ -72,66 +72,68 @@ final class TenantMoveHandler implements Handler<Command.MoveTenant> {
         if (tenant == null) {
             return refused(draft, ErrorCode.NO_NODE, "there is no tenant " + move.tenant());
         }
-        Transit transit = tenant.transit();
-        boolean isOfMove = transit.mark() == move.mark();
-        if (move.step() == TenantStep.DISCARD && transit.isAway() && (isOfMove || transit.equals(INCOMPLETE))) {
+        MoveState moveState = tenant.moveState();
+        boolean isOfMove = moveState.mark() == move.mark();
+        if (move.step() == TenantStep.DISCARD && moveState.isAway() && (isOfMove || moveState.equals(INCOMPLETE))) {
             return discard(draft, tenant);
         }
-        if (transit.phase() == Phase.ARRIVING) {
+        if (moveState.phase() == Phase.ARRIVING) {
             return isOfMove ? arrive(draft, tenant, move) : unfit(draft, tenant);
         }
-        if (move.step() == TenantStep.CONFIRM && transit.hasLeft() && isOfMove) {
+        if (move.step() == TenantStep.CONFIRM && moveState.hasLeft() && isOfMove) {
             return set(
-                    draft, tenant.in(new Transit(Phase.MOVED, move.mark(), transit.destination(), transit.leaseMs())));
+                    draft,
+                    tenant.in(new MoveState(Phase.MOVED, move.mark(), moveState.destination(), moveState.leaseMs())));
         }
-        if (transit.phase() == Phase.MOVED) {
+        if (moveState.phase() == Phase.MOVED) {
             return unfit(draft, tenant);
         }
         return switch (move.step()) {
             case LEAVE -> leave(draft, tenant, move.destination());
             case STAY -> stay(draft, tenant);
-            case FINISH -> transit.equals(Transit.settled(move.mark())) ? new Result.Accepted() : unfit(draft, tenant);
+            case FINISH ->
+                moveState.equals(MoveState.settled(move.mark())) ? new Result.Accepted() : unfit(draft, tenant);
             default -> unfit(draft, tenant);
         };
     }
 
     private static Result stay(Draft draft, Tenant tenant) {
-        Transit transit = tenant.transit();
-        return set(draft, tenant.in(transit.isAway() ? Transit.settled(0) : transit));
+        MoveState moveState = tenant.moveState();
+        return set(draft, tenant.in(moveState.isAway() ? MoveState.settled(0) : moveState));
     }
 
     private static Result leave(Draft draft, Tenant tenant, String destination) {
-        Transit transit = tenant.transit();
-        if (transit.phase() != Phase.LEFT) {
+        MoveState moveState = tenant.moveState();
+        if (moveState.phase() != Phase.LEFT) {
             long leaseMs = 0;
             for (Session session : draft.sessions()) {
                 if (TenantCopy.hasEphemeralIn(draft.sessions(), session, tenant)) {
                     leaseMs = Math.max(leaseMs, session.terms().timeoutMs());
                 }
             }
-            return set(draft, tenant.in(new Transit(Phase.LEFT, draft.zxid(), destination, leaseMs)));
+            return set(draft, tenant.in(new MoveState(Phase.LEFT, draft.zxid(), destination, leaseMs)));
         }
-        if (transit.destination().isEmpty()) {
-            return set(draft, tenant.in(new Transit(Phase.LEFT, transit.mark(), destination, transit.leaseMs())));
+        if (moveState.destination().isEmpty()) {
+            return set(draft, tenant.in(new MoveState(Phase.LEFT, moveState.mark(), destination, moveState.leaseMs())));
         }
-        return destination.isEmpty() || destination.equals(transit.destination())
+        return destination.isEmpty() || destination.equals(moveState.destination())
                 ? new Result.Accepted()
                 : refused(
                         draft,
                         ErrorCode.BAD_VERSION,
-                        "the tenant " + tenant.name() + " has left for another ensemble: " + transit.destination());
+                        "the tenant " + tenant.name() + " has left for another ensemble: " + moveState.destination());
     }
 
     private static Result begin(Draft draft, Command.MoveTenant move, @Nullable Tenant present) {
-        Transit arriving = new Transit(Phase.ARRIVING, move.mark(), "", 0);
+        MoveState arriving = new MoveState(Phase.ARRIVING, move.mark(), "", 0);
         if (present != null) {
-            return present.transit().equals(arriving)
+            return present.moveState().equals(arriving)
                     ? new Result.Accepted()
                     : refused(
                             draft,
                             ErrorCode.NODE_EXISTS,
                             "the destination has a tenant " + present.name()
-                                    + (present.transit().isAway() ? ", which `grove tenant discard` removes" : ""));
+                                    + (present.moveState().isAway() ? ", which `grove tenant discard` removes" : ""));
         }
         AccessTable part;
         try {
@@ -174,7 +176,7 @@ final class TenantMoveHandler implements Handler<Command.MoveTenant> {
     private static Result arrive(Draft draft, Tenant tenant, Command.MoveTenant move) {
         if (move.step() == TenantStep.FINISH) {
             return tenant.znodesIn(draft.tree()) == move.number()
-                    ? set(draft, tenant.in(Transit.settled(move.mark())))
+                    ? set(draft, tenant.in(MoveState.settled(move.mark())))
                     : refused(draft, ErrorCode.BAD_VERSION, "the copy of " + tenant.name() + " is incomplete");
         }
         if (move.step() != TenantStep.PUT) {
@@ -230,7 +232,9 @@ final class TenantMoveHandler implements Handler<Command.MoveTenant> {
         for (int deleted = 0; draft.find(tenant.root()) != null; deleted++) {
             if (deleted == DISCARDED_MAX) {
                 // From now on it is as incomplete as one that arrives, and no step can serve it again.
-                return tenant.transit().equals(INCOMPLETE) ? new Result.Accepted() : set(draft, tenant.in(INCOMPLETE));
+                return tenant.moveState().equals(INCOMPLETE)
+                        ? new Result.Accepted()
+                        : set(draft, tenant.in(INCOMPLETE));
             }
             for (Znode znode = draft.existing(path); !znode.children().isEmpty(); ) {
                 var first = znode.children().iterator().next();
@@ -253,7 +257,8 @@ final class TenantMoveHandler implements Handler<Command.MoveTenant> {
     }
 
     private static Result unfit(Draft draft, Tenant tenant) {
-        String why = tenant.transit().isAway() ? tenant.whyFrozen() : "the tenant " + tenant.name() + " is served here";
+        String why =
+                tenant.moveState().isAway() ? tenant.whyFrozen() : "the tenant " + tenant.name() + " is served here";
         return refused(draft, ErrorCode.BAD_VERSION, why);
     }
 

@@ -32,8 +32,8 @@ final class Chores implements AutoCloseable {
     private final StartPatience patience;
     private final Watchdog watchdog;
     private final Candidacy candidacy;
-    private final DiskWatch disk;
-    private final LockWatch lock;
+    private final DiskMonitor disk;
+    private final RatisMutexMonitor lock;
     private final long committedBefore;
     private final List<Runnable> round;
 
@@ -59,11 +59,11 @@ final class Chores implements AutoCloseable {
         FailStop failStop = collaborators.failStop();
         patience = new StartPatience(server, division, settings);
         watchdog = new Watchdog(server, division, settings.timing().peerSilenceMs(), contact, failStop);
-        StepDownWatch stepDown = new StepDownWatch(division, majority, membership, settings.timing());
+        StepDownMonitor stepDown = new StepDownMonitor(division, majority, membership, settings.timing());
         candidacy = new Candidacy(division, () -> standing.admission() == Admissions.JOINING);
         committedBefore = member.before().committedIndex();
-        disk = new DiskWatch(settings.storage().disk(), settings.storage().folder(), member, failStop);
-        lock = new LockWatch(division, (int) (LOCK_HELD_MS / CHORES_MS), disk::stalledMs, failStop);
+        disk = new DiskMonitor(settings.storage().disk(), settings.storage().folder(), member, failStop);
+        lock = new RatisMutexMonitor(division, (int) (LOCK_HELD_MS / CHORES_MS), disk::stalledMs, failStop);
         round = List.of(
                 this::commitWhatWasKnown,
                 collaborators.leadership()::checkIfChanged,
@@ -140,7 +140,7 @@ final class Chores implements AutoCloseable {
         return watchdog;
     }
 
-    DiskWatch disk() {
+    DiskMonitor disk() {
         return disk;
     }
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes the {@link MemberMemory} and checks the free space, on the probing thread of the {@link DiskWatch}. */
+/** Writes the {@link MemberMemory} and checks the free space, on the probing thread of the {@link DiskMonitor}. */
 final class DiskProbe {
     private static final Logger LOG = LoggerFactory.getLogger(DiskProbe.class);
     /**
@@ -22,7 +22,7 @@ final class DiskProbe {
 
     private final RatisSettings.Disk settings;
     private final Path folder;
-    private final DiskWatch.Member member;
+    private final DiskMonitor.Member member;
     private final FailStop failStop;
 
     private volatile boolean isProbing;
@@ -33,7 +33,7 @@ final class DiskProbe {
     private boolean isSpaceReported;
     private @Nullable FileStore store;
 
-    DiskProbe(RatisSettings.Disk settings, Path folder, DiskWatch.Member member, FailStop failStop) {
+    DiskProbe(RatisSettings.Disk settings, Path folder, DiskMonitor.Member member, FailStop failStop) {
         this.settings = settings;
         this.folder = folder;
         this.member = member;

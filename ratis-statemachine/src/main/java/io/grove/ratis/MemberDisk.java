@@ -21,7 +21,7 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
 
 /**
- * How the {@link DiskWatch} acts on a running member.
+ * How the {@link DiskMonitor} acts on a running member.
  *
  * @param before the member's memory at its start. Until a leader has reported the commit index and the log is replayed,
  *     the memory knows more than Ratis
@@ -32,7 +32,7 @@ record MemberDisk(
         RatisSnapshots snapshots,
         RatisSettings.Timing timing,
         MemberMemory before)
-        implements DiskWatch.Member {
+        implements DiskMonitor.Member {
     @Override
     public MemberMemory memory() throws IOException {
         RaftStorageMetadata vote = division.getRaftStorage().getMetadataFile().getMetadata();

@@ -27,7 +27,7 @@ final class RatisGauges implements AutoCloseable {
             RatisSnapshots snapshots,
             RatisLog log,
             Watchdog watchdog,
-            DiskWatch disk) {
+            DiskMonitor disk) {
         this.meters = meters;
         showRole(division);
         showLog(division);
@@ -111,10 +111,10 @@ final class RatisGauges implements AutoCloseable {
                 RatisSnapshots::failures);
     }
 
-    private void showDisk(DiskWatch disk) {
-        gauge("grove.disk.free.bytes", "Free space of the data folder", disk, DiskWatch::freeBytes);
-        gauge("grove.disk.stalls", "Times a write to the data folder took too long", disk, DiskWatch::stalls);
-        counter("grove.disk.writes.stalled", "Writes to the data folder that took too long", disk, DiskWatch::stalls);
+    private void showDisk(DiskMonitor disk) {
+        gauge("grove.disk.free.bytes", "Free space of the data folder", disk, DiskMonitor::freeBytes);
+        gauge("grove.disk.stalls", "Times a write to the data folder took too long", disk, DiskMonitor::stalls);
+        counter("grove.disk.writes.stalled", "Writes to the data folder that took too long", disk, DiskMonitor::stalls);
         gauge(
                 "grove.disk.stalled.seconds",
                 "For how long a write has not returned, once that is too long",

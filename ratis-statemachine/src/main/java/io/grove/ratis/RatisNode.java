@@ -59,7 +59,7 @@ public final class RatisNode implements ReplicatedLog, MembershipLog, Succession
     private final RatisSettings settings;
     private final FailStop failStop;
     private final MemberFolder folder;
-    private final LeadershipWatch leadership;
+    private final LeadershipMonitor leadership;
     private final RunningLog.Collaborators collaborators;
     private final RatisStreams streams = new RatisStreams();
     private final Recognition recognition = new Recognition(this, Timestamp::currentTimeNanos);
@@ -110,7 +110,8 @@ public final class RatisNode implements ReplicatedLog, MembershipLog, Succession
         this.settings = settings;
         this.folder = new MemberFolder(settings, knownFeatureLevel);
         this.failStop = new FailStop(failStop);
-        this.leadership = new LeadershipWatch(RaftPeerId.valueOf(settings.self().value()), leadershipListener);
+        this.leadership =
+                new LeadershipMonitor(RaftPeerId.valueOf(settings.self().value()), leadershipListener);
         this.collaborators = new RunningLog.Collaborators(
                 applied, this.failStop, leadership, meters, folder::admit, knownFeatureLevel, transport, recognition);
     }

@@ -13,7 +13,7 @@ import io.grove.ratis.folder.LogRecords;
 import io.grove.ratis.folder.SnapshotFiles;
 import io.grove.ratis.transport.SnapshotPartner;
 import io.grove.replication.AppliedListener;
-import io.grove.snapshot.HeapRoom;
+import io.grove.snapshot.HeapFitCheck;
 import io.grove.snapshot.HeapTooSmallException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -64,7 +64,7 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
     private final Runnable leadershipMayHaveChanged;
     private final int knownFeatureLevel;
     private final AtomicBoolean isLeaderMissed = new AtomicBoolean();
-    private final HeapRoom room = new HeapRoom();
+    private final HeapFitCheck heapCheck = new HeapFitCheck();
     private final IndexWaits waits = new IndexWaits();
 
     /** The largest footprint that the log could lead to when the heap became tight; 0 before. For the apply thread. */
@@ -227,8 +227,8 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
     private void requireRoom(long index) throws IOException {
         long bytes = position.state().footprint().bytes();
         // The log is measured before the heap is full, because the reading of its entries needs memory, too.
-        boolean fits = room.fits(bytes);
-        if (stateBytesMax == 0 && (room.isTight(bytes) || !fits)) {
+        boolean fits = heapCheck.fits(bytes);
+        if (stateBytesMax == 0 && (heapCheck.isTight(bytes) || !fits)) {
             Path log = Objects.requireNonNull(storage, "not initialized")
                     .getStorageDir()
                     .getCurrentDir()
@@ -241,7 +241,7 @@ final class RatisStateMachine extends BaseStateMachine implements SnapshotPartne
             }
         }
         if (!fits) {
-            String advice = room.advice(Math.max(bytes, stateBytesMax));
+            String advice = heapCheck.advice(Math.max(bytes, stateBytesMax));
             failStop.stopQuietly(advice);
             throw new IOException(advice);
         }

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 final class RunningLog implements LocalLog {
     private final RatisSettings.Timing timing;
     private final LongSupplier clock;
-    private final LeadershipWatch leadership;
+    private final LeadershipMonitor leadership;
     private final MeterRegistry meters;
     private final RatisSnapshots snapshots;
     private final RatisServer server;
@@ -54,7 +54,7 @@ final class RunningLog implements LocalLog {
     record Collaborators(
             AppliedListener applied,
             FailStop failStop,
-            LeadershipWatch leadership,
+            LeadershipMonitor leadership,
             MeterRegistry meters,
             ObjLongConsumer<Membership> membershipSeen,
             int knownFeatureLevel,

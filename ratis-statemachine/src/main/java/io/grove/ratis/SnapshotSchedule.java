@@ -19,7 +19,7 @@ final class SnapshotSchedule {
     /** Members take turns, so that a snapshot never slows down a majority at once. */
     private final long phaseEntries;
 
-    private final Lull lull;
+    private final IdleSnapshotTrigger idleTrigger;
     private final AtomicLong bytesSinceCapture = new AtomicLong();
     private volatile Timestamp lastAttempt = Timestamp.currentTime();
     private volatile boolean hasFailed;
@@ -29,7 +29,7 @@ final class SnapshotSchedule {
         int members = settings.members().size();
         int place = settings.members().indexOf(settings.selfMember());
         this.phaseEntries = this.settings.everyEntries() / members * place;
-        this.lull = new Lull(place);
+        this.idleTrigger = new IdleSnapshotTrigger(place);
     }
 
     /** Counts an applied log entry. */
@@ -58,7 +58,7 @@ final class SnapshotSchedule {
     /** Whether enough has happened since the snapshot at the index {@code latest}. */
     boolean isDue(long latest, long appliedIndex, long znodeCount, long stateBytes) {
         long times = 1 + stateBytes / STATE_BYTES_PER_LIMIT;
-        return lull.isSnapshotDue(Timestamp.currentTimeNanos(), bytesSinceCapture.get(), znodeCount)
+        return idleTrigger.isSnapshotDue(Timestamp.currentTimeNanos(), bytesSinceCapture.get(), znodeCount)
                 || turn(appliedIndex / times) > turn(latest / times)
                 || bytesSinceCapture.get() / times >= settings.everyBytes()
                 || (appliedIndex > latest && lastAttempt.elapsedTimeMs() >= settings.everyMs());

@@ -37,7 +37,7 @@ public final class SnapshotReader {
     private final StateDigest.OfZnodes znodeTerms = new StateDigest.OfZnodes();
     private SessionTable sessions = SessionTable.empty();
     private QuotaTable quotas = QuotaTable.EMPTY;
-    private final HeapRoom room = new HeapRoom();
+    private final HeapFitCheck heapCheck = new HeapFitCheck();
     private Footprint footprint = Footprint.NONE;
     private final long bytesMax;
     private long writeCount;
@@ -231,14 +231,14 @@ public final class SnapshotReader {
                     .plus(stat.kind(), HeapBytes.ofZnode(path, stat.kind(), znode.acl(), znode.data()))
                     .plusParents(stat.numChildren() > 0 ? 1 : 0);
             // Once the heap is full, the remaining znodes are only measured.
-            fits = fits && footprint.bytes() <= bytesMax && room.fits(footprint.bytes());
+            fits = fits && footprint.bytes() <= bytesMax && heapCheck.fits(footprint.bytes());
             if (fits) {
                 add(loader, path, znode);
             }
             item = next();
         }
         if (!fits) {
-            throw new HeapTooSmallException(room.advice(footprint.bytes()), footprint.bytes());
+            throw new HeapTooSmallException(heapCheck.advice(footprint.bytes()), footprint.bytes());
         }
     }
 

@@ -1,6 +1,6 @@
 package io.grove.testing;
 
-import io.grove.access.Transit;
+import io.grove.access.MoveState;
 import io.grove.tree.FirstNumbers;
 import io.grove.tree.SessionId;
 import io.grove.tree.ZnodePath;
@@ -42,7 +42,7 @@ public final class Described {
             text.append(part.getClass().getSimpleName()).append('\n');
             for (RecordComponent component : part.getClass().getRecordComponents()) {
                 Object field = component(part, component);
-                if (FirstNumbers.NONE.equals(field) || Transit.NONE.equals(field)) {
+                if (FirstNumbers.NONE.equals(field) || MoveState.NONE.equals(field)) {
                     continue; // Earlier goldens do not have this field.
                 }
                 text.append(indent).append(component.getName()).append(": ");

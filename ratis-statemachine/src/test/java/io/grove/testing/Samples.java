@@ -2,10 +2,10 @@ package io.grove.testing;
 
 import io.grove.access.AccessEdit;
 import io.grove.access.Duty;
+import io.grove.access.MoveState;
 import io.grove.access.PathMode;
 import io.grove.access.Secret;
 import io.grove.access.Tenant;
-import io.grove.access.Transit;
 import io.grove.command.Batch;
 import io.grove.command.Command;
 import io.grove.command.Command.AttachSession;
@@ -160,7 +160,7 @@ public final class Samples {
                         new ZnodePath("/billing"),
                         Tenant.Limits.NONE,
                         true,
-                        new Transit(Transit.Phase.LEFT, 7, "other", 4_000)))),
+                        new MoveState(MoveState.Phase.LEFT, 7, "other", 4_000)))),
                 moveEdits()));
         commands.add(new Barrier());
         return List.copyOf(commands);

@@ -5,7 +5,7 @@ import io.grove.server.config.Settings;
 import io.grove.server.console.ConsoleServer;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.EndpointTls;
-import io.grove.server.endpoint.Transit;
+import io.grove.server.endpoint.NetworkBuffers;
 import io.grove.server.endpoint.grpc.GrpcEndpoint;
 import io.grove.server.endpoint.zookeeper.ZooKeeperEndpoint;
 import io.grove.server.peer.PeerCalls;
@@ -28,9 +28,9 @@ final class ClientEndpoints implements AutoCloseable {
 
     ClientEndpoints(EndpointServices services, PeerCalls peers, @Nullable EndpointTls tls) {
         config = services.config();
-        Transit transit = Transit.of(config, services.ticker(), services.meters());
-        grpc = new GrpcEndpoint(services, transit, ServerVersion.read(), tls);
-        zookeeper = new ZooKeeperEndpoint(services, transit, tls);
+        NetworkBuffers buffers = NetworkBuffers.of(config, services.ticker(), services.meters());
+        grpc = new GrpcEndpoint(services, buffers, ServerVersion.read(), tls);
+        zookeeper = new ZooKeeperEndpoint(services, buffers, tls);
         zookeeperPorts = new PortsAfterMove(services);
         console = config.get(Settings.CONSOLE_PORT) == 0 ? null : new ConsoleServer(services, grpc, peers, tls);
     }

@@ -15,7 +15,7 @@ import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.EndpointTls;
 import io.grove.server.pipeline.CorePorts;
 import io.grove.server.security.Authenticator;
-import io.grove.server.security.CertificateWatch;
+import io.grove.server.security.CertificateMonitor;
 import io.grove.server.security.SessionSecret;
 import io.grove.server.security.TlsFilesException;
 import io.grove.server.time.SystemTicker;
@@ -56,7 +56,7 @@ public final class GroveServer implements AutoCloseable {
     private final Workers reads =
             Workers.inBackground("grove-reads", Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
 
-    private final CertificateWatch certificates = new CertificateWatch(ticker);
+    private final CertificateMonitor certificates = new CertificateMonitor(ticker);
     private final @Nullable EndpointTls tls;
     private final Tokens tokens;
     private final Observation observation;

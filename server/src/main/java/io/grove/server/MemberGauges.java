@@ -8,7 +8,7 @@ import io.grove.server.metrics.ServerMeter;
 import io.grove.server.metrics.ServerMeters;
 import io.grove.server.pipeline.CoreCounts;
 import io.grove.server.pipeline.MemberCore;
-import io.grove.server.security.CertificateWatch;
+import io.grove.server.security.CertificateMonitor;
 import io.grove.server.token.Tokens;
 import io.micrometer.core.instrument.Tags;
 import java.util.Locale;
@@ -35,7 +35,7 @@ final class MemberGauges {
     }
 
     void register(
-            ServerMeters meters, Replication replication, GrpcEndpoint grpcEndpoint, CertificateWatch certificates) {
+            ServerMeters meters, Replication replication, GrpcEndpoint grpcEndpoint, CertificateMonitor certificates) {
         ReplicatedLog log = replication.log();
         Readiness readiness = replication.readiness();
         DigestExchange digests = replication.digests();

@@ -6,13 +6,13 @@ import io.grove.replication.Member;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
 import io.grove.server.kubernetes.KubernetesApi;
-import io.grove.server.members.BelongingWatch;
+import io.grove.server.members.AffiliationMonitor;
+import io.grove.server.members.DataDirectoryCheck;
 import io.grove.server.members.MemberAdministration;
 import io.grove.server.members.MemberCalls;
 import io.grove.server.members.Newcomer;
-import io.grove.server.members.Remembrance;
-import io.grove.server.members.RemovalWatch;
-import io.grove.server.members.ReplicasWatch;
+import io.grove.server.members.RemovalMonitor;
+import io.grove.server.members.ReplicasMonitor;
 import io.grove.server.time.Scheduler;
 import io.grove.server.time.ThreadScheduler;
 import io.grove.server.time.Ticker;
@@ -39,13 +39,13 @@ final class MembershipParts implements AutoCloseable {
     private final ThreadScheduler scaling = new ThreadScheduler("grove-replicas");
     private final MemberAdministration administration;
     private final Newcomer newcomer;
-    private final Remembrance remembrance;
-    private final RemovalWatch removal;
-    private final BelongingWatch belonging;
+    private final DataDirectoryCheck directoryCheck;
+    private final RemovalMonitor removal;
+    private final AffiliationMonitor affiliation;
     /** Empty in the pod of a listener, which has no part in the changes of voters. */
-    private final Optional<ReplicasWatch> voters;
+    private final Optional<ReplicasMonitor> voters;
     /** Voters follow the listeners, too: after the last pod has gone, no listener could remove it. */
-    private final Optional<ReplicasWatch> listeners;
+    private final Optional<ReplicasMonitor> listeners;
 
     /**
      * Creates them; nothing runs yet.
@@ -69,15 +69,16 @@ final class MembershipParts implements AutoCloseable {
         Newcomer.Rules rules = CoreSettings.newcomer(config);
         administration = new MemberAdministration(self, log, log, calls, ticker, scheduler, changing, silenceMsMax);
         newcomer = new Newcomer(self, rules, log, calls, ticker, failed);
-        remembrance = new Remembrance(self, rules.named(), log, calls, CoreSettings.route(config));
-        removal = new RemovalWatch(
+        directoryCheck = new DataDirectoryCheck(self, rules.named(), log, calls, CoreSettings.route(config));
+        removal = new RemovalMonitor(
                 self, log, log, calls, ticker, silenceMsMax, () -> administration.afterChange(removed));
-        belonging = new BelongingWatch(rules, administration::describe, log.folder(), log.recognition(), calls, failed);
+        affiliation =
+                new AffiliationMonitor(rules, administration::describe, log.folder(), log.recognition(), calls, failed);
         Path account = config.get(Settings.KUBERNETES_ACCOUNT).orElse(KubernetesApi.POD_ACCOUNT);
-        Function<String, Optional<ReplicasWatch>> watchOf = set -> Optional.of(config.get(Settings.KUBERNETES_API))
+        Function<String, Optional<ReplicasMonitor>> monitorOf = set -> Optional.of(config.get(Settings.KUBERNETES_API))
                 .filter(address -> !address.isEmpty())
                 .map(address -> new KubernetesApi(address, account, KUBERNETES_TIMEOUT))
-                .map(api -> new ReplicasWatch(
+                .map(api -> new ReplicasMonitor(
                         self,
                         set,
                         rules.named(),
@@ -87,8 +88,8 @@ final class MembershipParts implements AutoCloseable {
                         ticker,
                         silenceMsMax));
         String listenerSet = config.get(Settings.KUBERNETES_LISTENERS);
-        voters = ReplicasWatch.isPodOf(self, listenerSet) ? Optional.empty() : watchOf.apply("");
-        listeners = listenerSet.isEmpty() ? Optional.empty() : watchOf.apply(listenerSet);
+        voters = ReplicasMonitor.isPodOf(self, listenerSet) ? Optional.empty() : monitorOf.apply("");
+        listeners = listenerSet.isEmpty() ? Optional.empty() : monitorOf.apply(listenerSet);
     }
 
     MemberAdministration administration() {
@@ -99,13 +100,13 @@ final class MembershipParts implements AutoCloseable {
         return newcomer;
     }
 
-    RemovalWatch removal() {
+    RemovalMonitor removal() {
         return removal;
     }
 
     /** With an empty data folder, the log starts when the other members have answered. */
     void startLog() throws StartRefusedException {
-        if (log.enter() && log.start(remembrance.ask())) {
+        if (log.enter() && log.start(directoryCheck.ask())) {
             newcomer.resume();
         } else {
             newcomer.start();
@@ -114,23 +115,23 @@ final class MembershipParts implements AutoCloseable {
 
     void startWatches() {
         scheduler.repeat(new FolderTask(removal::tick), tickMs);
-        watching.repeat(new FolderTask(belonging::tick), BelongingWatch.PERIOD_MS);
-        replicasWatches().forEach(watch -> scaling.repeat(watch::tick, ReplicasWatch.PERIOD_MS));
+        watching.repeat(new FolderTask(affiliation::tick), AffiliationMonitor.PERIOD_MS);
+        replicasMonitors().forEach(monitor -> scaling.repeat(monitor::tick, ReplicasMonitor.PERIOD_MS));
     }
 
-    private List<ReplicasWatch> replicasWatches() {
+    private List<ReplicasMonitor> replicasMonitors() {
         return Stream.concat(voters.stream(), listeners.stream()).toList();
     }
 
-    /** See {@link ReplicasWatch#mismatchesOf}. */
+    /** See {@link ReplicasMonitor#mismatchesOf}. */
     double mismatches() {
-        return ReplicasWatch.mismatchesOf(replicasWatches());
+        return ReplicasMonitor.mismatchesOf(replicasMonitors());
     }
 
     /** Returns when no change of the StatefulSet's replicas needs this member any longer. */
     void linger() {
         scaling.close();
-        if (voters.or(() -> listeners).map(ReplicasWatch::linger).orElse(false)) {
+        if (voters.or(() -> listeners).map(ReplicasMonitor::linger).orElse(false)) {
             // This marks the folder, so that the next pod with this number does not start on it.
             boolean unused = removal.isRemoved();
         }

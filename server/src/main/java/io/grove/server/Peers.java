@@ -15,8 +15,8 @@ import io.grove.server.peer.PeerForwarder;
 import io.grove.server.peer.PeerGrpcService;
 import io.grove.server.peer.PeerServer;
 import io.grove.server.pipeline.MemberCore;
-import io.grove.server.security.CertificateWatch;
-import io.grove.server.security.Fitness;
+import io.grove.server.security.CertificateCheck;
+import io.grove.server.security.CertificateMonitor;
 import io.grove.server.security.MemberTls;
 import io.grove.server.security.TlsFiles;
 import io.grove.server.time.Scheduler;
@@ -39,7 +39,7 @@ final class Peers implements AutoCloseable {
     Peers(
             GroveConfig config,
             Supplier<RatisNode> log,
-            CertificateWatch certificates,
+            CertificateMonitor certificates,
             Ticker ticker,
             Scheduler scheduler) {
         this.config = config;
@@ -50,7 +50,7 @@ final class Peers implements AutoCloseable {
             certificates.add(
                     files,
                     ports.reloadMs(),
-                    Fitness.forMembers(config.ensemble().selfAddress().host()),
+                    CertificateCheck.forMembers(config.ensemble().selfAddress().host()),
                     tls::use);
         }
         dialer = new PeerDialer(tls, CoreSettings.route(config), () -> log.get().recognition());

@@ -65,13 +65,13 @@ class VotersTest {
     @Test
     void aPortThatWasNeverOpenProvesNothing() throws IOException {
         Standing standing = new Standing(voters(THREE), Set.of(), Set.of());
-        standing.is(3, ServerWatch.State.RUNS);
+        standing.is(3, ServerMonitor.State.RUNS);
         standing.linked(3, true);
-        standing.is(1, ServerWatch.State.STOPPED);
+        standing.is(1, ServerMonitor.State.STOPPED);
         stop(standing, 2);
 
         assertThat(standing.dueMark()).isZero();
-        standing.is(3, ServerWatch.State.STOPPED);
+        standing.is(3, ServerMonitor.State.STOPPED);
         assertThat(standing.isProven()).isFalse();
     }
 
@@ -79,7 +79,7 @@ class VotersTest {
     void aServerThatReturnsOrALaterCommitEndsTheProof() throws IOException {
         Standing standing = new Standing(voters(THREE), Set.of(), Set.of(1L));
         standing.linked(3, true);
-        standing.is(1, ServerWatch.State.SILENT);
+        standing.is(1, ServerMonitor.State.SILENT);
         stop(standing, 2);
         long first = standing.dueMark();
         stop(standing, 2);
@@ -102,7 +102,7 @@ class VotersTest {
         standing.marked(standing.dueMark(), 10);
         assertThat(standing.isProven()).isTrue();
 
-        standing.is(2, ServerWatch.State.SILENT);
+        standing.is(2, ServerMonitor.State.SILENT);
 
         assertThat(standing.isProven()).isFalse();
     }
@@ -112,8 +112,8 @@ class VotersTest {
         Standing standing = new Standing(voters(THREE), Set.of(), Set.of(1L, 2L, 3L));
         assertThat(standing.isDown()).isFalse();
 
-        standing.is(1, ServerWatch.State.SILENT);
-        standing.is(2, ServerWatch.State.STOPPED);
+        standing.is(1, ServerMonitor.State.SILENT);
+        standing.is(2, ServerMonitor.State.STOPPED);
 
         assertThat(standing.isDown()).isTrue();
     }
@@ -153,7 +153,7 @@ class VotersTest {
     }
 
     private static void stop(Standing standing, long server) {
-        standing.is(server, ServerWatch.State.RUNS);
-        standing.is(server, ServerWatch.State.STOPPED);
+        standing.is(server, ServerMonitor.State.RUNS);
+        standing.is(server, ServerMonitor.State.STOPPED);
     }
 }

@@ -3,7 +3,7 @@ package io.grove.ratis.folder;
 import io.grove.codec.FormatException;
 import io.grove.codec.NewerVersionException;
 import io.grove.machine.MachineState;
-import io.grove.snapshot.HeapRoom;
+import io.grove.snapshot.HeapFitCheck;
 import io.grove.snapshot.HeapTooSmallException;
 import io.grove.snapshot.SnapshotReader;
 import io.grove.snapshot.SnapshotWriter;
@@ -146,7 +146,7 @@ public final class SnapshotFiles {
         } catch (HeapTooSmallException e) {
             throw new IOException(new StartRefusedException(
                     StartRefusedException.Reason.HEAP_TOO_SMALL,
-                    new HeapRoom().advice(HeapNeed.stateBytesMax(e.stateBytes(), info.getIndex(), logFolder))));
+                    new HeapFitCheck().advice(HeapNeed.stateBytesMax(e.stateBytes(), info.getIndex(), logFolder))));
         } catch (FileSystemException e) {
             // It could not be opened, as when too many files are open: that says nothing about its content.
             throw e;

@@ -201,7 +201,7 @@ public final class LocalEnsemble implements AutoCloseable {
      */
     public void awaitStart(Consumer<String> reporter) throws InterruptedException, TimeoutException, EnsembleException {
         try (MemberSurvey patient = MemberSurvey.ofStart(this::layout)) {
-            new StartWatch(START_STILL_MAX, START_REPORT, reporter).await(() -> {
+            new StartupMonitor(START_STILL_MAX, START_REPORT, reporter).await(() -> {
                 refuseIfDead();
                 return patient.missing().entrySet().stream()
                         .map(entry -> entry.getKey() + " " + entry.getValue() + effort(entry))

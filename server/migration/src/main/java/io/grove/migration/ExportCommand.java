@@ -39,7 +39,7 @@ public final class ExportCommand extends SnapshotFileCommand {
     protected int run(MachineState state, long bytes) throws IOException {
         Remarks.aboutLost(state.access()).ifPresent(output()::incomplete);
         state.access().tenants().forEach((name, tenant) -> {
-            if (tenant.transit().isAway()) {
+            if (tenant.moveState().isAway()) {
                 output().incomplete(tenant.whyFrozen() + ", but the export has its znodes at " + tenant.root());
             }
         });

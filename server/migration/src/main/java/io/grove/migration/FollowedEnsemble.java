@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A ZooKeeper ensemble that is followed from leader to leader until it has stopped. One thread reads from the leader,
- * so that the leader never waits for Grove; a {@link ServerWatch} looks at each server.
+ * so that the leader never waits for Grove; a {@link ServerMonitor} looks at each server.
  */
-final class FollowedEnsemble implements Source, ServerWatch.Listener, LeaderLink.Reader {
+final class FollowedEnsemble implements Source, ServerMonitor.Listener, LeaderLink.Reader {
     private static final long LOOK_EVERY_MS = 10;
     /** Each attempt may cost the leader a whole snapshot. */
     private static final long AFTER_REPEATED_FAILURE_MS = 2_000;
@@ -31,7 +31,7 @@ final class FollowedEnsemble implements Source, ServerWatch.Listener, LeaderLink
     private final Standing standing;
     private final Ticker ticker;
     private final Consumer<String> progress;
-    private final List<ServerWatch> watches = new ArrayList<>();
+    private final List<ServerMonitor> monitors = new ArrayList<>();
     private final Backlog backlog = new Backlog(Runtime.getRuntime().maxMemory() / 8);
     private final CountDownLatch closed = new CountDownLatch(1);
     /** The last link that has caught up, also when it has ended. */
@@ -69,8 +69,8 @@ final class FollowedEnsemble implements Source, ServerWatch.Listener, LeaderLink
             Ticker ticker,
             Consumer<String> progress) {
         FollowedEnsemble ensemble = new FollowedEnsemble(voters, access, folders, declared, ticker, progress);
-        voters.servers().values().forEach(server -> ensemble.watches.add(new ServerWatch(server, access, ensemble)));
-        ensemble.watches.forEach(ServerWatch::start);
+        voters.servers().values().forEach(server -> ensemble.monitors.add(new ServerMonitor(server, access, ensemble)));
+        ensemble.monitors.forEach(ServerMonitor::start);
         Thread reader = new Thread(ensemble::run, "grove-follow");
         reader.setDaemon(true);
         reader.setUncaughtExceptionHandler((thread, defect) -> ensemble.backlog.fail(new IOException(
@@ -86,9 +86,9 @@ final class FollowedEnsemble implements Source, ServerWatch.Listener, LeaderLink
         try {
             long aliveNanos = ticker.nanos();
             while (!closed.await(LOOK_EVERY_MS, TimeUnit.MILLISECONDS)) {
-                for (ServerWatch watch : watches) {
-                    if (standing.runs(watch.server().number()) && !backlog.isFull()) {
-                        follow(watch);
+                for (ServerMonitor monitor : monitors) {
+                    if (standing.runs(monitor.server().number()) && !backlog.isFull()) {
+                        follow(monitor);
                         aliveNanos = ticker.nanos();
                     }
                 }
@@ -114,11 +114,11 @@ final class FollowedEnsemble implements Source, ServerWatch.Listener, LeaderLink
     }
 
     /** Follows a server for as long as it leads, if it does. */
-    private void follow(ServerWatch watch) throws AccessRefused, InterruptedException {
+    private void follow(ServerMonitor monitor) throws AccessRefused, InterruptedException {
         hasBegun = false;
-        Voters.Server server = watch.server();
+        Voters.Server server = monitor.server();
         boolean isOld = standing.isOldVersion(server.number());
-        try (LeaderLink opened = LeaderLink.open(watch.quorumAddress(), access, ServerWatch.ANSWER_MS)) {
+        try (LeaderLink opened = LeaderLink.open(monitor.quorumAddress(), access, ServerMonitor.ANSWER_MS)) {
             ForeignTree tree = opened.catchUp(
                     isOld ? LeaderLink.Role.OBSERVER : LeaderLink.Role.FOLLOWER_WITHOUT_VOTE, zxid, this);
             if (tree != null) {
@@ -138,7 +138,7 @@ final class FollowedEnsemble implements Source, ServerWatch.Listener, LeaderLink
         } catch (ConnectException follower) {
             // Only the leader listens there.
         } catch (AccessRefused e) {
-            if (epoch < 0 && watch.leads()) {
+            if (epoch < 0 && monitor.leads()) {
                 throw e;
             }
         } catch (IOException e) {
@@ -208,20 +208,20 @@ final class FollowedEnsemble implements Source, ServerWatch.Listener, LeaderLink
     }
 
     @Override
-    public void is(Voters.Server server, ServerWatch.State state) {
+    public void is(Voters.Server server, ServerMonitor.State state) {
         boolean isNew = standing.is(server.number(), state);
         markIfDue();
-        if (isNew && state == ServerWatch.State.STOPPED) {
+        if (isNew && state == ServerMonitor.State.STOPPED) {
             progress.accept(server + " is not running");
         }
     }
 
     /** Two servers lead for a while when the old one is cut off or paused. Then its link proves nothing. */
     @Override
-    public boolean look(ServerWatch watch) {
+    public boolean look(ServerMonitor monitor) {
         long leader = standing.leader();
         LeaderLink current = link;
-        if (current != null && leader >= 0 && leader != watch.server().number() && watch.leads()) {
+        if (current != null && leader >= 0 && leader != monitor.server().number() && monitor.leads()) {
             standing.unlinked();
             standing.forgetProof();
             current.close();
@@ -278,7 +278,7 @@ final class FollowedEnsemble implements Source, ServerWatch.Listener, LeaderLink
     @Override
     public void close() {
         closed.countDown();
-        watches.forEach(ServerWatch::close);
+        monitors.forEach(ServerMonitor::close);
         LeaderLink current = link;
         if (current != null) {
             current.close();

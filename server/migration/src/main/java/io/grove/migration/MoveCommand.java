@@ -132,7 +132,7 @@ public final class MoveCommand implements Callable<Integer> {
         } else {
             QuorumAccess access = QuorumAccess.of(config);
             sign = voters.servers().values().stream()
-                    .filter(server -> ServerWatch.answers(server, access))
+                    .filter(server -> ServerMonitor.answers(server, access))
                     .findFirst()
                     .map(server -> server + " runs")
                     .orElse("");

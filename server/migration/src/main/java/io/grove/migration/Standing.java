@@ -17,7 +17,7 @@ import java.util.TreeSet;
 final class Standing {
     private final Voters voters;
     private final Set<Long> trusted;
-    private final Map<Long, ServerWatch.State> states = new HashMap<>();
+    private final Map<Long, ServerMonitor.State> states = new HashMap<>();
     private final Set<Long> seenRunning = new HashSet<>();
     private final Set<Long> declared;
     /** The server at the other end of the link, which has caught up; -1 without one. */
@@ -45,32 +45,32 @@ final class Standing {
     }
 
     /** Returns whether the server's state is another than before. */
-    synchronized boolean is(long server, ServerWatch.State state) {
-        ServerWatch.State before = states.put(server, state);
+    synchronized boolean is(long server, ServerMonitor.State state) {
+        ServerMonitor.State before = states.put(server, state);
         boolean isNew = before != state;
         if (runs(server)) {
             seenRunning.add(server);
         }
-        if (isNew && (runs(server) || before == ServerWatch.State.STOPPED)) {
+        if (isNew && (runs(server) || before == ServerMonitor.State.STOPPED)) {
             forgetProof();
         }
         return isNew;
     }
 
     synchronized boolean runs(long server) {
-        ServerWatch.State state = states.get(server);
-        return state == ServerWatch.State.RUNS || state == ServerWatch.State.RUNS_OLD_VERSION;
+        ServerMonitor.State state = states.get(server);
+        return state == ServerMonitor.State.RUNS || state == ServerMonitor.State.RUNS_OLD_VERSION;
     }
 
     synchronized boolean isOldVersion(long server) {
-        return states.get(server) == ServerWatch.State.RUNS_OLD_VERSION;
+        return states.get(server) == ServerMonitor.State.RUNS_OLD_VERSION;
     }
 
     /** A port that was never seen open may be the wrong one, or behind a firewall. */
     synchronized Set<Long> stopped() {
         Set<Long> stopped = new TreeSet<>();
         for (long server : voters.servers().keySet()) {
-            boolean isClosed = states.get(server) == ServerWatch.State.STOPPED;
+            boolean isClosed = states.get(server) == ServerMonitor.State.STOPPED;
             if (declared.contains(server)
                     ? states.containsKey(server) && !runs(server)
                     : isClosed && (seenRunning.contains(server) || trusted.contains(server))) {

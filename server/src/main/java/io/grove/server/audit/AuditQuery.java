@@ -1,6 +1,6 @@
 package io.grove.server.audit;
 
-import io.grove.server.read.Sight;
+import io.grove.server.read.Visibility;
 
 /**
  * Requests a page of records.
@@ -9,16 +9,16 @@ import io.grove.server.read.Sight;
  * @param count largest number of records
  * @param pageToken {@link AuditPage#nextPageToken} of the page before; empty for the first one
  * @param afterToken {@link AuditPage#newestToken} of an earlier answer: only what was recorded after it; empty for all
- * @param sight what the reader may see; the filter applies to that alone
+ * @param visibility what the reader may see; the filter applies to that alone
  */
-public record AuditQuery(AuditFilter filter, int count, String pageToken, String afterToken, Sight sight) {
+public record AuditQuery(AuditFilter filter, int count, String pageToken, String afterToken, Visibility visibility) {
     /** For a reader who may see everything. */
     public AuditQuery(AuditFilter filter, int count, String pageToken, String afterToken) {
-        this(filter, count, pageToken, afterToken, Sight.WHOLE);
+        this(filter, count, pageToken, afterToken, Visibility.WHOLE);
     }
 
     /** The same for another reader. */
-    public AuditQuery in(Sight other) {
+    public AuditQuery in(Visibility other) {
         return new AuditQuery(filter, count, pageToken, afterToken, other);
     }
 

@@ -110,7 +110,7 @@ public final class AuditSearch {
                 }
                 bytes += end - lines.offset();
                 AuditRecord whole = query.filter().mayMatch(line) ? AuditJson.record(line) : null;
-                AuditRecord record = whole == null ? null : TenantRecords.seen(whole, query.sight());
+                AuditRecord record = whole == null ? null : TenantRecords.seen(whole, query.visibility());
                 if (record != null && query.filter().matches(record)) {
                     found.add(record);
                 }

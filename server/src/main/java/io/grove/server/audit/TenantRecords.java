@@ -4,7 +4,7 @@ import io.grove.access.AccessEdit;
 import io.grove.access.AccessTable;
 import io.grove.access.Tenant;
 import io.grove.machine.MachineState;
-import io.grove.server.read.Sight;
+import io.grove.server.read.Visibility;
 import io.grove.server.request.Operation;
 import io.grove.tree.SessionId;
 import io.grove.tree.ZnodePath;
@@ -71,24 +71,25 @@ public final class TenantRecords {
     }
 
     /** The part of a record that is in a sight; null if there is none. */
-    static @Nullable AuditRecord seen(AuditRecord record, Sight whole) {
+    static @Nullable AuditRecord seen(AuditRecord record, Visibility whole) {
         if (whole.isWhole()) {
             return record;
         }
-        Sight sight = whole.at(record.zxid());
+        Visibility visibility = whole.at(record.zxid());
         List<String> tenants =
-                record.tenants().stream().filter(sight::seesTenant).toList();
+                record.tenants().stream().filter(visibility::seesTenant).toList();
         // The lost records may have been its own.
-        if (tenants.isEmpty() && (sight.isEmpty() || !record.operation().equals(AuditRecord.RECORDS_LOST))) {
+        if (tenants.isEmpty() && (visibility.isEmpty() || !record.operation().equals(AuditRecord.RECORDS_LOST))) {
             return null;
         }
-        List<String> paths = record.paths().stream().filter(sight::seesPath).toList();
+        List<String> paths =
+                record.paths().stream().filter(visibility::seesPath).toList();
         boolean isOwn = paths.size() == record.paths().size()
                 && (!paths.isEmpty()
                         || (WITH_OWN_DETAIL.contains(record.operation())
                                 && record.outcome().equals(AuditRecord.OK)));
         if (isDeletedTree(record) && !isOwn) {
-            paths = sight.tenants().stream()
+            paths = visibility.tenants().stream()
                     .map(Tenant::root)
                     .filter(root ->
                             record.paths().stream().anyMatch(top -> root.value().startsWith(top + "/")))

@@ -13,7 +13,7 @@ import io.grove.server.members.Description;
 import io.grove.server.members.MemberAdministration;
 import io.grove.server.peer.PeerCalls;
 import io.grove.server.pipeline.MemberCore;
-import io.grove.server.read.Sight;
+import io.grove.server.read.Visibility;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -56,12 +56,12 @@ final class AuditPage implements Page {
         String until = visit.parameter("until_ms", "0");
         String limit = visit.parameter("limit", "100");
         String tenant = visit.parameter("tenant", "");
-        Sight sight = Sight.of(core.state(), calls.viewer(visit).caller());
+        Visibility visibility = Visibility.of(core.state(), calls.viewer(visit).caller());
         if (!since.matches("[0-9]{1,18}") || !until.matches("[0-9]{1,18}")) {
             receiver.accept(refusals.badArguments(visit.question(), "since_ms and until_ms are times in milliseconds"));
         } else if (!limit.matches("[1-9][0-9]{0,3}") || Integer.parseInt(limit) > LIMIT_MAX) {
             receiver.accept(refusals.badArguments(visit.question(), "limit is 1 to " + LIMIT_MAX));
-        } else if (!sight.isEmpty() && (tenant.isEmpty() || sight.seesTenant(tenant))) {
+        } else if (!visibility.isEmpty() && (tenant.isEmpty() || visibility.seesTenant(tenant))) {
             ListAuditRecordsRequest request = ListAuditRecordsRequest.newBuilder()
                     .setPath(visit.parameter("path", ""))
                     .setUser(visit.parameter("user", ""))
@@ -69,8 +69,8 @@ final class AuditPage implements Page {
                     .setSinceMs(Long.parseLong(since))
                     .setUntilMs(Long.parseLong(until))
                     .setPageSize(Integer.parseInt(limit))
-                    .addAllTenants(tenant.isEmpty() ? sight.names() : List.of(tenant))
-                    .setAsOwner(!sight.isWhole())
+                    .addAllTenants(tenant.isEmpty() ? visibility.names() : List.of(tenant))
+                    .setAsOwner(!visibility.isWhole())
                     .build();
             refusals.deliver(ask(request), visit, receiver);
         } else {

@@ -51,9 +51,9 @@ final class ConsoleService implements HttpService, AutoCloseable {
         gate = new CallGate(config.get(Settings.CONSOLE_READ_ONLY));
         assets = new Route(Route.GET, true, new Assets(workers, refusals, () -> consoles(services.members(), scheme)));
         LoginPage login = new LoginPage(services, logins, entrance, refusals, members);
-        LivePlaces places = new LivePlaces();
+        LiveCallSlots slots = new LiveCallSlots();
         FairWork pages = new FairWork(workers, THREADS, WAITING_PAGES_MAX, ConsoleService::tooManyPages);
-        search = new SearchPage(calls, members, refusals, places);
+        search = new SearchPage(calls, members, refusals, slots);
         MemberCore core = services.core();
         boolean isAudited = config.get(Settings.AUDIT_ENABLED);
         for (Api api : Api.values()) {
@@ -61,7 +61,7 @@ final class ConsoleService implements HttpService, AutoCloseable {
                 case SELF -> new Route(Route.GET, true, new SelfPage(services, logins, entrance, refusals, members));
                 case LOGIN -> new Route(Route.POST, true, login);
                 case LOGOUT -> new Route(Route.POST, true, login::logOut);
-                case WATCH -> read(new WatchPage(calls, members, refusals, places));
+                case WATCH -> read(new WatchPage(calls, members, refusals, slots));
                 case SEARCH -> read(search);
                 case LOAD -> read(new LoadPage(services.meters().history()));
                 case LOCKS -> read(new LocksPage(members, core, refusals, pages));

@@ -13,10 +13,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Passes the answers of a call on to a browser, as long as it reads them, and ends the call when it has gone. */
-final class LiveCall implements MemberStream.Receiver, LivePlaces.Holder {
+final class LiveCall implements MemberStream.Receiver, LiveCallSlots.Holder {
     private final JsonCalls calls;
     private final Visit visit;
-    private final LivePlaces places;
+    private final LiveCallSlots slots;
     private final Translation translation;
     private final EventFeed feed;
     private volatile @Nullable MemberStream<?, ?> stream;
@@ -41,10 +41,11 @@ final class LiveCall implements MemberStream.Receiver, LivePlaces.Holder {
      *
      * @param calls makes refusals readable
      */
-    LiveCall(JsonCalls calls, Visit visit, Consumer<HttpAnswer> receiver, LivePlaces places, Translation translation) {
+    LiveCall(
+            JsonCalls calls, Visit visit, Consumer<HttpAnswer> receiver, LiveCallSlots slots, Translation translation) {
         this.calls = calls;
         this.visit = visit;
-        this.places = places;
+        this.slots = slots;
         this.translation = translation;
         feed = new EventFeed(receiver, this::resume, this::stop);
     }
@@ -53,7 +54,7 @@ final class LiveCall implements MemberStream.Receiver, LivePlaces.Holder {
     void begin(MemberCalls members, String method, Message request) {
         Login login = visit.login();
         hasLapsed = () -> login != null && members.hasLapsed(login);
-        if (places.take(members.owner(visit), this)) {
+        if (slots.take(members.owner(visit), this)) {
             stream = members.stream(visit, method, request, this);
         }
     }
@@ -79,7 +80,7 @@ final class LiveCall implements MemberStream.Receiver, LivePlaces.Holder {
         if (begun != null) {
             begun.cancel();
         }
-        places.release(this);
+        slots.release(this);
     }
 
     @Override
@@ -94,7 +95,7 @@ final class LiveCall implements MemberStream.Receiver, LivePlaces.Holder {
             feed.refuse(new Refusals(calls)
                     .busy(
                             visit.question(),
-                            "this member's console has " + LivePlaces.MAX
+                            "this member's console has " + LiveCallSlots.MAX
                                     + " live pages and searches, and this client is among those with most"));
         });
     }
@@ -121,7 +122,7 @@ final class LiveCall implements MemberStream.Receiver, LivePlaces.Holder {
             translation.completed(this);
             return;
         }
-        places.release(this);
+        slots.release(this);
         feed.refuse(calls.failure(visit.question(), status, trailers));
     }
 }

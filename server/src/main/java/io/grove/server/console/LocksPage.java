@@ -9,8 +9,8 @@ import io.grove.api.internal.lock.LockQueues.Standing;
 import io.grove.machine.MachineState;
 import io.grove.server.http.HttpAnswer;
 import io.grove.server.pipeline.MemberCore;
-import io.grove.server.read.Sight;
 import io.grove.server.read.Viewer;
+import io.grove.server.read.Visibility;
 import io.grove.server.read.VisibleEphemerals;
 import io.grove.server.shares.FairWork;
 import io.grove.session.Session;
@@ -61,10 +61,10 @@ final class LocksPage implements Page {
                 (path, znode) -> queues.add(
                         Map.entry(path, znode), path.value(), znode.owner().value(), znode.data()));
         // As for the list of sessions.
-        Sight sight = Sight.of(state, viewer.caller());
+        Visibility visibility = Visibility.of(state, viewer.caller());
         LongFunction<String> names = id -> {
             Session session = state.sessions().find(new SessionId(id));
-            return session != null && sight.sees(session) ? session.clientName() : "";
+            return session != null && visibility.sees(session) ? session.clientName() : "";
         };
         JsonArray locks = new JsonArray();
         queues.forEach((queue, contenders) -> locks.add(lock(queue, contenders, names)));

@@ -10,8 +10,8 @@ import io.grove.server.endpoint.grpc.json.MemberStream;
 import io.grove.server.http.HttpAnswer;
 import io.grove.server.http.HttpExchange;
 import io.grove.server.http.HttpQuestion;
-import io.grove.server.read.Sight;
 import io.grove.server.read.Viewer;
+import io.grove.server.read.Visibility;
 import io.grove.server.shares.Owner;
 import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
@@ -45,7 +45,7 @@ final class MemberCalls {
 
     /** The tenant for which a caller holds places; empty for none. */
     String share(Caller caller) {
-        return Sight.shareOf(services.core().state(), caller);
+        return Visibility.shareOf(services.core().state(), caller);
     }
 
     /** The identities of a connection, together with those that a credential has proven. */

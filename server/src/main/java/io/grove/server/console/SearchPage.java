@@ -23,16 +23,16 @@ final class SearchPage implements Page, AutoCloseable {
     private final JsonCalls calls;
     private final MemberCalls members;
     private final Refusals refusals;
-    private final LivePlaces places;
+    private final LiveCallSlots slots;
 
     /** Looks at one part after the other, so that searches share a processor that others can spare. */
     private final Workers worker = Workers.inBackground("grove-search", 1);
 
-    SearchPage(JsonCalls calls, MemberCalls members, Refusals refusals, LivePlaces places) {
+    SearchPage(JsonCalls calls, MemberCalls members, Refusals refusals, LiveCallSlots slots) {
         this.calls = calls;
         this.members = members;
         this.refusals = refusals;
-        this.places = places;
+        this.slots = slots;
     }
 
     @Override
@@ -49,7 +49,7 @@ final class SearchPage implements Page, AutoCloseable {
         } else {
             Search search = new Search(
                     new SearchedText(text), in.contains("path"), in.contains("data"), Integer.parseInt(limit), worker);
-            new LiveCall(calls, visit, receiver, places, search)
+            new LiveCall(calls, visit, receiver, slots, search)
                     .begin(members, "grove.v1.TreeService/Scan", request(visit, in.contains("data")));
         }
     }

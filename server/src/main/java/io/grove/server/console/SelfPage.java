@@ -10,8 +10,8 @@ import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.http.HttpAnswer;
 import io.grove.server.pipeline.MemberCore;
 import io.grove.server.pipeline.Proof;
-import io.grove.server.read.Sight;
 import io.grove.server.read.Viewer;
+import io.grove.server.read.Visibility;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -90,7 +90,7 @@ final class SelfPage implements Page {
         self.add("duties", isLoginNeeded ? new JsonArray() : duties(calls.viewer(visit)));
         JsonArray owned = new JsonArray();
         if (!isLoginNeeded) {
-            Sight.owned(core.state(), calls.viewer(visit).caller())
+            Visibility.owned(core.state(), calls.viewer(visit).caller())
                     .tenants()
                     .forEach(tenant -> owned.add(tenant.root().value()));
         }

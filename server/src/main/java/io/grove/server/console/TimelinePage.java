@@ -15,7 +15,7 @@ import io.grove.server.members.Description;
 import io.grove.server.members.MemberAdministration;
 import io.grove.server.peer.PeerCalls;
 import io.grove.server.pipeline.MemberCore;
-import io.grove.server.read.Sight;
+import io.grove.server.read.Visibility;
 import io.grove.server.request.Operation;
 import io.grove.tree.ZnodePath;
 import java.util.List;
@@ -65,8 +65,8 @@ final class TimelinePage implements Page {
 
     @Override
     public void answer(Visit visit, Consumer<HttpAnswer> receiver) {
-        Sight sight = Sight.of(core.state(), calls.viewer(visit).caller());
-        if (sight.isEmpty()) {
+        Visibility visibility = Visibility.of(core.state(), calls.viewer(visit).caller());
+        if (visibility.isEmpty()) {
             // The refusal of a client, which is recorded, too.
             refusals.deliver(
                     calls.call(visit, "grove.v1.ClusterService/ListAuditRecords", new JsonObject()), visit, receiver);
@@ -76,7 +76,7 @@ final class TimelinePage implements Page {
         if (path == null) {
             return;
         }
-        if (!sight.seesPath(path.value())) {
+        if (!visibility.seesPath(path.value())) {
             receiver.accept(refusals.badArguments(
                     visit.question(),
                     "without the duty OBSERVE, the timeline is only for the subtrees of your tenants"));
@@ -86,8 +86,8 @@ final class TimelinePage implements Page {
                 .setPath(path.value())
                 .addAllOperations(OPERATIONS)
                 .setPageSize(PAGE_SIZE)
-                .addAllTenants(sight.names())
-                .setAsOwner(!sight.isWhole())
+                .addAllTenants(visibility.names())
+                .setAsOwner(!visibility.isWhole())
                 .setPageToken(visit.parameter("token", ""))
                 .build();
         Description known = members.describe();

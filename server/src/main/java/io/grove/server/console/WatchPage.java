@@ -21,13 +21,13 @@ final class WatchPage implements Page, LiveCall.Translation {
     private final JsonCalls calls;
     private final MemberCalls members;
     private final Refusals refusals;
-    private final LivePlaces places;
+    private final LiveCallSlots slots;
 
-    WatchPage(JsonCalls calls, MemberCalls members, Refusals refusals, LivePlaces places) {
+    WatchPage(JsonCalls calls, MemberCalls members, Refusals refusals, LiveCallSlots slots) {
         this.calls = calls;
         this.members = members;
         this.refusals = refusals;
-        this.places = places;
+        this.slots = slots;
     }
 
     @Override
@@ -38,7 +38,7 @@ final class WatchPage implements Page, LiveCall.Translation {
             receiver.accept(refusals.badArguments(visit.question(), "'" + after + "' is no zxid"));
             return;
         }
-        new LiveCall(calls, visit, receiver, places, this)
+        new LiveCall(calls, visit, receiver, slots, this)
                 .begin(members, "grove.v1.WatchService/Watch", request(visit, after));
     }
 

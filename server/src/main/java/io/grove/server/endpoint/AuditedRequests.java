@@ -8,7 +8,7 @@ import io.grove.server.audit.TenantRecords;
 import io.grove.server.members.ChangeRefusedException;
 import io.grove.server.members.MemberChange;
 import io.grove.server.pipeline.PasswordRefusals;
-import io.grove.server.read.Sight;
+import io.grove.server.read.Visibility;
 import io.grove.server.request.Operation;
 import io.grove.server.request.RefusalReason;
 import io.grove.server.request.Reply.Refusal;
@@ -113,7 +113,7 @@ public final class AuditedRequests {
     }
 
     private boolean hasRoom(Caller caller) {
-        return hasRoom(Sight.shareOf(state.get(), caller));
+        return hasRoom(Visibility.shareOf(state.get(), caller));
     }
 
     private synchronized boolean hasRoom(String tenant) {

@@ -1,8 +1,8 @@
 package io.grove.server.endpoint;
 
 import io.grove.server.config.GroveConfig;
-import io.grove.server.security.CertificateWatch;
-import io.grove.server.security.Fitness;
+import io.grove.server.security.CertificateCheck;
+import io.grove.server.security.CertificateMonitor;
 import io.grove.server.security.TlsFilesException;
 import io.grove.server.security.TlsMaterial;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
@@ -22,14 +22,14 @@ public final class EndpointTls {
     private final AdvancedTlsX509TrustManager trust;
 
     /** With certificates that are there once they are watched. */
-    public EndpointTls(GroveConfig.Tls config, CertificateWatch certificates) {
+    public EndpointTls(GroveConfig.Tls config, CertificateMonitor certificates) {
         this.config = config;
         try {
             trust = AdvancedTlsX509TrustManager.newBuilder().build();
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this Java has no trust managers", e);
         }
-        certificates.add(config.files(), config.reloadMs(), Fitness.forClients(), this::use);
+        certificates.add(config.files(), config.reloadMs(), CertificateCheck.forClients(), this::use);
     }
 
     private void use(TlsMaterial material) throws TlsFilesException {

@@ -1,6 +1,6 @@
 package io.grove.server.endpoint;
 
-import io.grove.server.shares.TenantTurns;
+import io.grove.server.shares.FairTenantExecutor;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.bootstrap.ServerBootstrap;
 import io.grpc.netty.shaded.io.netty.channel.AdaptiveRecvByteBufAllocator;
@@ -52,7 +52,7 @@ public final class EventLoops implements AutoCloseable {
 
     /** One of the threads. A scheduled task runs after the thread has read its connections again. */
     private static final class Loop extends SingleThreadIoEventLoop {
-        private final Executor turns = new TenantTurns(
+        private final Executor fairExecutor = new FairTenantExecutor(
                 task -> unlessEnded(() -> execute(task)),
                 (turn, nanos) -> unlessEnded(() -> {
                     Future<?> unused = schedule(turn, nanos, TimeUnit.NANOSECONDS);
@@ -72,9 +72,9 @@ public final class EventLoops implements AutoCloseable {
         }
     }
 
-    /** The thread of a connection, on which {@linkplain TenantTurns tenants take turns}. */
+    /** The thread of a connection, on which {@linkplain FairTenantExecutor tenants take turns}. */
     public static Executor inTurns(EventExecutor thread) {
-        return thread instanceof Loop loop ? loop.turns : thread;
+        return thread instanceof Loop loop ? loop.fairExecutor : thread;
     }
 
     /** Connections take turns after each buffer. They would reset this number if they got Netty's own class. */

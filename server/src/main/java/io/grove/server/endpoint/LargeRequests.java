@@ -8,7 +8,7 @@ import java.util.concurrent.Executor;
 
 /**
  * Parses and submits large requests, which would delay all other connections of an event loop. The threads are few,
- * because a request takes many times its size in memory until it is submitted. {@link TransitBytes} limits what waits.
+ * because a request takes many times its size in memory until it is submitted. {@link BufferBudget} limits what waits.
  *
  * <p>Requests run in the order in which they would be finished if all that wait shared the threads. So a request does
  * not wait for many larger ones, nor forever for smaller ones.

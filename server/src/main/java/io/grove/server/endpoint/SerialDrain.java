@@ -3,7 +3,7 @@ package io.grove.server.endpoint;
 import io.grove.access.Tenant;
 import io.grove.machine.MachineState;
 import io.grove.server.session.SessionOutbox;
-import io.grove.server.shares.TenantTurns;
+import io.grove.server.shares.FairTenantExecutor;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -26,7 +26,7 @@ public final class SerialDrain {
         this.drain = drain;
     }
 
-    /** The runs are work of the tenant of this outbox; see {@link TenantTurns}. */
+    /** The runs are work of the tenant of this outbox; see {@link FairTenantExecutor}. */
     public void follow(Supplier<MachineState> state, SessionOutbox outbox) {
         tenant = () -> state.get().access().tenants().get(outbox.tenant());
     }
@@ -34,7 +34,7 @@ public final class SerialDrain {
     /** Requests a run. Thread-safe. */
     public void request() {
         if (requests.getAndIncrement() == 0) {
-            executor.execute(new TenantTurns.Task(tenant.get(), this::run));
+            executor.execute(new FairTenantExecutor.Task(tenant.get(), this::run));
         }
     }
 
@@ -47,7 +47,7 @@ public final class SerialDrain {
             LOG.error("event=defect what=drain", e);
         }
         if (requests.addAndGet(-seen) != 0) {
-            executor.execute(new TenantTurns.Task(tenant.get(), this::run));
+            executor.execute(new FairTenantExecutor.Task(tenant.get(), this::run));
         }
     }
 }

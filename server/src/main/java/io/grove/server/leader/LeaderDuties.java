@@ -27,7 +27,7 @@ public final class LeaderDuties {
     private final NodeReaper reaper;
     private final ConfigPublisher publisher;
     private final SoftQuotas softQuotas;
-    private final Comeback comeback;
+    private final RestartGrace restartGrace;
     private final EnsembleProposer proposer;
     private volatile IntSupplier foundersLevel = () -> FeatureLevel.FIRST;
 
@@ -56,11 +56,11 @@ public final class LeaderDuties {
         publisher = new ConfigPublisher(members, proposer);
         softQuotas = new SoftQuotas(ticker);
         this.proposer = proposer;
-        comeback = new Comeback(self, ticker, config);
+        restartGrace = new RestartGrace(self, ticker, config);
     }
 
-    public Comeback comeback() {
-        return comeback;
+    public RestartGrace restartGrace() {
+        return restartGrace;
     }
 
     public SessionExpirer expirer() {
@@ -98,7 +98,7 @@ public final class LeaderDuties {
         state.sessions().forEach(sessions::add);
         // Until a move has finished, it is ZooKeeper that decides about the sessions of clients.
         sessions.removeIf(session -> state.move().isRunning() && !session.isInternal());
-        expirer.promote(term, sessions, comeback.graceLeftMs());
+        expirer.promote(term, sessions, restartGrace.graceLeftMs());
     }
 
     /** One pass over the state. Every member reports exceeded soft quotas. */

@@ -81,7 +81,7 @@ public final class NodeReaper {
             }
             // The machine would refuse it, so a frozen tenant would fill the log until it is discarded.
             Tenant tenant = state.access().tenantAt(path.value());
-            if (znode != null && (tenant == null || !tenant.transit().isAway())) {
+            if (znode != null && (tenant == null || !tenant.moveState().isAway())) {
                 reaps.add(new Command.Reap(path, znode.pzxid()));
             }
             int proposals = index.proposals(path) + 1;

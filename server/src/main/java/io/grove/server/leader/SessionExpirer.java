@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A new leader gives every session its full time. From one tick to the next no more than two are counted: while the
  * leader itself stood still (garbage collection, a suspended machine, a slow disk) it could not receive heartbeats, so
- * that time does not count against sessions. During a {@link Rush} it waits for overdue sessions, for a limited time.
+ * that time does not count against sessions. During a {@link ReconnectStorm} it waits for overdue sessions, for a limited time.
  *
  * <p>Thread-safe; its lock is a leaf.
  */
@@ -45,8 +45,8 @@ public final class SessionExpirer {
     private final EnsembleProposer proposer;
 
     private final Map<SessionId, Lease> leases = new LinkedHashMap<>();
-    private final Rush rush = new Rush();
-    private boolean isWaitingForRush;
+    private final ReconnectStorm storm = new ReconnectStorm();
+    private boolean isWaitingForStorm;
     private boolean isLeading;
     private long term;
     private long lastStepNanos;
@@ -99,8 +99,8 @@ public final class SessionExpirer {
     public synchronized void demote() {
         isLeading = false;
         leases.clear();
-        rush.clear();
-        isWaitingForRush = false;
+        storm.clear();
+        isWaitingForStorm = false;
     }
 
     /** Gives sessions their full time again. Returns nothing if this member does not lead. */
@@ -130,7 +130,7 @@ public final class SessionExpirer {
         if (applied.result() instanceof Result.SessionAttached attached) {
             follow(applied.next().sessions().find(attached.sessionId()));
             if (applied.envelope().command() instanceof Command.AttachSession) {
-                rush.attached(attached.sessionId(), countedMs);
+                storm.attached(attached.sessionId(), countedMs);
             }
         } else if (applied.envelope().command() instanceof Command.Linger linger
                 && applied.result() instanceof Result.Done) {
@@ -188,14 +188,14 @@ public final class SessionExpirer {
     }
 
     private long graceMs() {
-        boolean wasWaiting = isWaitingForRush;
-        isWaitingForRush = rush.isOn(countedMs, leases.size()) && rushGraceMs > 0;
-        if (isWaitingForRush && !wasWaiting) {
+        boolean wasWaiting = isWaitingForStorm;
+        isWaitingForStorm = storm.isOn(countedMs, leases.size()) && rushGraceMs > 0;
+        if (isWaitingForStorm && !wasWaiting) {
             LOG.info("event=expiry_delayed grace_ms={} reason=\"many clients are attaching\"", rushGraceMs);
-        } else if (wasWaiting && !isWaitingForRush) {
+        } else if (wasWaiting && !isWaitingForStorm) {
             LOG.info("event=expiry_resumed");
         }
-        return isWaitingForRush ? rushGraceMs : 0;
+        return isWaitingForStorm ? rushGraceMs : 0;
     }
 
     /** Number of sessions it looks after; 0 when not leading. */

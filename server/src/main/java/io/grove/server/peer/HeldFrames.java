@@ -1,8 +1,8 @@
 package io.grove.server.peer;
 
 import io.grove.peer.v1.PeerServiceGrpc;
-import io.grove.server.endpoint.Transit;
-import io.grove.server.endpoint.TransitBytes;
+import io.grove.server.endpoint.BufferBudget;
+import io.grove.server.endpoint.NetworkBuffers;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufUtil;
@@ -39,17 +39,17 @@ final class HeldFrames extends Http2FrameListenerDecorator {
     private static final AsciiString FORWARD =
             AsciiString.of("/" + PeerServiceGrpc.getForwardMethod().getFullMethodName());
 
-    private final TransitBytes.Holder holder;
+    private final BufferBudget.Holder holder;
     private final Map<Integer, Call> calls = new HashMap<>();
 
-    private HeldFrames(GrpcHttp2ConnectionHandler grpc, TransitBytes.Holder holder) {
+    private HeldFrames(GrpcHttp2ConnectionHandler grpc, BufferBudget.Holder holder) {
         super(grpc.decoder().frameListener());
         this.holder = holder;
     }
 
     /** Counts the calls of a connection in a pool, until the connection is closed. */
-    static void count(GrpcHttp2ConnectionHandler grpc, Channel channel, TransitBytes pool) {
-        TransitBytes.Holder holder = pool.open(refusal -> Transit.cutOff(channel, refusal.message()));
+    static void count(GrpcHttp2ConnectionHandler grpc, Channel channel, BufferBudget pool) {
+        BufferBudget.Holder holder = pool.open(refusal -> NetworkBuffers.cutOff(channel, refusal.message()));
         Future<?> unused = channel.closeFuture().addListener(closed -> holder.close());
         HeldFrames frames = new HeldFrames(grpc, holder);
         grpc.decoder().frameListener(frames);

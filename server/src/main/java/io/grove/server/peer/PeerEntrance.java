@@ -3,7 +3,7 @@ package io.grove.server.peer;
 import io.grove.replication.PeerTls;
 import io.grove.replication.PeerTls.Mode;
 import io.grove.replication.TlsFailure;
-import io.grove.server.endpoint.TransitBytes;
+import io.grove.server.endpoint.BufferBudget;
 import io.grove.server.http.OpenConnections;
 import io.grove.server.http.PlainTextRefusal;
 import io.grpc.ServerCredentials;
@@ -42,14 +42,14 @@ final class PeerEntrance implements InternalProtocolNegotiator.ProtocolNegotiato
     private final OpenConnections entering = new OpenConnections(ENTERING_MAX);
 
     private final OpenConnections entered = new OpenConnections(ENTERED_MAX);
-    private final TransitBytes held;
+    private final BufferBudget held;
 
-    private PeerEntrance(PeerTls tls, TransitBytes held) {
+    private PeerEntrance(PeerTls tls, BufferBudget held) {
         this.held = held;
         this.tls = tls;
     }
 
-    static ServerCredentials credentials(PeerTls tls, TransitBytes held) {
+    static ServerCredentials credentials(PeerTls tls, BufferBudget held) {
         return InternalNettyServerCredentials.create(new PeerEntrance(tls, held));
     }
 

@@ -4,7 +4,7 @@ import io.grove.replication.PeerTls;
 import io.grove.replication.Recognition;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.Settings;
-import io.grove.server.endpoint.TransitBytes;
+import io.grove.server.endpoint.BufferBudget;
 import io.grove.server.request.Overload;
 import io.grove.server.time.SystemTicker;
 import io.grpc.BindableService;
@@ -40,8 +40,8 @@ public final class PeerServer implements AutoCloseable {
                 config.get(Settings.LISTEN_HOST),
                 config.ensemble().selfAddress().peerPort());
         long heldMax = Math.max(HELD_BYTES_MIN, LARGEST_REQUESTS * config.get(Settings.REQUEST_BYTES_MAX));
-        TransitBytes held =
-                new TransitBytes(Overload.BYTES, heldMax, config.get(Settings.REQUEST_TIMEOUT), new SystemTicker());
+        BufferBudget held =
+                new BufferBudget(Overload.BYTES, heldMax, config.get(Settings.REQUEST_TIMEOUT), new SystemTicker());
         this.server = NettyServerBuilder.forAddress(address, PeerEntrance.credentials(tls, held))
                 .directExecutor()
                 .intercept(new MembersOnly(tls))

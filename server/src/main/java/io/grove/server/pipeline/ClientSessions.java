@@ -24,7 +24,7 @@ final class ClientSessions {
     private final InternalSession internal;
     private final SecretSource secrets;
     private final GroveConfig config;
-    private final SessionPlaces places;
+    private final SessionSlots slots;
 
     ClientSessions(
             LocalState state,
@@ -37,11 +37,11 @@ final class ClientSessions {
         this.internal = internal;
         this.secrets = secrets;
         this.config = config;
-        this.places = new SessionPlaces(config.get(Settings.SESSIONS_MAX));
+        this.slots = new SessionSlots(config.get(Settings.SESSIONS_MAX));
     }
 
-    SessionPlaces places() {
-        return places;
+    SessionSlots slots() {
+        return slots;
     }
 
     SessionRegistry registry() {
@@ -49,13 +49,13 @@ final class ClientSessions {
     }
 
     /**
-     * Reserves a place for the session, see {@link SessionPlaces#reserve}. Returns null, or the reason why the session
+     * Reserves a place for the session, see {@link SessionSlots#reserve}. Returns null, or the reason why the session
      * may not be opened.
      */
     Reply.@Nullable Refusal admit(OpenSessionParams params, Object opening, Owner owner) {
         Reply.Refusal refusal = checkText("client_name", params.clientName());
         refusal = refusal == null ? checkLabels(params.labels()) : refusal;
-        return refusal == null ? places.reserve(opening, owner, state.current().sessions()) : refusal;
+        return refusal == null ? slots.reserve(opening, owner, state.current().sessions()) : refusal;
     }
 
     private static Reply.@Nullable Refusal checkLabels(Map<String, String> labels) {

@@ -26,7 +26,7 @@ import io.grove.server.state.AppliedObserver;
 import io.grove.server.state.LocalState;
 import io.grove.server.state.RootHistory;
 import io.grove.server.tenant.TenantUse;
-import io.grove.server.time.ClockWatch;
+import io.grove.server.time.ClockMonitor;
 import io.grove.server.time.LogClock;
 import io.grove.server.time.ScheduledTask;
 import io.grove.server.watch.ChangeHistory;
@@ -61,7 +61,7 @@ public final class MemberCore {
     private final LocalState state;
     private final SessionRegistry registry = new SessionRegistry();
     private final LogClock clock;
-    private final ClockWatch clockWatch;
+    private final ClockMonitor clockMonitor;
     private final WritePath writes;
     private final ReadPath reads;
     private final ContactMonitor contact;
@@ -88,7 +88,7 @@ public final class MemberCore {
                 config.get(Settings.HISTORY_CHANGES_MAX), config.get(Settings.HISTORY_BYTES_MAX));
         state = new LocalState(watches, new ChangeHistory(historyLimits, roots::view), roots, ports.ticker());
         clock = new LogClock(ports.ticker());
-        clockWatch = new ClockWatch(ports.ticker());
+        clockMonitor = new ClockMonitor(ports.ticker());
         writes = new WritePath(
                 self,
                 () -> log != null && members.get().lines().count() == 1,
@@ -124,7 +124,7 @@ public final class MemberCore {
         pipeline = new RequestPipeline(state, writes, reads, sessions, heartbeats, config, ports);
         inbox = new PeerMessages(writes, rounds, heartbeats, confirmations, duties.expirer());
         state.observe(new ApplyFanout(writes, registry, duties, clock));
-        state.observe(sessions.places());
+        state.observe(sessions.slots());
         state.observe(pipeline.revocations());
         state.observe(pipeline.throttle());
     }
@@ -153,7 +153,7 @@ public final class MemberCore {
             timers.add(ports.lifeScheduler().repeat(confirmations.reporter()::tick, config.get(Settings.TICK)));
             timers.add(ports.scheduler().repeat(this::tick, config.get(Settings.TICK)));
             timers.add(ports.scheduler().repeat(this::sweep, config.get(Settings.REAP_INTERVAL)));
-            duties.comeback().started(startedLog.status().term());
+            duties.restartGrace().started(startedLog.status().term());
             leadershipChanged(startedLog.leadership());
             contact.restoredBy(startedLog::isRestored);
             contact.start(() -> startedLog.status().staleMs());
@@ -167,7 +167,7 @@ public final class MemberCore {
         }
         boolean wasLeading = writes.forwarder().leadership().isReadyHere();
         writes.leadershipChanged(leadership, started);
-        duties.comeback().leadershipChanged(leadership);
+        duties.restartGrace().leadershipChanged(leadership);
         if (leadership.isReadyHere()) {
             duties.lead(leadership.term(), state.current());
         } else if (wasLeading) {
@@ -187,7 +187,7 @@ public final class MemberCore {
             }
         });
         duties.expirer().tick();
-        clockWatch.check();
+        clockMonitor.check();
         state.roots().dropOldPins();
     }
 
@@ -198,7 +198,7 @@ public final class MemberCore {
 
     /** How long the readiness probe still has to fail, because clients may have this member's former address. */
     public long readyInMs() {
-        return duties.comeback().readyInMs();
+        return duties.restartGrace().readyInMs();
     }
 
     private void sweep() {
@@ -266,7 +266,7 @@ public final class MemberCore {
 
     /** How far the state may grow. */
     public StateLimit stateLimit() {
-        return writes.room().stateLimit();
+        return writes.writeLimits().stateLimit();
     }
 
     /** The recent states that this member keeps, the current one included; oldest first. */
@@ -312,7 +312,7 @@ public final class MemberCore {
 
     /** Number of jumps of the machine's clock. */
     public int clockJumps() {
-        return clockWatch.jumps();
+        return clockMonitor.jumps();
     }
 
     /** Milliseconds by which the log's clock is ahead of the machine's, negative if behind. */

@@ -15,8 +15,8 @@ import io.grove.server.request.RefusalReason;
 import io.grove.server.request.Reply;
 import io.grove.server.request.Request;
 import io.grove.server.session.AnswerEncoder;
+import io.grove.server.session.OutboxBudget;
 import io.grove.server.session.OutboxLimits;
-import io.grove.server.session.OutboxRoom;
 import io.grove.server.session.SessionConnection;
 import io.grove.server.session.SessionOutbox;
 import io.grove.server.shares.Owner;
@@ -95,7 +95,7 @@ public final class RequestPipeline {
     private final Credentials credentials;
     private final GrantReports reports;
     private final AdmissionController admission;
-    private final OutboxRoom outboxes;
+    private final OutboxBudget outboxes;
     private final UnaryCalls unaryCalls;
     private final TenantCalls tenantCalls;
     private final WatchStreams watchStreams;
@@ -124,7 +124,7 @@ public final class RequestPipeline {
         admission = new AdmissionController(
                 config.get(Settings.REQUESTS_IN_FLIGHT_MAX), config.get(Settings.BYTES_IN_FLIGHT_MAX));
         credentials = new Credentials(state, reads.gate(), admission, config, ports);
-        outboxes = new OutboxRoom(config.get(Settings.OUTBOXES_BYTES_MAX));
+        outboxes = new OutboxBudget(config.get(Settings.OUTBOXES_BYTES_MAX));
         Throttle throttle = new Throttle(
                 state,
                 ports.scheduler(),
@@ -133,7 +133,7 @@ public final class RequestPipeline {
         tenants = new Tenants(
                 throttle, new TenantSessions(state, writes.internal(), throttle, config.get(Settings.SESSIONS_MAX)));
         watchStreams = new WatchStreams(
-                new WatchRoom(state, throttle, config.get(Settings.WATCHES_BYTES_MAX)), reads.gate(), config);
+                new WatchLimits(state, throttle, config.get(Settings.WATCHES_BYTES_MAX)), reads.gate(), config);
         unaryCalls = new UnaryCalls(state, rules, admission, writes, reads, sessions, heartbeats, ports.scheduler());
         tenantCalls = new TenantCalls(state, tenants, admission, unaryCalls);
     }
@@ -164,7 +164,7 @@ public final class RequestPipeline {
         return admission;
     }
 
-    OutboxRoom outboxes() {
+    OutboxBudget outboxes() {
         return outboxes;
     }
 
@@ -206,7 +206,8 @@ public final class RequestPipeline {
             AdmissionController.Share share,
             long lastWriteNumber,
             Consumer<Reply.Refusal> end) {
-        StreamWatches watches = new StreamWatches(state, reads.costly(), watchStreams.room(), config, connection);
+        StreamWatches watches =
+                new StreamWatches(state, reads.costly(), watchStreams.watchLimits(), config, connection);
         StreamTenant tenant = new StreamTenant(state, tenants, connection, share);
         StreamWrites ownWrites =
                 new StreamWrites(state, writes, connection, share, watches, tenant, lastWriteNumber, end);

@@ -114,7 +114,7 @@ public final class SessionStream {
     private void begin(Command command, WriteCompletion completion) {
         state.locked(() -> {
             if (isEnded) {
-                sessions.places().release(this);
+                sessions.slots().release(this);
                 return;
             }
             if (isBegun) {
@@ -162,8 +162,8 @@ public final class SessionStream {
             end(Revocations.REMOVED);
             return;
         }
-        sessions.places().release(this);
-        sessions.places().own(attached.sessionId(), client.owner());
+        sessions.slots().release(this);
+        sessions.slots().own(attached.sessionId(), client.owner());
         if (lastZxidSeen > root.zxid()) {
             end(Reply.Refusal.of(
                     RefusalReason.STALE_READ_REFUSED,
@@ -326,7 +326,7 @@ public final class SessionStream {
     private void release() {
         isEnded = true;
         held.clear();
-        sessions.places().release(this);
+        sessions.slots().release(this);
         client.share().releaseAll();
         handshake.withdraw();
         StreamRequests attached = requests;

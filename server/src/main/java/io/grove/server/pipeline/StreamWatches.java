@@ -20,8 +20,8 @@ import io.grove.server.session.SessionConnection;
 import io.grove.server.session.SessionOutbox;
 import io.grove.server.state.LocalState;
 import io.grove.server.watch.CatchUp;
+import io.grove.server.watch.QueueHead;
 import io.grove.server.watch.ReplayBudget;
-import io.grove.server.watch.Turn;
 import io.grove.server.watch.Watch;
 import io.grove.server.watch.WatchEvent;
 import io.grove.server.watch.WatchEventType;
@@ -52,7 +52,7 @@ final class StreamWatches {
     private final SessionConnection connection;
     private final boolean clientNumbers;
     private final int watchesMax;
-    private final WatchRoom room;
+    private final WatchLimits watchLimits;
     private final int outboxBytesMax;
     private final CostlyReads costlyReads;
     private @Nullable ReplayBudget budget;
@@ -62,14 +62,14 @@ final class StreamWatches {
     StreamWatches(
             LocalState state,
             CostlyReads costlyReads,
-            WatchRoom room,
+            WatchLimits watchLimits,
             GroveConfig config,
             SessionConnection connection) {
         this.state = state;
         this.connection = connection;
         this.clientNumbers = connection.kind().numbersWatches();
         this.watchesMax = config.get(Settings.WATCHES_MAX);
-        this.room = room;
+        this.watchLimits = watchLimits;
         this.outboxBytesMax = config.get(Settings.OUTBOX_BYTES_MAX);
         this.costlyReads = costlyReads;
     }
@@ -144,12 +144,12 @@ final class StreamWatches {
             return answer;
         }
         ZnodePath path = new ZnodePath(created.path());
-        Turn turn = asked.turn();
-        if (!isReadable(current, path, answer.writeZxid()) || !turn.includes(path, current)) {
+        QueueHead head = asked.head();
+        if (!isReadable(current, path, answer.writeZxid()) || !head.includes(path, current)) {
             return answer;
         }
-        boolean isTurn = turn.isOf(path, current);
-        Watch watch = isTurn ? Watch.ofDeletion(asked.id(), path) : Watch.ofTurn(asked.id(), path, turn);
+        boolean isTurn = head.isOf(path, current);
+        Watch watch = isTurn ? Watch.ofDeletion(asked.id(), path) : Watch.ofTurn(asked.id(), path, head);
         return leave(watch) == null
                 ? new Answer(answer.zxid(), answer.writeZxid(), new Reply.Written(created, isTurn))
                 : answer;
@@ -333,6 +333,6 @@ final class StreamWatches {
                         Overload.WATCHES,
                         "the stream has " + watchesMax + " watches, as many as it may",
                         RETRY_AFTER_MS)
-                : isResumed ? room.checkMemory(connection, watch) : room.check(connection, watch);
+                : isResumed ? watchLimits.checkMemory(connection, watch) : watchLimits.check(connection, watch);
     }
 }

@@ -196,7 +196,7 @@ final class StreamWrites {
     }
 
     private Reply.@Nullable Refusal overload(long writeNumber, long bytes) {
-        Reply.Refusal refusal = path.room().check(state.current(), lane, writeNumber);
+        Reply.Refusal refusal = path.writeLimits().check(state.current(), lane, writeNumber);
         return refusal == null ? share.admit(bytes) : refusal;
     }
 

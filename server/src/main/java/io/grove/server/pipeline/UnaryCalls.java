@@ -155,18 +155,18 @@ final class UnaryCalls {
         byte[] secret = sessions.secret(params);
         Command.OpenSession opening = sessions.opening(params, secret);
         Function<Applied, Reply> reply = applied -> {
-            sessions.places().release(place);
+            sessions.slots().release(place);
             if (!(applied.result() instanceof Result.SessionAttached opened)) {
                 return Reply.of(applied);
             }
             if (applied.next().sessions().find(opened.sessionId()) != null) {
-                sessions.places().own(opened.sessionId(), client.owner());
+                sessions.slots().own(opened.sessionId(), client.owner());
             }
             return new Reply.SessionOpened(opened.sessionId(), secret, opened.timeoutMs());
         };
         CompletableFuture<Answer> future = propose(writes.internal(), client, opening, timeoutMs, reply);
         CompletableFuture<Answer> unused =
-                future.whenComplete((answer, failure) -> sessions.places().release(place));
+                future.whenComplete((answer, failure) -> sessions.slots().release(place));
         return future;
     }
 

@@ -23,20 +23,20 @@ import org.jspecify.annotations.Nullable;
 final class WatchStreams {
     private static final long RETRY_AFTER_MS = 1_000;
 
-    private final WatchRoom room;
+    private final WatchLimits watchLimits;
     private final ReadGate gate;
     private final GroveConfig config;
     private final Set<WatchStream> open = new LinkedHashSet<>();
     private final Usage usage = new Usage();
 
-    WatchStreams(WatchRoom room, ReadGate gate, GroveConfig config) {
-        this.room = room;
+    WatchStreams(WatchLimits watchLimits, ReadGate gate, GroveConfig config) {
+        this.watchLimits = watchLimits;
         this.gate = gate;
         this.config = config;
     }
 
-    WatchRoom room() {
-        return room;
+    WatchLimits watchLimits() {
+        return watchLimits;
     }
 
     List<WatchStream> all() {
@@ -45,7 +45,7 @@ final class WatchStreams {
 
     /** Begins a stream when it is its turn, or ends it with a refusal. */
     void begin(WatchStream stream, OptionalLong fromZxid, Bill bill) {
-        Throttle throttle = room.throttle();
+        Throttle throttle = watchLimits.throttle();
         Reply.Refusal refusal = refusalOfStream(stream);
         refusal = refusal == null ? throttle.refusalAtOnce(bill) : refusal;
         if (refusal != null) {
@@ -79,7 +79,7 @@ final class WatchStreams {
             return;
         }
         Consumer<MachineState> begin = root -> {
-            Reply.Refusal noRoom = room.check(stream, stream.watch());
+            Reply.Refusal noRoom = watchLimits.check(stream, stream.watch());
             if (noRoom == null) {
                 stream.begin(root, fromZxid);
             } else {

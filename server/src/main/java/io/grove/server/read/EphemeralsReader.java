@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Lists the ephemerals of a session: one's own, or those in the caller's {@link Sight}. */
+/** Lists the ephemerals of a session: one's own, or those in the caller's {@link Visibility}. */
 final class EphemeralsReader {
     private EphemeralsReader() {}
 
@@ -21,12 +21,12 @@ final class EphemeralsReader {
         SessionId own = reading.viewer().session();
         SessionId session = query.session().isNone() ? own : query.session();
         Session found = reading.state().sessions().find(session);
-        Sight sight = session.equals(own) ? Sight.WHOLE : reading.sight();
+        Visibility visibility = session.equals(own) ? Visibility.WHOLE : reading.visibility();
         // An owner does not learn whether a session of others exists.
-        if (found == null && sight.tenants().isEmpty()) {
+        if (found == null && visibility.tenants().isEmpty()) {
             return Reply.Refusal.of(RefusalReason.SESSION_EXPIRED, "session " + session + " does not exist");
         }
-        Reply.Refusal refusal = found != null && sight.sees(found) ? null : reading.refusalOfObserver();
+        Reply.Refusal refusal = found != null && visibility.sees(found) ? null : reading.refusalOfObserver();
         if (refusal != null) {
             return refusal;
         }
@@ -34,10 +34,10 @@ final class EphemeralsReader {
                 reading.state().sessions().ephemeralsByPath(session);
         PageToken token = query.page().token();
         if (token == null) {
-            return page(reading, sight, query, all.entriesFrom(query.path()));
+            return page(reading, visibility, query, all.entriesFrom(query.path()));
         }
         ZnodePath position = token.pathWithin(query.path());
-        return position == null ? PageToken.foreign() : page(reading, sight, query, all.entriesAfter(position));
+        return position == null ? PageToken.foreign() : page(reading, visibility, query, all.entriesAfter(position));
     }
 
     /** All those of the one who asks whose paths begin with a text. */
@@ -53,7 +53,7 @@ final class EphemeralsReader {
 
     private static Reply page(
             Reading reading,
-            Sight sight,
+            Visibility visibility,
             Query.ListEphemerals query,
             Iterable<Map.Entry<ZnodePath, SessionId>> candidates) {
         PageBudget budget = reading.budget(query);
@@ -63,7 +63,7 @@ final class EphemeralsReader {
             if (!path.value().startsWith(query.path().value())) {
                 break;
             }
-            if (!path.isWithin(query.path()) || !sight.seesPath(path.value())) {
+            if (!path.isWithin(query.path()) || !visibility.seesPath(path.value())) {
                 // A sibling such as /a-b, which sorts between /a and /a/b; or a znode of others.
                 continue;
             }

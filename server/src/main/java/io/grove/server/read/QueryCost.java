@@ -82,7 +82,7 @@ public final class QueryCost {
     private static long ofSessions(KeptState kept, Query.ListSessions list, Viewer viewer) {
         MachineState state = kept.state();
         int sessions = state.sessions().clientCount();
-        if (!Sight.of(kept.now(), viewer.caller()).tenants().isEmpty()) {
+        if (!Visibility.of(kept.now(), viewer.caller()).tenants().isEmpty()) {
             return SINGLE + sessions + Math.min(state.tree().znodeCount(), PageBudget.Effort.ENTRIES_MAX);
         }
         return SINGLE + (list.tenant().isEmpty() ? Math.min(sessions, SessionsReader.SESSIONS_MAX) : sessions);

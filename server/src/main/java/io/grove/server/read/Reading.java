@@ -52,10 +52,10 @@ record Reading(KeptState kept, Viewer viewer, Access access, PageBudget.Effort e
     }
 
     /** What the caller may observe of this state. */
-    Sight sight() {
+    Visibility visibility() {
         return refusalOfObserver() == null
-                ? Sight.WHOLE
-                : Sight.owned(kept.now(), viewer.caller()).at(state().zxid());
+                ? Visibility.WHOLE
+                : Visibility.owned(kept.now(), viewer.caller()).at(state().zxid());
     }
 
     @Nullable Znode find(ZnodePath path) {

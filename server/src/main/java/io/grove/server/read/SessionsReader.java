@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Lists the sessions of clients that are in the caller's {@link Sight}. The members' own sessions are excluded. */
+/** Lists the sessions of clients that are in the caller's {@link Visibility}. The members' own sessions are excluded. */
 final class SessionsReader {
     /** Most sessions of a page. */
     static final int SESSIONS_MAX = 1_000;
@@ -19,29 +19,30 @@ final class SessionsReader {
     private SessionsReader() {}
 
     static Reply read(Reading reading, Query.ListSessions query) {
-        Sight sight = reading.sight();
-        Reply.Refusal refusal =
-                sight.isEmpty() ? reading.refusalOfObserver() : sight.refusalOf(query.tenant(), reading.state());
+        Visibility visibility = reading.visibility();
+        Reply.Refusal refusal = visibility.isEmpty()
+                ? reading.refusalOfObserver()
+                : visibility.refusalOf(query.tenant(), reading.state());
         if (refusal != null) {
             return refusal;
         }
         PageToken token = query.page().token();
         if (token == null) {
-            return page(reading, sight, query, SessionId.NONE);
+            return page(reading, visibility, query, SessionId.NONE);
         }
         try {
-            return page(reading, sight, query, new SessionId(Long.parseLong(token.position())));
+            return page(reading, visibility, query, new SessionId(Long.parseLong(token.position())));
         } catch (IllegalArgumentException forged) {
             return PageToken.foreign();
         }
     }
 
-    private static Reply page(Reading reading, Sight sight, Query.ListSessions query, SessionId behind) {
+    private static Reply page(Reading reading, Visibility visibility, Query.ListSessions query, SessionId behind) {
         PageBudget budget = reading.budget(query, SESSIONS_MAX);
         List<Reply.ListedSession> listed = new ArrayList<>();
         SessionId last = behind;
         for (Session session : reading.state().sessions().after(behind)) {
-            if (!sight.sees(session)
+            if (!visibility.sees(session)
                     || !(query.tenant().isEmpty() || query.tenant().equals(session.tenant()))) {
                 // Neither the token nor the end of a page may tell of it.
                 continue;
@@ -55,19 +56,19 @@ final class SessionsReader {
             }
             last = session.id();
             if (!session.isInternal()) {
-                listed.add(new Reply.ListedSession(session, ephemerals(reading, sight, session)));
+                listed.add(new Reply.ListedSession(session, ephemerals(reading, visibility, session)));
             }
         }
         return new Reply.Sessions(listed, "");
     }
 
-    private static long ephemerals(Reading reading, Sight sight, Session session) {
-        if (sight.isWhole()) {
+    private static long ephemerals(Reading reading, Visibility visibility, Session session) {
+        if (visibility.isWhole()) {
             return reading.state().sessions().ephemeralCount(session.id());
         }
         long count = 0;
         for (Map.Entry<ZnodePath, SessionId> entry : reading.state().sessions().ephemeralsByPath(session.id())) {
-            count += sight.seesPath(entry.getKey().value()) ? 1 : 0;
+            count += visibility.seesPath(entry.getKey().value()) ? 1 : 0;
         }
         return count;
     }

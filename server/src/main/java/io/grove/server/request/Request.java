@@ -1,7 +1,7 @@
 package io.grove.server.request;
 
 import io.grove.command.Command;
-import io.grove.server.watch.Turn;
+import io.grove.server.watch.QueueHead;
 import io.grove.server.watch.Watch;
 import io.grove.server.watch.WatchSelection;
 import io.grove.tree.Caller;
@@ -90,9 +90,9 @@ public sealed interface Request {
      * A watch for the turn of a znode that is to be created.
      *
      * @param id not 0 and unique on the stream
-     * @param turn the turn
+     * @param head the positions at which it is the znode's turn
      */
-    record TurnWatch(long id, Turn turn) {}
+    record TurnWatch(long id, QueueHead head) {}
 
     /** Waits until the member has applied everything that was acknowledged to any client before. */
     record Sync() implements Request {}

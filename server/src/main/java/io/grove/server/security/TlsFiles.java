@@ -29,7 +29,7 @@ public record TlsFiles(
     }
 
     /**
-     * Reads them all. The key is known to be that of the certificate; {@link Fitness} judges the certificate.
+     * Reads them all. The key is known to be that of the certificate; {@link CertificateCheck} judges the certificate.
      *
      * @throws TlsFilesException when a file can't be read, holds something else, or key and certificate differ
      */

@@ -34,7 +34,7 @@ public final class SessionOutbox {
     private static final long EVENT_BYTES_MAX = 1 << 20;
 
     private final OutboxLimits limits;
-    private volatile OutboxRoom room;
+    private volatile OutboxBudget budget;
     private final Executor executor;
     private final Runnable drain;
     private final AnswerEncoder encoder;
@@ -65,15 +65,15 @@ public final class SessionOutbox {
     }
 
     /** An empty outbox, which shares the total size with others. */
-    public SessionOutbox(OutboxLimits limits, OutboxRoom room, Executor executor, Runnable drain) {
-        this(limits, room, executor, drain, AnswerEncoder.NONE);
+    public SessionOutbox(OutboxLimits limits, OutboxBudget budget, Executor executor, Runnable drain) {
+        this(limits, budget, executor, drain, AnswerEncoder.NONE);
     }
 
     /** The same, with an encoder for the answers that are {@linkplain #fill added later}. */
     public SessionOutbox(
-            OutboxLimits limits, OutboxRoom room, Executor executor, Runnable drain, AnswerEncoder encoder) {
+            OutboxLimits limits, OutboxBudget budget, Executor executor, Runnable drain, AnswerEncoder encoder) {
         this.limits = limits;
-        this.room = room;
+        this.budget = budget;
         this.executor = executor;
         this.drain = drain;
         this.encoder = encoder;
@@ -198,7 +198,7 @@ public final class SessionOutbox {
             return add(place, size);
         }
         isEnded = true;
-        room.takeForEnd(size);
+        budget.takeForEnd(size);
         addLast(place, size);
         // An endpoint may wait for its transport, but it can send the end, or report it in another way, without
         // waiting.
@@ -223,7 +223,7 @@ public final class SessionOutbox {
 
     /** Whether the outboxes of all clients hold so much that {@link #shouldWait} is worth asking. Needs no lock. */
     public boolean isCrowded() {
-        return room.isCrowded();
+        return budget.isCrowded();
     }
 
     /**
@@ -231,22 +231,22 @@ public final class SessionOutbox {
      * wait: it may have stopped reading, and a waiting request would keep its session alive.
      */
     public synchronized boolean shouldWait(long size) {
-        return bytes + takenBytes < size && !room.hasAmpleRoom(bytes, size);
+        return bytes + takenBytes < size && !budget.hasAmpleRoom(bytes, size);
     }
 
     /** The tenant for which its frames count, empty for none. Needs no lock. */
     public String tenant() {
-        return room.tenant();
+        return budget.tenant();
     }
 
     /** Counts its frames for a tenant from now on, or for none if the name is empty. */
     synchronized void moveTo(String tenant) {
-        room = room.movedTo(tenant, bytes + takenBytes);
+        budget = budget.movedTo(tenant, bytes + takenBytes);
     }
 
     /** Reserves this space, if it is free. */
     private boolean hasRoom(long size) {
-        return bytes + size <= limits.bytesMax() && room.take(bytes, size);
+        return bytes + size <= limits.bytesMax() && budget.take(bytes, size);
     }
 
     private boolean overflow(long size) {
@@ -284,7 +284,7 @@ public final class SessionOutbox {
             frames.removeFirst();
             bytes -= first.bytes;
             if (frame.isLast()) {
-                room.give(first.bytes);
+                budget.give(first.bytes);
             } else {
                 takenBytes = first.bytes;
             }
@@ -301,7 +301,7 @@ public final class SessionOutbox {
 
     /** Stops counting the last polled frame, because the transport has sent it or counts it itself. */
     public synchronized void releaseTaken() {
-        room.give(takenBytes);
+        budget.give(takenBytes);
         takenBytes = 0;
     }
 
@@ -311,7 +311,7 @@ public final class SessionOutbox {
         frames.clear();
         awaited = 0;
         marksAhead = 0;
-        room.give(bytes + takenBytes);
+        budget.give(bytes + takenBytes);
         bytes = 0;
         takenBytes = 0;
         isEnded = true;

@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
  * @param path the watched znode
  * @param mode the events that it waits for
  * @param filter the part of these events that the client wants
- * @param turn the turn for which it waits, too; null for none
+ * @param head the turn for which it waits, too; null for none
  */
 public record Watch(
         long id,
         ZnodePath path,
         WatchMode mode,
         WatchFilter filter,
-        @Nullable Turn turn) {
+        @Nullable QueueHead head) {
     private static final WatchFilter DELETION =
             new WatchFilter(Set.of(WatchEventType.NODE_DELETED), OptionalInt.empty(), false, false);
 
@@ -37,8 +37,8 @@ public record Watch(
     }
 
     /** Waits for the turn of a znode, or its deletion. */
-    public static Watch ofTurn(long id, ZnodePath path, Turn turn) {
-        return new Watch(id, path, WatchMode.ONE_SHOT_DATA, DELETION, turn);
+    public static Watch ofTurn(long id, ZnodePath path, QueueHead head) {
+        return new Watch(id, path, WatchMode.ONE_SHOT_DATA, DELETION, head);
     }
 
     /** Waits only for the deletion of a znode. */
@@ -49,7 +49,7 @@ public record Watch(
     /** Why the policy keeps the events of this watch from a caller; null if it does not. */
     public @Nullable Denial denial(Access access) {
         boolean isOfMetadata = mode == WatchMode.ONE_SHOT_EXISTS || mode == WatchMode.ONE_SHOT_DATA;
-        return isOfMetadata && turn == null ? access.unprobed(path) : access.ungranted(Permission.READ, path);
+        return isOfMetadata && head == null ? access.unprobed(path) : access.ungranted(Permission.READ, path);
     }
 
     /** Whether this event matches the watch. */

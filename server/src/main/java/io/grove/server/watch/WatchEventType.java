@@ -10,7 +10,7 @@ public enum WatchEventType {
     NODE_DATA_CHANGED,
     /** A child of it was created or deleted. */
     NODE_CHILDREN_CHANGED,
-    /** It is its turn, see {@link Turn}. */
+    /** It is its turn, see {@link QueueHead}. */
     NODE_TURN,
     /** Events may be missing; a one-shot watch ends with this event. */
     RESYNC

@@ -45,16 +45,16 @@ public final class WatchMatcher {
                 add(deliveries, after, watchable, fired(watchable));
             }
         }
-        for (Turn turn : table.turns().movedBy(changes)) {
-            turn.first(after).forEach(znode -> add(deliveries, after, znode, turn));
+        for (QueueHead head : table.queues().movedBy(changes)) {
+            head.first(after).forEach(znode -> add(deliveries, after, znode, head));
         }
         Map<WatchSink, List<WatchEvent>> events = new LinkedHashMap<>();
         deliveries.forEach((sink, delivery) -> events.put(sink, delivery.events()));
         return events;
     }
 
-    private void add(Map<WatchSink, Delivery> deliveries, MachineState after, ZnodePath path, Turn turn) {
-        Map<WatchSink, FiredWatches> fired = table.fire(path, turn);
+    private void add(Map<WatchSink, Delivery> deliveries, MachineState after, ZnodePath path, QueueHead head) {
+        Map<WatchSink, FiredWatches> fired = table.fire(path, head);
         Znode znode = fired.isEmpty() ? null : after.tree().find(path);
         if (znode != null) {
             add(deliveries, after, new WatchableChange(WatchEventType.NODE_TURN, path, znode.acl()), fired);

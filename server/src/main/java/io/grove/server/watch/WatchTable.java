@@ -33,7 +33,7 @@ public final class WatchTable {
     private final Map<String, Integer> countsByTenant = new ConcurrentHashMap<>();
     private volatile int count;
     private int recursiveCount;
-    private final Turns turns = new Turns();
+    private final WatchedQueues queues = new WatchedQueues();
     private final LastMatches lastMatches = new LastMatches();
 
     /** The size of the watches of a sink, and its owner at the time of the first one. */
@@ -50,8 +50,8 @@ public final class WatchTable {
                 (atPath, added) -> with(atPath, sink, with(atPath.getOrDefault(sink, Map.of()), watch.id(), watch)));
         lastMatches.forget(watch.path());
         changeCounts(sink, watch, 1);
-        if (watch.turn() != null) {
-            turns.add(watch.turn());
+        if (watch.head() != null) {
+            queues.add(watch.head());
         }
         return true;
     }
@@ -225,13 +225,13 @@ public final class WatchTable {
     }
 
     /** The turns for which watches wait. */
-    Turns turns() {
-        return turns;
+    WatchedQueues queues() {
+        return queues;
     }
 
     /** The watches that wait for this turn of this znode, by sink. From now on they wait for its deletion. */
-    Map<WatchSink, FiredWatches> fire(ZnodePath path, Turn turn) {
-        Map<WatchSink, FiredWatches> fired = matching(path, watch -> turn.equals(watch.turn()));
+    Map<WatchSink, FiredWatches> fire(ZnodePath path, QueueHead head) {
+        Map<WatchSink, FiredWatches> fired = matching(path, watch -> head.equals(watch.head()));
         fired.forEach((sink, ofSink) -> ofSink.watches().forEach(watch -> {
             remove(sink, watch);
             add(sink, Watch.ofDeletion(watch.id(), path));
@@ -260,8 +260,8 @@ public final class WatchTable {
         }
         lastMatches.forget(watch.path());
         changeCounts(sink, watch, -1);
-        if (watch.turn() != null) {
-            turns.remove(watch.turn());
+        if (watch.head() != null) {
+            queues.remove(watch.head());
         }
     }
 

@@ -14,7 +14,7 @@ import java.util.function.Function;
 final class ProposalQueue {
     private static final long SMALL_COMMAND_BYTES = 2 << 10;
 
-    private final SessionTurns<Queued> queue;
+    private final FairSessionQueue<Queued> queue;
     private final int commandsMax;
     private final long largeBytesMax;
     private long bytes;
@@ -29,7 +29,7 @@ final class ProposalQueue {
 
     /** {@code tenants} gives the tenant of a session, empty for none. */
     ProposalQueue(int commandsMax, long largeBytesMax, Function<SessionId, String> tenants) {
-        this.queue = new SessionTurns<>(tenants, queued -> queued.envelope().sessionId());
+        this.queue = new FairSessionQueue<>(tenants, queued -> queued.envelope().sessionId());
         this.commandsMax = commandsMax;
         this.largeBytesMax = largeBytesMax;
     }

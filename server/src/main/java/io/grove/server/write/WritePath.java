@@ -29,7 +29,7 @@ public final class WritePath {
     private static final int QUEUE_FACTOR = 4;
 
     private final Lanes lanes;
-    private final WriteRoom room;
+    private final WriteLimits writeLimits;
     private final ProposalBatcher batcher;
     private final Forwarder forwarder;
     private final InternalSession internal;
@@ -44,10 +44,10 @@ public final class WritePath {
             MemberId self, BooleanSupplier isAlone, LocalState state, LogClock clock, GroveConfig config, Ports ports) {
         int inFlightMax = config.get(Settings.WRITES_IN_FLIGHT_MAX);
         lanes = new Lanes(state, ports.scheduler(), ports.ticker());
-        room = new WriteRoom(inFlightMax, new StateLimit(config.get(Settings.STATE_BYTES_MAX)));
+        writeLimits = new WriteLimits(inFlightMax, new StateLimit(config.get(Settings.STATE_BYTES_MAX)));
         batcher = new ProposalBatcher(
                 clock,
-                new StateGate(state::current, room.stateLimit()),
+                new StateGate(state::current, writeLimits.stateLimit()),
                 ports.batcher(),
                 ports.scheduler(),
                 new ProposalBatcher.Limits(
@@ -74,8 +74,8 @@ public final class WritePath {
         return lanes;
     }
 
-    public WriteRoom room() {
-        return room;
+    public WriteLimits writeLimits() {
+        return writeLimits;
     }
 
     public ProposalBatcher batcher() {

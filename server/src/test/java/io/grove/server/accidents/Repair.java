@@ -15,7 +15,7 @@ enum Repair {
     FOREIGN_FOLDER_REFUSED(
             List.of(Accident.FOLDER_OF_NAMESAKE),
             Set.of(Promise.WRONG_FOLDERS_ARE_NOTICED),
-            server("members/Belonging", "if (!countsOnSelf || ", "if (true || ")),
+            server("members/AffiliationRules", "if (!countsOnSelf || ", "if (true || ")),
     /** An answer counts only for the member that gave it. The greeting, the receiver and the leader check that. */
     RIGHT_MEMBER_ANSWERS(
             List.of(Accident.ADDRESS_REUSED),

@@ -6,7 +6,7 @@ import io.grove.server.config.GroveConfig;
 import io.grove.server.endpoint.EndpointTls;
 import io.grove.server.http.PageGuard;
 import io.grove.server.security.Authenticator;
-import io.grove.server.security.CertificateWatch;
+import io.grove.server.security.CertificateMonitor;
 import io.grove.server.security.ClientAuth;
 import io.grove.server.security.PasswordGuard;
 import io.grove.server.security.TlsFiles;
@@ -87,7 +87,7 @@ class AdminGuardTest {
     void withTlsPlainTextIsToldSo(@TempDir Path folder) throws Exception {
         TestAuthority authority = TestAuthority.of("ca");
         TlsFiles files = authority.write(folder, "m1", authority.issue("CN=m1"));
-        try (CertificateWatch certificates = new CertificateWatch(new SystemTicker())) {
+        try (CertificateMonitor certificates = new CertificateMonitor(new SystemTicker())) {
             EndpointTls tls = new EndpointTls(new GroveConfig.Tls(files, ClientAuth.REQUIRED, 10_000), certificates);
             certificates.start();
             try (AdminHttp admin = start(new AdminGuard(tls, PAGES, null))) {

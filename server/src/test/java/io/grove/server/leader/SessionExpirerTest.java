@@ -241,7 +241,7 @@ class SessionExpirerTest {
 
     @Test
     void aSilentSessionIsKeptDuringARushAndMayReturn() {
-        List<SessionId> crowd = crowd(Rush.SESSIONS_MIN);
+        List<SessionId> crowd = crowd(ReconnectStorm.SESSIONS_MIN);
         SessionId late = open();
         SessionId ended = open();
         expirer.promote(TERM, state.sessions());
@@ -258,7 +258,7 @@ class SessionExpirerTest {
 
     @Test
     void aRushThatLastsDelaysAnExpiryOnlyByTheGrace() {
-        List<SessionId> crowd = crowd(Rush.SESSIONS_MIN);
+        List<SessionId> crowd = crowd(ReconnectStorm.SESSIONS_MIN);
         SessionId ended = open();
         expirer.promote(TERM, state.sessions());
 
@@ -276,7 +276,7 @@ class SessionExpirerTest {
     void neitherNewSessionsNorAFewThatKeepMovingAreARush() {
         SessionId ended = open();
         expirer.promote(TERM, state.sessions());
-        List<SessionId> few = crowd(2 * Rush.SESSIONS_MIN).subList(0, Rush.SESSIONS_MIN - 1);
+        List<SessionId> few = crowd(2 * ReconnectStorm.SESSIONS_MIN).subList(0, ReconnectStorm.SESSIONS_MIN - 1);
 
         attach(few);
         attach(few);
@@ -287,7 +287,7 @@ class SessionExpirerTest {
 
     @Test
     void aRushDoesNotHoldBackAnExpiryThatWasProposed() {
-        List<SessionId> crowd = crowd(Rush.SESSIONS_MIN);
+        List<SessionId> crowd = crowd(ReconnectStorm.SESSIONS_MIN);
         SessionId ended = open();
         expirer.promote(TERM, state.sessions());
         ticks(11);

@@ -131,26 +131,26 @@ class ReplicasTest {
     @Test
     void theNumberIsReadAgainBeforeEachChange() {
         Leader leader = new Leader("01234");
-        ReplicasWatch watch = leader.watchOf(0, set -> leader.made.isEmpty() ? 3 : 5);
+        ReplicasMonitor monitor = leader.watchOf(0, set -> leader.made.isEmpty() ? 3 : 5);
 
-        watch.tick();
+        monitor.tick();
 
         assertThat(text(leader.made)).isEqualTo("-4");
-        assertThat(watch.mismatches()).isEqualTo(1);
+        assertThat(monitor.mismatches()).isEqualTo(1);
     }
 
     @Test
     void listenersWhosePodsNeverRunCountBesideTheVoters() {
         Leader leader = new Leader("012");
-        ReplicasWatch voters = leader.watchOf(0, set -> 4);
-        ReplicasWatch listeners = leader.watchOf(0, "grove-listeners", set -> 2);
-        List<ReplicasWatch> both = List.of(voters, listeners);
-        assertThat(ReplicasWatch.mismatchesOf(both)).isNaN();
+        ReplicasMonitor voters = leader.watchOf(0, set -> 4);
+        ReplicasMonitor listeners = leader.watchOf(0, "grove-listeners", set -> 2);
+        List<ReplicasMonitor> both = List.of(voters, listeners);
+        assertThat(ReplicasMonitor.mismatchesOf(both)).isNaN();
 
         voters.tick();
-        assertThat(ReplicasWatch.mismatchesOf(both)).isEqualTo(1);
+        assertThat(ReplicasMonitor.mismatchesOf(both)).isEqualTo(1);
         listeners.tick();
-        assertThat(ReplicasWatch.mismatchesOf(both)).isEqualTo(3);
+        assertThat(ReplicasMonitor.mismatchesOf(both)).isEqualTo(3);
     }
 
     @Test
@@ -166,14 +166,14 @@ class ReplicasTest {
     @Test
     void zeroReplicasAndAFailingApiChangeNothing() {
         Leader leader = new Leader("012");
-        ReplicasWatch.Scale failing = set -> {
+        ReplicasMonitor.Scale failing = set -> {
             throw new IOException("refused");
         };
 
-        for (ReplicasWatch watch : List.of(leader.watchOf(0, set -> 0), leader.watchOf(2, failing))) {
-            watch.tick();
-            assertThat(watch.linger()).isFalse();
-            assertThat(watch.mismatches()).isNaN();
+        for (ReplicasMonitor monitor : List.of(leader.watchOf(0, set -> 0), leader.watchOf(2, failing))) {
+            monitor.tick();
+            assertThat(monitor.linger()).isFalse();
+            assertThat(monitor.mismatches()).isNaN();
         }
 
         assertThat(leader.made).isEmpty();
@@ -188,12 +188,12 @@ class ReplicasTest {
             list = new Membership(1, true, pods(voters), List.of());
         }
 
-        ReplicasWatch watchOf(int number, ReplicasWatch.Scale scale) {
+        ReplicasMonitor watchOf(int number, ReplicasMonitor.Scale scale) {
             return watchOf(number, "", scale);
         }
 
-        ReplicasWatch watchOf(int number, String set, ReplicasWatch.Scale scale) {
-            return new ReplicasWatch(
+        ReplicasMonitor watchOf(int number, String set, ReplicasMonitor.Scale scale) {
+            return new ReplicasMonitor(
                     pod(number), set, pods("0"), () -> of(number), this, scale, new SystemTicker(), SILENCE_MS_MAX);
         }
 

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 class SessionOutboxTest {
     private final SimTime time = new SimTime();
     private int drains;
-    private final OutboxRoom room = new OutboxRoom(20_000);
-    private final SessionOutbox outbox = new SessionOutbox(new OutboxLimits(3, 10_000), room, time, () -> drains++);
+    private final OutboxBudget budget = new OutboxBudget(20_000);
+    private final SessionOutbox outbox = new SessionOutbox(new OutboxLimits(3, 10_000), budget, time, () -> drains++);
 
     @Test
     void refusesAnAnswerThatIsOlderThanAnEvent() {
@@ -96,14 +96,14 @@ class SessionOutboxTest {
         outbox.offer(answer(1));
         outbox.offer(large(5_000));
         other.offer(large(5_000));
-        assertThat(room.bytes()).isEqualTo(outbox.bytes() + other.bytes()).isGreaterThan(10_000);
+        assertThat(budget.bytes()).isEqualTo(outbox.bytes() + other.bytes()).isGreaterThan(10_000);
 
         while (outbox.poll() != null) {
             // Drain.
         }
         other.discard();
 
-        assertThat(room.bytes()).isZero();
+        assertThat(budget.bytes()).isZero();
     }
 
     @Test
@@ -173,14 +173,14 @@ class SessionOutboxTest {
         assertThat(outbox.isWanted(place)).isFalse();
         outbox.fill(place, answer(5));
         assertThat(outbox.poll()).isNull();
-        assertThat(room.bytes()).isZero();
+        assertThat(budget.bytes()).isZero();
     }
 
     @Test
     void anAnswerThatIsAddedLaterIsEncodedByWhoAddsIt() {
         OutboundFrame encoded = new OutboundFrame.Encoded(5, 5, "message", 10);
         SessionOutbox encoding =
-                new SessionOutbox(new OutboxLimits(3, 10_000), room, time, () -> drains++, answer -> encoded);
+                new SessionOutbox(new OutboxLimits(3, 10_000), budget, time, () -> drains++, answer -> encoded);
 
         encoding.fill(encoding.reserve(5), answer(5));
 
@@ -188,7 +188,7 @@ class SessionOutboxTest {
     }
 
     private SessionOutbox another() {
-        return new SessionOutbox(new OutboxLimits(3, 10_000), room, time, () -> drains++);
+        return new SessionOutbox(new OutboxLimits(3, 10_000), budget, time, () -> drains++);
     }
 
     private static OutboundFrame large(int bytes) {

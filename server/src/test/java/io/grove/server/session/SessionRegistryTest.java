@@ -67,7 +67,7 @@ class SessionRegistryTest {
     private SessionConnection attached(long epoch) {
         assertThat(state.sessions().find(CLIENT).attachEpoch()).isEqualTo(epoch);
         SessionOutbox outbox =
-                new SessionOutbox(new OutboxLimits(10, 10_000), new OutboxRoom(100_000), Runnable::run, () -> {});
+                new SessionOutbox(new OutboxLimits(10, 10_000), new OutboxBudget(100_000), Runnable::run, () -> {});
         SessionConnection connection = new SessionConnection(
                 new Result.SessionAttached(CLIENT, epoch, 10_000, 0),
                 state::zxid,

@@ -1,7 +1,7 @@
 package io.grove.server.endpoint.grpc;
 
-import io.grove.server.endpoint.Transit;
-import io.grove.server.endpoint.TransitBytes;
+import io.grove.server.endpoint.BufferBudget;
+import io.grove.server.endpoint.NetworkBuffers;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.shaded.io.grpc.netty.InternalProtocolNegotiator.ProtocolNegotiator;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
@@ -23,33 +23,33 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sees the frames of one connection before gRPC does. gRPC collects any number of incomplete messages and tells no
- * interceptor of them, so their memory is counted here, by a {@link CallRoom} for each call. Not thread-safe.
+ * interceptor of them, so their memory is counted here, by a {@link CallMemory} for each call. Not thread-safe.
  */
 final class ArrivingFrames extends Http2FrameListenerDecorator {
     /** Refusals are not subject to flow control: they pile up when a client makes calls and reads nothing. */
     private static final long UNSENT_BYTES_MAX = 4 << 20;
 
     /** gRPC calls the interceptors while it reads the headers, and gives them nothing that names the stream. */
-    private static final ThreadLocal<@Nullable CallRoom> BEGINNING = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable CallMemory> BEGINNING = new ThreadLocal<>();
 
-    private final Transit transit;
+    private final NetworkBuffers buffers;
     private final int messageBytesMax;
-    private final IntObjectMap<CallRoom> calls = new IntObjectHashMap<>();
-    private final ReadTurns turns = new ReadTurns();
+    private final IntObjectMap<CallMemory> calls = new IntObjectHashMap<>();
+    private final FairReadHandler fairReads = new FairReadHandler();
     private @Nullable Holders holders;
     private boolean hasTurns;
     private boolean isCutOff;
 
-    private record Holders(TransitBytes.Holder requests, TransitBytes.Holder answers) {}
+    private record Holders(BufferBudget.Holder requests, BufferBudget.Holder answers) {}
 
-    private ArrivingFrames(GrpcHttp2ConnectionHandler grpc, Transit transit, int messageBytesMax) {
+    private ArrivingFrames(GrpcHttp2ConnectionHandler grpc, NetworkBuffers buffers, int messageBytesMax) {
         super(grpc.decoder().frameListener());
-        this.transit = transit;
+        this.buffers = buffers;
         this.messageBytesMax = messageBytesMax;
     }
 
     /** The same port with this listener on each connection, behind those that the port adds. */
-    static ProtocolNegotiator at(ProtocolNegotiator port, Transit transit, int messageBytesMax) {
+    static ProtocolNegotiator at(ProtocolNegotiator port, NetworkBuffers buffers, int messageBytesMax) {
         return new ProtocolNegotiator() {
             @Override
             public AsciiString scheme() {
@@ -58,7 +58,7 @@ final class ArrivingFrames extends Http2FrameListenerDecorator {
 
             @Override
             public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
-                ArrivingFrames frames = new ArrivingFrames(grpc, transit, messageBytesMax);
+                ArrivingFrames frames = new ArrivingFrames(grpc, buffers, messageBytesMax);
                 grpc.decoder().frameListener(frames);
                 grpc.connection().addListener(frames.new Streams());
                 return port.newHandler(grpc);
@@ -72,7 +72,7 @@ final class ArrivingFrames extends Http2FrameListenerDecorator {
     }
 
     /** The room of the call that begins on this thread; null if it does not come through gRPC's transport. */
-    static @Nullable CallRoom beginning() {
+    static @Nullable CallMemory beginning() {
         return BEGINNING.get();
     }
 
@@ -81,7 +81,7 @@ final class ArrivingFrames extends Http2FrameListenerDecorator {
     public void onSettingsRead(ChannelHandlerContext context, Http2Settings settings) throws Http2Exception {
         if (!hasTurns) {
             hasTurns = true;
-            context.pipeline().addBefore(context.name(), null, turns);
+            context.pipeline().addBefore(context.name(), null, fairReads);
         }
         super.onSettingsRead(context, settings);
     }
@@ -100,13 +100,13 @@ final class ArrivingFrames extends Http2FrameListenerDecorator {
         Channel channel = context.channel();
         if (!isCutOff && channel.bytesBeforeWritable() > UNSENT_BYTES_MAX && channel.isActive()) {
             isCutOff = true;
-            Transit.cutOff(channel, "the client begins calls and does not read");
+            NetworkBuffers.cutOff(channel, "the client begins calls and does not read");
         }
         if (holders == null) {
-            holders = new Holders(transit.requestsOf(channel), transit.answersOf(channel));
+            holders = new Holders(buffers.requestsOf(channel), buffers.answersOf(channel));
         }
         if (!calls.containsKey(id)) {
-            CallRoom call = new CallRoom(transit, holders.requests(), holders.answers(), channel.eventLoop());
+            CallMemory call = new CallMemory(buffers, holders.requests(), holders.answers(), channel.eventLoop());
             calls.put(id, call);
             BEGINNING.set(call);
         }
@@ -120,7 +120,7 @@ final class ArrivingFrames extends Http2FrameListenerDecorator {
     @Override
     public int onDataRead(ChannelHandlerContext context, int id, ByteBuf data, int padding, boolean isEnd)
             throws Http2Exception {
-        CallRoom call = calls.get(id);
+        CallMemory call = calls.get(id);
         if (call == null) {
             return super.onDataRead(context, id, data, padding, isEnd);
         }
@@ -137,12 +137,12 @@ final class ArrivingFrames extends Http2FrameListenerDecorator {
     private final class Streams extends Http2ConnectionAdapter {
         @Override
         public void onStreamAdded(Http2Stream stream) {
-            turns.callBegan();
+            fairReads.callBegan();
         }
 
         @Override
         public void onStreamHalfClosed(Http2Stream stream) {
-            CallRoom call = calls.get(stream.id());
+            CallMemory call = calls.get(stream.id());
             if (call != null && stream.state() == Http2Stream.State.HALF_CLOSED_LOCAL) {
                 call.lingers();
             }
@@ -150,7 +150,7 @@ final class ArrivingFrames extends Http2FrameListenerDecorator {
 
         @Override
         public void onStreamClosed(Http2Stream stream) {
-            CallRoom call = calls.remove(stream.id());
+            CallMemory call = calls.remove(stream.id());
             if (call != null) {
                 call.ended();
             }

@@ -23,7 +23,7 @@ final class AuditSearches {
 
     /** A page of records; fails with {@link RefusedException}. */
     CompletableFuture<AuditPage> find(Owner owner, AuditQuery query) {
-        String tenant = query.sight().names().stream().findFirst().orElse("");
+        String tenant = query.visibility().names().stream().findFirst().orElse("");
         return log.find(owner.in(tenant), query).exceptionally(failure -> {
             if (failure instanceof RejectedExecutionException) {
                 throw new RefusedException(Refusal.overloaded(

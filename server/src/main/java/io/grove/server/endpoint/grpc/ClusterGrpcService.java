@@ -42,8 +42,8 @@ import io.grove.server.endpoint.grpc.mapping.RefusedException;
 import io.grove.server.members.ChangeOrder;
 import io.grove.server.members.MemberChange;
 import io.grove.server.metrics.Load;
-import io.grove.server.read.Sight;
 import io.grove.server.read.Viewer;
+import io.grove.server.read.Visibility;
 import io.grove.server.request.Operation;
 import io.grove.server.request.RefusalReason;
 import io.grove.server.request.Reply.Refusal;
@@ -224,10 +224,10 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                 observer,
                 () -> {
                     MachineState state = services.core().state();
-                    Sight sight = sight(state, Operation.GET_LOAD, "seeing who causes load");
+                    Visibility visibility = visibility(state, Operation.GET_LOAD, "seeing who causes load");
                     String tenant = request.getTenant();
-                    requireNone(sight.refusalOf(tenant, state));
-                    Sight shown = tenant.isEmpty() ? sight : Sight.ofOwners(state, List.of(tenant));
+                    requireNone(visibility.refusalOf(tenant, state));
+                    Visibility shown = tenant.isEmpty() ? visibility : Visibility.ofOwners(state, List.of(tenant));
                     Load load = services.meters().load();
                     long nanos = services.ticker().nanos();
                     return CompletableFuture.completedFuture(
@@ -246,11 +246,11 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
                 () -> {
                     MachineState state = services.core().state();
                     AuditQuery query = AuditMapping.query(request, state);
-                    Sight sight = sight(state, Operation.LIST_AUDIT_RECORDS, "reading who did what");
-                    if (!sight.isWhole()) {
-                        request.getTenantsList().forEach(tenant -> requireNone(sight.refusalOf(tenant, state)));
+                    Visibility visibility = visibility(state, Operation.LIST_AUDIT_RECORDS, "reading who did what");
+                    if (!visibility.isWhole()) {
+                        request.getTenantsList().forEach(tenant -> requireNone(visibility.refusalOf(tenant, state)));
                     }
-                    return searches.find(Callers.owner(), sight.isWhole() ? query : query.in(sight));
+                    return searches.find(Callers.owner(), visibility.isWhole() ? query : query.in(visibility));
                 },
                 this::message);
     }
@@ -283,12 +283,12 @@ final class ClusterGrpcService extends ClusterServiceGrpc.ClusterServiceImplBase
     }
 
     /** What the current caller may observe; refuses one who may observe nothing. */
-    private Sight sight(MachineState state, Operation operation, String what) {
-        Sight sight = Sight.of(state, Callers.current());
-        if (sight.tenants().isEmpty()) {
+    private Visibility visibility(MachineState state, Operation operation, String what) {
+        Visibility visibility = Visibility.of(state, Callers.current());
+        if (visibility.tenants().isEmpty()) {
             require(Callers.current(), Duty.OBSERVE, operation, what);
         }
-        return sight;
+        return visibility;
     }
 
     private static void requireNone(@Nullable Refusal refusal) {

@@ -13,7 +13,7 @@ import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.EndpointTls;
 import io.grove.server.endpoint.EventLoops;
 import io.grove.server.endpoint.LargeRequests;
-import io.grove.server.endpoint.Transit;
+import io.grove.server.endpoint.NetworkBuffers;
 import io.grove.server.endpoint.grpc.json.JsonCalls;
 import io.grove.server.endpoint.grpc.mapping.Headers;
 import io.grove.server.http.PageGuard;
@@ -85,7 +85,7 @@ public final class GrpcEndpoint implements AutoCloseable {
      *
      * @param tls the TLS configuration, which has to be started before the server; null for plain text
      */
-    public GrpcEndpoint(EndpointServices services, Transit transit, String version, @Nullable EndpointTls tls) {
+    public GrpcEndpoint(EndpointServices services, NetworkBuffers buffers, String version, @Nullable EndpointTls tls) {
         this.services = services;
         GroveConfig config = services.config();
         Headers headers = new Headers(config.ensemble(), services.log(), services.core()::staleMs);
@@ -104,9 +104,9 @@ public final class GrpcEndpoint implements AutoCloseable {
                 LateParsing.of(new AccessGrpcService(services, calls, headers)));
 
         LargeRequests large = new LargeRequests(parsers);
-        MessageLimits messages = new MessageLimits(transit, large, messageBytesMax(config));
+        MessageLimits messages = new MessageLimits(buffers, large, messageBytesMax(config));
         JsonCalls.Limits bodies =
-                new JsonCalls.Limits(messageBytesMax(config), config.get(Settings.REQUEST_TIMEOUT), transit, large);
+                new JsonCalls.Limits(messageBytesMax(config), config.get(Settings.REQUEST_TIMEOUT), buffers, large);
         // The last one sees calls first, and so also those that the others refuse.
         List<ServerInterceptor> interceptors = new ArrayList<>(List.of(
                 new CrashGuard(),
@@ -124,7 +124,7 @@ public final class GrpcEndpoint implements AutoCloseable {
         List<ServerServiceDefinition> all = new ArrayList<>(own);
         all.addAll(reflection.services());
         JsonCalls json = json(all, interceptors, limits, bodies, PageGuard.of(config));
-        NettyServerBuilder builder = builder(config, credentials(tls, json, transit, config));
+        NettyServerBuilder builder = builder(config, credentials(tls, json, buffers, config));
         interceptors.forEach(builder::intercept);
         all.forEach(builder::addService);
         this.server = loops.serve(builder)
@@ -154,10 +154,10 @@ public final class GrpcEndpoint implements AutoCloseable {
     }
 
     private static ServerCredentials credentials(
-            @Nullable EndpointTls tls, JsonCalls json, Transit transit, GroveConfig config) {
+            @Nullable EndpointTls tls, JsonCalls json, NetworkBuffers buffers, GroveConfig config) {
         return InternalNettyServerCredentials.create(ArrivingFrames.at(
                 tls == null ? new ClientPortPlain(json) : new ClientPortTls(tls.context(), json),
-                transit,
+                buffers,
                 messageBytesMax(config)));
     }
 

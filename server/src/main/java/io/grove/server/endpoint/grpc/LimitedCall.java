@@ -2,9 +2,9 @@ package io.grove.server.endpoint.grpc;
 
 import com.google.protobuf.MessageLite;
 import io.grove.api.v1.CommitResponse;
+import io.grove.server.endpoint.BufferBudget;
+import io.grove.server.endpoint.NetworkBuffers;
 import io.grove.server.endpoint.Overloads;
-import io.grove.server.endpoint.Transit;
-import io.grove.server.endpoint.TransitBytes;
 import io.grove.server.endpoint.grpc.mapping.ErrorMapping;
 import io.grove.server.request.Reply.Refusal;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 final class LimitedCall<T, R> extends SimpleForwardingServerCall<T, R> {
-    /** Smaller answers are covered by the size of their call, see {@link CallRoom}. */
+    /** Smaller answers are covered by the size of their call, see {@link CallMemory}. */
     private static final int COUNTED_BYTES_MIN = 512;
 
     /** Smaller answers are never refused. All answers to writes are smaller, except those to commits. */
@@ -30,8 +30,8 @@ final class LimitedCall<T, R> extends SimpleForwardingServerCall<T, R> {
     /** gRPC calls a stream ready as long as less than this waits in it. */
     private static final int READY_BYTES = 32 << 10;
 
-    private final Transit transit;
-    private final TransitBytes.@Nullable Holder answers;
+    private final NetworkBuffers buffers;
+    private final BufferBudget.@Nullable Holder answers;
     private final boolean isStream;
 
     // Guarded by this object.
@@ -42,9 +42,9 @@ final class LimitedCall<T, R> extends SimpleForwardingServerCall<T, R> {
     private int withheld;
 
     /** Counts the answers for this holder; null if the transport of the call counts them. */
-    LimitedCall(ServerCall<T, R> call, Transit transit, TransitBytes.@Nullable Holder answers) {
+    LimitedCall(ServerCall<T, R> call, NetworkBuffers buffers, BufferBudget.@Nullable Holder answers) {
         super(call);
-        this.transit = transit;
+        this.buffers = buffers;
         this.answers = answers;
         this.isStream = !call.getMethodDescriptor().getType().serverSendsOneMessage();
     }
@@ -100,7 +100,7 @@ final class LimitedCall<T, R> extends SimpleForwardingServerCall<T, R> {
             if (!(isRefusable ? answers.take(size) : answers.force(size))) {
                 // Without a refusal the connection is closing, and the client must not believe that nothing was done.
                 isClosed = !isRefusable;
-                refuse(transit.answers().refusal());
+                refuse(buffers.answers().refusal());
                 return;
             }
             unsentBytes += size;
@@ -140,7 +140,7 @@ final class LimitedCall<T, R> extends SimpleForwardingServerCall<T, R> {
     /** Ends the call, unless it has ended. */
     synchronized void refuse(Refusal refusal) {
         if (!isClosed) {
-            Overloads.count(transit.meters(), refusal);
+            Overloads.count(buffers.meters(), refusal);
             StatusRuntimeException error = ErrorMapping.toException(refusal);
             close(error.getStatus(), Objects.requireNonNullElseGet(error.getTrailers(), Metadata::new));
         }

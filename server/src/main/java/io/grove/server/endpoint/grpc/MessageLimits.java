@@ -1,9 +1,9 @@
 package io.grove.server.endpoint.grpc;
 
 import com.google.protobuf.Descriptors.Descriptor;
+import io.grove.server.endpoint.BufferBudget;
 import io.grove.server.endpoint.LargeRequests;
-import io.grove.server.endpoint.Transit;
-import io.grove.server.endpoint.TransitBytes;
+import io.grove.server.endpoint.NetworkBuffers;
 import io.grove.server.endpoint.grpc.mapping.RefusedException;
 import io.grpc.Context;
 import io.grpc.Metadata;
@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
  * one event at a time, in order. All services need {@link LateParsing}.
  */
 final class MessageLimits implements ServerInterceptor {
-    private final Transit transit;
+    private final NetworkBuffers buffers;
     private final LargeRequests large;
     private final int messageBytesMax;
 
-    MessageLimits(Transit transit, LargeRequests large, int messageBytesMax) {
-        this.transit = transit;
+    MessageLimits(NetworkBuffers buffers, LargeRequests large, int messageBytesMax) {
+        this.buffers = buffers;
         this.large = large;
         this.messageBytesMax = messageBytesMax;
     }
@@ -37,14 +37,14 @@ final class MessageLimits implements ServerInterceptor {
     @Override
     public <T, R> ServerCall.Listener<T> interceptCall(
             ServerCall<T, R> call, Metadata headers, ServerCallHandler<T, R> next) {
-        CallRoom room = ArrivingFrames.beginning();
-        LimitedCall<T, R> limited = new LimitedCall<>(call, transit, room == null ? null : room.answers());
+        CallMemory memory = ArrivingFrames.beginning();
+        LimitedCall<T, R> limited = new LimitedCall<>(call, buffers, memory == null ? null : memory.answers());
         boolean isStream = !call.getMethodDescriptor().getType().serverSendsOneMessage();
-        if (room != null && !room.begins(isStream, limited::refuse)) {
-            limited.refuse(transit.requests().refusal());
+        if (memory != null && !memory.begins(isStream, limited::refuse)) {
+            limited.refuse(buffers.requests().refusal());
             return new ServerCall.Listener<>() {};
         }
-        return new Intake<>(limited, next.startCall(limited, headers), room);
+        return new Intake<>(limited, next.startCall(limited, headers), memory);
     }
 
     /** The incoming side of a call. Thread-safe; the service is never called under its lock. */
@@ -52,7 +52,7 @@ final class MessageLimits implements ServerInterceptor {
         private final LimitedCall<T, ?> call;
         private final ServerCall.Listener<T> service;
         /** Null for a call that does not come through gRPC's transport. */
-        private final @Nullable CallRoom room;
+        private final @Nullable CallMemory memory;
 
         private final Descriptor type;
         private final Context context = Context.current();
@@ -67,12 +67,12 @@ final class MessageLimits implements ServerInterceptor {
         private long parkedBytes;
 
         /** Counts a waiting message of a call without a room. */
-        private TransitBytes.@Nullable Holder ownRoom;
+        private BufferBudget.@Nullable Holder ownMemory;
 
-        Intake(LimitedCall<T, ?> call, ServerCall.Listener<T> service, @Nullable CallRoom room) {
+        Intake(LimitedCall<T, ?> call, ServerCall.Listener<T> service, @Nullable CallMemory memory) {
             this.call = call;
             this.service = service;
-            this.room = room;
+            this.memory = memory;
             Object schema = Objects.requireNonNull(call.getMethodDescriptor().getSchemaDescriptor());
             type = ((ProtoMethodDescriptorSupplier) schema)
                     .getMethodDescriptor()
@@ -97,10 +97,10 @@ final class MessageLimits implements ServerInterceptor {
             }
             work += light.work();
             boolean isTurnOver = work > RequestBytes.LIGHT_FIELDS_MAX && !hasOneRequest();
-            if (isTurnOver && room != null) {
+            if (isTurnOver && memory != null) {
                 work = 0;
                 beginBacklog();
-                room.later(this::drain);
+                memory.later(this::drain);
             }
             pass(light);
             submitted(message);
@@ -111,10 +111,10 @@ final class MessageLimits implements ServerInterceptor {
         }
 
         private synchronized void handOver(RequestBytes message) {
-            if (room == null) {
-                ownRoom = transit.requests().open(refusal -> {});
-                if (!ownRoom.take(message.size())) {
-                    call.refuse(transit.requests().refusal());
+            if (memory == null) {
+                ownMemory = buffers.requests().open(refusal -> {});
+                if (!ownMemory.take(message.size())) {
+                    call.refuse(buffers.requests().refusal());
                     return;
                 }
             }
@@ -171,8 +171,8 @@ final class MessageLimits implements ServerInterceptor {
         }
 
         private void submitted(RequestBytes message) {
-            if (room != null) {
-                room.submitted(message.size());
+            if (memory != null) {
+                memory.submitted(message.size());
             }
         }
 
@@ -182,7 +182,7 @@ final class MessageLimits implements ServerInterceptor {
                 if (!call.isClosed()) {
                     service.onHalfClose();
                 }
-                closeOwnRoom();
+                closeOwnMemory();
             });
             long bytes = unpark();
             if (bytes > 0) {
@@ -196,9 +196,9 @@ final class MessageLimits implements ServerInterceptor {
             return bytes;
         }
 
-        private synchronized void closeOwnRoom() {
-            if (ownRoom != null) {
-                ownRoom.close();
+        private synchronized void closeOwnMemory() {
+            if (ownMemory != null) {
+                ownMemory.close();
             }
         }
 
@@ -222,7 +222,7 @@ final class MessageLimits implements ServerInterceptor {
         private void end(Runnable event) {
             call.over();
             synchronized (this) {
-                closeOwnRoom();
+                closeOwnMemory();
                 if (backlog != null) {
                     backlog.clear();
                 }

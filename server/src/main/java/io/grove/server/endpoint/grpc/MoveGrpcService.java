@@ -1,7 +1,7 @@
 package io.grove.server.endpoint.grpc;
 
+import io.grove.access.MoveState;
 import io.grove.access.Tenant;
-import io.grove.access.Transit;
 import io.grove.codec.FormatException;
 import io.grove.codec.MoveCodec;
 import io.grove.command.Command;
@@ -84,12 +84,12 @@ final class MoveGrpcService extends MoveServiceGrpc.MoveServiceImplBase {
                 .setStepBytesMax(services.config().get(Settings.REQUEST_BYTES_MAX));
         Tenant tenant = state.access().tenants().get(name);
         if (tenant != null) {
-            Transit transit = tenant.transit();
-            answer.setPhase(transit.phase().name())
-                    .setMark(transit.mark())
-                    .setDestination(transit.destination())
-                    .setLeaseMs(transit.leaseMs());
-            if (transit.phase() == Transit.Phase.LEFT) {
+            MoveState moveState = tenant.moveState();
+            answer.setPhase(moveState.phase().name())
+                    .setMark(moveState.mark())
+                    .setDestination(moveState.destination())
+                    .setLeaseMs(moveState.leaseMs());
+            if (moveState.phase() == MoveState.Phase.LEFT) {
                 TenantCopy.sessionsOf(state, tenant).stream()
                         .limit(SESSIONS_MAX)
                         .forEach(id -> answer.addSessions(id.value()));

@@ -9,7 +9,7 @@ import io.grove.history.v1.ReadHistoryResponse;
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.grpc.mapping.RefusedException;
 import io.grove.server.history.replay.TenantReplay;
-import io.grove.server.read.Sight;
+import io.grove.server.read.Visibility;
 import io.grove.server.request.Operation;
 import io.grove.server.request.Overload;
 import io.grove.server.request.RefusalReason;
@@ -64,10 +64,10 @@ final class TenantHistoryCalls {
     /** Begins a call, unless the caller owns no tenant that has its paths. It fails with {@link RefusedException}. */
     Optional<CompletableFuture<?>> begin(
             ReadHistoryRequest request, Caller caller, Origin.Builder origin, PacedStream<ReadHistoryResponse> answer) {
-        Sight sight = Sight.owned(services.core().state(), caller);
+        Visibility visibility = Visibility.owned(services.core().state(), caller);
         List<String> paths = request.getPathsList();
-        Tenant tenant = paths.isEmpty() || paths.size() > PATHS_MAX ? null : sight.tenantAt(paths.get(0));
-        if (tenant == null || !paths.stream().allMatch(path -> tenant.equals(sight.tenantAt(path)))) {
+        Tenant tenant = paths.isEmpty() || paths.size() > PATHS_MAX ? null : visibility.tenantAt(paths.get(0));
+        if (tenant == null || !paths.stream().allMatch(path -> tenant.equals(visibility.tenantAt(path)))) {
             return Optional.empty();
         }
         List<ZnodePath> tops;

@@ -11,7 +11,7 @@ import io.grove.server.endpoint.grpc.mapping.Headers;
 import io.grove.server.endpoint.grpc.mapping.RefusedException;
 import io.grove.server.endpoint.grpc.mapping.WatchMapping;
 import io.grove.server.pipeline.WatchStream;
-import io.grove.server.shares.TenantTurns;
+import io.grove.server.shares.FairTenantExecutor;
 import io.grove.server.watch.Watch;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
@@ -30,7 +30,7 @@ final class WatchGrpcService extends WatchServiceGrpc.WatchServiceImplBase {
     WatchGrpcService(EndpointServices services, Headers headers, Executor executor) {
         this.services = services;
         this.headers = headers;
-        this.executor = new TenantTurns(
+        this.executor = new FairTenantExecutor(
                 executor,
                 (turn, nanos) -> services.scheduler()
                         .schedule(() -> executor.execute(turn), TimeUnit.NANOSECONDS.toMillis(nanos)));

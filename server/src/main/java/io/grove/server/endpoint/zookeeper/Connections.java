@@ -17,7 +17,7 @@ final class Connections {
     private final Map<String, Integer> countByAddress = new ConcurrentHashMap<>();
     private final Map<String, LongAdder> quotaRefusals = new ConcurrentHashMap<>();
     private final LongAdder rejected = new LongAdder();
-    private final ReadOnlyTurns readOnlyTurns = new ReadOnlyTurns();
+    private final ReadOnlyAdmission readOnlyAdmission = new ReadOnlyAdmission();
 
     /** A connection was closed at once, because its address has too many. */
     void rejected() {
@@ -28,8 +28,8 @@ final class Connections {
         return rejected.sum();
     }
 
-    ReadOnlyTurns readOnlyTurns() {
-        return readOnlyTurns;
+    ReadOnlyAdmission readOnlyAdmission() {
+        return readOnlyAdmission;
     }
 
     /** One more comes from this address; returns how many there are now. */

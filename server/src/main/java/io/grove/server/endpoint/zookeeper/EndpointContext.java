@@ -2,7 +2,7 @@ package io.grove.server.endpoint.zookeeper;
 
 import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.LargeRequests;
-import io.grove.server.endpoint.Transit;
+import io.grove.server.endpoint.NetworkBuffers;
 import io.grove.server.time.Workers;
 
 /**
@@ -12,7 +12,7 @@ import io.grove.server.time.Workers;
  * @param connections those that are open
  * @param words answers the questions of monitoring
  * @param wordWorker on this thread, as some of them take their time
- * @param transit the room for large frames
+ * @param buffers the room for large frames
  * @param large decodes large requests
  * @param sasl evaluates the tokens of SASL
  */
@@ -21,6 +21,6 @@ record EndpointContext(
         Connections connections,
         FourLetterWords words,
         Workers wordWorker,
-        Transit transit,
+        NetworkBuffers buffers,
         LargeRequests large,
         SaslWork sasl) {}

@@ -1,6 +1,6 @@
 package io.grove.server.endpoint.zookeeper;
 
-import io.grove.server.endpoint.TransitBytes;
+import io.grove.server.endpoint.BufferBudget;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
@@ -27,7 +27,7 @@ final class Frames {
     private static final int KEEPER_READS_BYTES_MAX = 16 << 20;
 
     private final int bytesMax;
-    private final TransitBytes.Holder room;
+    private final BufferBudget.Holder memory;
     private ByteBuf bytes = Unpooled.EMPTY_BUFFER;
 
     /** The room of the frame that is being read, and that of the frames that were returned. */
@@ -37,8 +37,8 @@ final class Frames {
     private boolean isWaitingForRoom;
 
     /** With frames of at most so many bytes. Large ones are read only when there is room for them. */
-    Frames(int bytesMax, TransitBytes.Holder room) {
-        this.room = room;
+    Frames(int bytesMax, BufferBudget.Holder memory) {
+        this.memory = memory;
         this.bytesMax = bytesMax;
     }
 
@@ -98,7 +98,7 @@ final class Frames {
                 || opCode == OpCode.SET_WATCHES
                 || opCode == OpCode.SET_WATCHES_2;
         long needed = isList ? Math.max(length, Math.min(LIST_BYTES_MAX, (long) LIST_FACTOR * length)) : length;
-        isWaitingForRoom = !room.take(needed);
+        isWaitingForRoom = !memory.take(needed);
         reserved = isWaitingForRoom ? 0 : needed;
         return !isWaitingForRoom;
     }
@@ -111,7 +111,7 @@ final class Frames {
     /** The pipeline has accepted the requests of all frames so far. */
     void submitted() {
         if (held > 0) {
-            room.release(held);
+            memory.release(held);
             held = 0;
         }
     }

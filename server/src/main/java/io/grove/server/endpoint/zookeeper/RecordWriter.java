@@ -1,6 +1,6 @@
 package io.grove.server.endpoint.zookeeper;
 
-import io.grove.server.endpoint.TransitBytes;
+import io.grove.server.endpoint.BufferBudget;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufOutputStream;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufUtil;
@@ -29,11 +29,11 @@ final class RecordWriter {
 
     private final Channel channel;
     private final Traffic traffic;
-    private final TransitBytes.Holder room;
+    private final BufferBudget.Holder memory;
     private boolean isClosed;
 
-    RecordWriter(Channel channel, Traffic traffic, TransitBytes.Holder room) {
-        this.room = room;
+    RecordWriter(Channel channel, Traffic traffic, BufferBudget.Holder memory) {
+        this.memory = memory;
         this.channel = channel;
         this.traffic = traffic;
     }
@@ -75,10 +75,10 @@ final class RecordWriter {
     /** A frame that is already encoded. A large one is counted until it is sent; of small ones only few wait. */
     void write(ByteBuf frame) {
         int size = frame.readableBytes();
-        if (size <= TransitBytes.SMALL_BYTES) {
+        if (size <= BufferBudget.SMALL_BYTES) {
             Future<?> unused = channel.write(frame, channel.voidPromise());
-        } else if (room.force(size)) {
-            Future<?> unused = channel.write(frame).addListener(sent -> room.release(size));
+        } else if (memory.force(size)) {
+            Future<?> unused = channel.write(frame).addListener(sent -> memory.release(size));
         } else {
             frame.release();
             // At once, so that no later answer takes the place of this one.

@@ -78,13 +78,13 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
         this.sinceMs = services.ticker().wallMillis();
         frames = new Frames(
                 services.config().get(ZooKeeperSettings.REQUEST_BYTES_MAX),
-                endpoint.transit().requestsOf(channel));
+                endpoint.buffers().requestsOf(channel));
         times = new StreamTimes(services.meters(), services.ticker(), services.audit(), caller);
         drain = new SerialDrain(EventLoops.inTurns(channel.eventLoop()), this::drain);
         stream = services.core().pipeline().connectUnnumbered(caller, Runnable::run, drain::request, this::encode);
         drain.follow(services.core()::state, stream.outbox());
         RecordWriter writer =
-                new RecordWriter(channel, traffic, endpoint.transit().answersOf(channel));
+                new RecordWriter(channel, traffic, endpoint.buffers().answersOf(channel));
         SaslExchange sasl = new SaslExchange(endpoint, writer, this::afterDecoding);
         requests = new RequestIntake(stream, endpoint, times, writer, sasl, this::afterDecoding);
         answers = new AnswerWriter(stream, requests, times, traffic, writer);
@@ -288,9 +288,9 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
         if (answers.session() != null || answers.isEnded()) {
             return false;
         }
-        ReadOnlyTurns turns = endpoint.connections().readOnlyTurns();
+        ReadOnlyAdmission admission = endpoint.connections().readOnlyAdmission();
         if (endpoint.services().core().isInContact()) {
-            turns.reset();
+            admission.reset();
             Future<?> unused = channel.eventLoop()
                     .schedule(() -> beganReadOnly(handshake), ReadOnlyService.LOOK_MS, TimeUnit.MILLISECONDS);
             return false;
@@ -299,7 +299,7 @@ final class ZooKeeperConnection extends ChannelInboundHandlerAdapter {
             refuse("it has seen zxid " + handshake.request().getLastZxidSeen() + ", which this member has not");
             return true;
         }
-        if (!turns.admits(((InetSocketAddress) channel.remoteAddress()).getHostString())) {
+        if (!admission.admits(((InetSocketAddress) channel.remoteAddress()).getHostString())) {
             refuse("this member has no leader, and serves reads only to a client that comes back");
             return true;
         }

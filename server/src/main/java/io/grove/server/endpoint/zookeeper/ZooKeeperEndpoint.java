@@ -6,7 +6,7 @@ import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.EndpointTls;
 import io.grove.server.endpoint.EventLoops;
 import io.grove.server.endpoint.LargeRequests;
-import io.grove.server.endpoint.Transit;
+import io.grove.server.endpoint.NetworkBuffers;
 import io.grove.server.sasl.SaslSetupException;
 import io.grove.server.time.Workers;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
@@ -45,7 +45,7 @@ public final class ZooKeeperEndpoint implements AutoCloseable {
      *
      * @param tls secures its second port; null if there is none
      */
-    public ZooKeeperEndpoint(EndpointServices services, Transit transit, @Nullable EndpointTls tls) {
+    public ZooKeeperEndpoint(EndpointServices services, NetworkBuffers buffers, @Nullable EndpointTls tls) {
         this.services = services;
         this.tls = tls;
         commands = new HttpCommands(services, connections);
@@ -54,7 +54,7 @@ public final class ZooKeeperEndpoint implements AutoCloseable {
                 connections,
                 new FourLetterWords(services, connections),
                 wordWorker,
-                transit,
+                buffers,
                 new LargeRequests(parsers),
                 new SaslWork());
     }

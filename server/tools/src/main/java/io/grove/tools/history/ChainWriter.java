@@ -82,16 +82,16 @@ final class ChainWriter implements Replay.Listener, AutoCloseable {
 
     /** A replay that writes here. It continues after the files if they can be read, and else needs a snapshot. */
     Replay resume() throws IOException {
-        FollowedFiles files = FollowedFiles.list(folder);
+        BackupChain files = BackupChain.list(folder);
         if (files.isEmpty()) {
             return restart();
         }
         Replay replay = restart();
         isLoading = true;
         try {
-            new FollowedFolder(folder, lines).read(Moment.LATEST, replay);
+            new BackupChainHistory(folder, lines).read(Moment.LATEST, replay);
             Mark first = Objects.requireNonNull(base).mark();
-            for (FollowedFiles.Commands file : files.commands()) {
+            for (BackupChain.Commands file : files.commands()) {
                 commandBytes += file.last() > first.index() ? Files.size(file.path()) : 0;
             }
             lines.accept("the files in " + folder + " end at " + written + "; the backup continues there");
@@ -132,13 +132,13 @@ final class ChainWriter implements Replay.Listener, AutoCloseable {
     public boolean proven(Mark mark, MachineState state) throws IOException {
         if (isLoading) {
             if (base == null) {
-                base = new Base(mark, Files.size(folder.resolve(FollowedFiles.name(mark))), 0);
+                base = new Base(mark, Files.size(folder.resolve(BackupChain.name(mark))), 0);
             }
             written = mark;
             return true;
         }
         if (written == null) {
-            if (mark.index() < FollowedFiles.list(folder).end(ensemble)) {
+            if (mark.index() < BackupChain.list(folder).end(ensemble)) {
                 // The member is behind the files. It has not counted as an answer, and a later mark begins the chain.
                 return true;
             }
@@ -146,7 +146,7 @@ final class ChainWriter implements Replay.Listener, AutoCloseable {
         } else if (pending != null) {
             pending.commands().end(mark);
             commandBytes +=
-                    pending.file().complete(FollowedFiles.name(pending.before().index(), mark.index()));
+                    pending.file().complete(BackupChain.name(pending.before().index(), mark.index()));
             pending = null;
             written = mark;
         }
@@ -162,7 +162,7 @@ final class ChainWriter implements Replay.Listener, AutoCloseable {
 
     private boolean isBackupDue(Mark end) {
         Base last = base;
-        if (last != null && !Files.exists(folder.resolve(FollowedFiles.name(last.mark())))) {
+        if (last != null && !Files.exists(folder.resolve(BackupChain.name(last.mark())))) {
             lines.accept("the full backup of " + last.mark() + " has vanished from " + folder);
             base = null;
             return true;
@@ -179,7 +179,7 @@ final class ChainWriter implements Replay.Listener, AutoCloseable {
 
     private void backUp(Mark mark, MachineState state, long commandBytesThen) {
         long begin = System.nanoTime();
-        String name = FollowedFiles.name(mark);
+        String name = BackupChain.name(mark);
         try (PartFile file = new PartFile(folder.resolve("full"), OwnerOnly.file())) {
             SnapshotWriter.write(state, Optional.of(ensemble), file.out());
             base = new Base(mark, file.complete(name), commandBytesThen);
@@ -197,7 +197,7 @@ final class ChainWriter implements Replay.Listener, AutoCloseable {
             return;
         }
         try {
-            FollowedFiles.list(folder).keep(plan.keep(), ensemble);
+            BackupChain.list(folder).keep(plan.keep(), ensemble);
         } catch (IOException e) {
             lines.accept("old files could not be deleted: " + FileFault.text(e));
         }

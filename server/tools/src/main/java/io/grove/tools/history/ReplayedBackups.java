@@ -61,7 +61,7 @@ final class ReplayedBackups implements PastBackups {
     @Override
     public void follow(ClientConfig config, Plan plan, Future<?> stop, Consumer<String> lines) {
         try {
-            new Follower(config, plan, lines).run(stop);
+            new ContinuousBackup(config, plan, lines).run(stop);
         } catch (HeapTooSmallException e) {
             throw new PastException("HEAP_TOO_SMALL", String.valueOf(e.getMessage()));
         } catch (IOException e) {

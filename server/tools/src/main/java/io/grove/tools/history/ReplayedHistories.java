@@ -46,7 +46,7 @@ public final class ReplayedHistories implements Histories {
 
     /** The history in a continuous backup, or in a single one. */
     static History files(Path source, Consumer<String> remarks) {
-        return Files.isDirectory(source) ? new FollowedFolder(source, remarks) : new BackupHistory(source, remarks);
+        return Files.isDirectory(source) ? new BackupChainHistory(source, remarks) : new BackupHistory(source, remarks);
     }
 
     @Override

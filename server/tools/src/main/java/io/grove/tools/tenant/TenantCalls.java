@@ -1,6 +1,6 @@
 package io.grove.tools.tenant;
 
-import io.grove.access.Transit;
+import io.grove.access.MoveState;
 import io.grove.client.ClientConfig;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
@@ -29,12 +29,13 @@ public final class TenantCalls implements AutoCloseable {
      * A tenant at an ensemble.
      *
      * @param exists whether the ensemble has it
-     * @param transit how far its move is
+     * @param moveState how far its move is
      * @param sessions some of the sessions that have to end, if it has left
      * @param ensemble the id of the ensemble
      * @param stepBytesMax the largest step that the member takes
      */
-    public record Standing(boolean exists, Transit transit, List<Long> sessions, String ensemble, long stepBytesMax) {}
+    public record Standing(
+            boolean exists, MoveState moveState, List<Long> sessions, String ensemble, long stepBytesMax) {}
 
     /** Connects with the first call. */
     public TenantCalls(ClientConfig config) {
@@ -49,10 +50,10 @@ public final class TenantCalls implements AutoCloseable {
             MoveTenantResponse answer =
                     calls.call(MoveServiceGrpc.getMoveTenantMethod(), request).join();
             boolean exists = !answer.getPhase().isEmpty();
-            Transit.Phase phase = exists ? Transit.Phase.valueOf(answer.getPhase()) : Transit.Phase.NONE;
+            MoveState.Phase phase = exists ? MoveState.Phase.valueOf(answer.getPhase()) : MoveState.Phase.NONE;
             return new Standing(
                     exists,
-                    new Transit(phase, answer.getMark(), answer.getDestination(), answer.getLeaseMs()),
+                    new MoveState(phase, answer.getMark(), answer.getDestination(), answer.getLeaseMs()),
                     answer.getSessionsList(),
                     answer.getEnsemble(),
                     answer.getStepBytesMax());

@@ -1,9 +1,9 @@
 package io.grove.tools.tenant;
 
 import io.grove.Grove;
+import io.grove.access.MoveState;
+import io.grove.access.MoveState.Phase;
 import io.grove.access.Tenant;
-import io.grove.access.Transit;
-import io.grove.access.Transit.Phase;
 import io.grove.cli.TenantMoves;
 import io.grove.client.ClientConfig;
 import io.grove.client.GroveAdmin;
@@ -67,13 +67,15 @@ public final class TenantMover implements TenantMoves {
             if (here.ensemble().equals(there.ensemble())) {
                 throw refused("the source and the destination are the same ensemble");
             }
-            boolean hasLeft = here.transit().hasLeft();
-            if (hasLeft && there.transit().equals(Transit.settled(here.transit().mark()))) {
+            boolean hasLeft = here.moveState().hasLeft();
+            if (hasLeft
+                    && there.moveState()
+                            .equals(MoveState.settled(here.moveState().mark()))) {
                 from.apply(new Command.MoveTenant(
-                        TenantStep.CONFIRM, name, here.transit().mark()));
+                        TenantStep.CONFIRM, name, here.moveState().mark()));
                 return new Arrival(0, List.of());
             }
-            if (!hasLeft || here.transit().destination().isEmpty()) {
+            if (!hasLeft || here.moveState().destination().isEmpty()) {
                 if (hasLeft) {
                     freeze(source, from, "");
                 }
@@ -89,11 +91,11 @@ public final class TenantMover implements TenantMoves {
             long endedNanos = ticker.nanos();
             List<String> omissions = new ArrayList<>();
             TenantCopy copy = copy(from, omissions::add);
-            if (copy.tenant().transit().phase() != Phase.LEFT) {
+            if (copy.tenant().moveState().phase() != Phase.LEFT) {
                 throw refused("another command has unfrozen the tenant " + name);
             }
             long mark = send(copy, to, copy.state().zxid(), endedNanos);
-            if (!ask(from).transit().equals(copy.tenant().transit())) {
+            if (!ask(from).moveState().equals(copy.tenant().moveState())) {
                 throw refused("another command has unfrozen or discarded the tenant " + name);
             }
             Arrival arrival = finish(copy, to, omissions);
@@ -149,13 +151,13 @@ public final class TenantMover implements TenantMoves {
     @Override
     public void unfreeze(ClientConfig source, boolean isForced) throws InterruptedException {
         try (TenantCalls from = new TenantCalls(source)) {
-            Transit transit = ask(from).transit();
-            String destination = transit.destination();
-            if (transit.phase() == Phase.LEFT && !destination.isEmpty() && !isForced) {
+            MoveState moveState = ask(from).moveState();
+            String destination = moveState.destination();
+            if (moveState.phase() == Phase.LEFT && !destination.isEmpty() && !isForced) {
                 throw refused("the tenant " + name + " has left for the ensemble " + destination
                         + ": make sure that it is not served there, then add --force");
             }
-            awaitLeases(transit.phase() == Phase.LEFT ? transit.leaseMs() : 0);
+            awaitLeases(moveState.phase() == Phase.LEFT ? moveState.leaseMs() : 0);
             from.apply(new Command.MoveTenant(TenantStep.STAY, name, 0));
         }
     }
@@ -180,19 +182,19 @@ public final class TenantMover implements TenantMoves {
         } catch (IllegalArgumentException e) {
             throw refused("in this backup, " + e.getMessage());
         }
-        if (copy.tenant().transit().phase() == Phase.ARRIVING) {
+        if (copy.tenant().moveState().phase() == Phase.ARRIVING) {
             throw refused("this backup has only an incomplete copy of the tenant " + name);
         }
-        if (!copy.tenant().transit().hasLeft()) {
+        if (!copy.tenant().moveState().hasLeft()) {
             omissions.add("The tenant was not frozen for this backup: it lacks later writes,"
                     + " and its source may still serve it.");
-        } else if (!copy.tenant().transit().destination().isEmpty()) {
+        } else if (!copy.tenant().moveState().destination().isEmpty()) {
             omissions.add("The tenant had left for the ensemble "
-                    + copy.tenant().transit().destination()
+                    + copy.tenant().moveState().destination()
                     + ": this backup lacks the writes there, and that ensemble may still serve it.");
         }
         try (TenantCalls to = new TenantCalls(destination)) {
-            if (ask(to).transit().equals(Transit.settled(mark(copy)))) {
+            if (ask(to).moveState().equals(MoveState.settled(mark(copy)))) {
                 return new Arrival(0, List.of());
             }
             // The source may have continued since the backup. As for any restore, only the clock is above its zxids.
@@ -214,7 +216,7 @@ public final class TenantMover implements TenantMoves {
                                 + there.stepBytesMax());
             }
         });
-        if (there.transit().phase() == Phase.ARRIVING) {
+        if (there.moveState().phase() == Phase.ARRIVING) {
             progress.accept("Discarding an incomplete copy.");
             discard(to, there);
         }
@@ -235,7 +237,7 @@ public final class TenantMover implements TenantMoves {
         if (copy(to, omission -> {}).digest() != copy.digest()) {
             throw refused("the copy of " + name + " differs from its source, and is not served: repeat the command");
         }
-        long leaseMs = copy.tenant().transit().leaseMs();
+        long leaseMs = copy.tenant().moveState().leaseMs();
         awaitLeases(leaseMs - TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - endedNanos));
         return mark;
     }
@@ -258,7 +260,7 @@ public final class TenantMover implements TenantMoves {
     public boolean discard(ClientConfig ensemble, boolean isForced) {
         try (TenantCalls calls = new TenantCalls(ensemble)) {
             Standing standing = ask(calls);
-            if (standing.transit().phase() == Phase.LEFT && !isForced) {
+            if (standing.moveState().phase() == Phase.LEFT && !isForced) {
                 throw refused("no move of the tenant " + name + " has finished, so this may be its only copy:"
                         + " repeat `grove tenant move`, or make sure that another ensemble serves it and add --force");
             }
@@ -268,8 +270,8 @@ public final class TenantMover implements TenantMoves {
     }
 
     private void discard(TenantCalls calls, Standing first) {
-        Command.MoveTenant step =
-                new Command.MoveTenant(TenantStep.DISCARD, name, first.transit().mark());
+        Command.MoveTenant step = new Command.MoveTenant(
+                TenantStep.DISCARD, name, first.moveState().mark());
         for (Standing now = first; now.exists(); ) {
             now = calls.apply(step);
         }
@@ -291,12 +293,12 @@ public final class TenantMover implements TenantMoves {
     }
 
     private static long mark(TenantCopy copy) {
-        Transit transit = copy.tenant().transit();
-        return transit.hasLeft() ? transit.mark() : copy.state().zxid();
+        MoveState moveState = copy.tenant().moveState();
+        return moveState.hasLeft() ? moveState.mark() : copy.state().zxid();
     }
 
     private static void requireComplete(TenantCopy copy) {
-        if (copy.tenant().transit().phase() == Phase.ARRIVING) {
+        if (copy.tenant().moveState().phase() == Phase.ARRIVING) {
             throw refused(copy.tenant().whyFrozen());
         }
     }

@@ -2,7 +2,7 @@ package io.grove.server.endpoint.grpc.json;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.grove.server.endpoint.TransitBytes;
+import io.grove.server.endpoint.BufferBudget;
 import io.grove.server.http.HttpExchange;
 import io.grove.server.http.HttpQuestion;
 import io.grpc.Attributes;
@@ -34,7 +34,7 @@ final class ConnectReflection implements HttpExchange, MemberStream.Receiver {
     private final Attributes connection;
     private final EventLoop loop;
     private final Output output;
-    private final TransitBytes.Holder answers;
+    private final BufferBudget.Holder answers;
 
     private ByteString unread = ByteString.EMPTY;
     private int requestsBytes;
@@ -111,7 +111,7 @@ final class ConnectReflection implements HttpExchange, MemberStream.Receiver {
             answersBytes += answer.size();
             output.send(enveloped((byte) 0, answer), false);
         } else {
-            String why = calls.limits().transit().answers().refusal().message();
+            String why = calls.limits().buffers().answers().refusal().message();
             refuse(Status.RESOURCE_EXHAUSTED.withDescription(why), "OVERLOADED");
         }
     }

@@ -3,7 +3,7 @@ package io.grove.server.endpoint.grpc.json;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.grove.api.v1.CommitResponse;
-import io.grove.server.endpoint.TransitBytes;
+import io.grove.server.endpoint.BufferBudget;
 import io.grove.server.http.HttpAnswer;
 import io.grove.server.http.HttpExchange;
 import io.grove.server.http.HttpQuestion;
@@ -57,10 +57,10 @@ final class Exchange implements HttpExchange {
 
     /** What one request holds of its connection's memory. */
     private static final class Lease {
-        private final TransitBytes.Holder holder;
+        private final BufferBudget.Holder holder;
         private long held;
 
-        Lease(TransitBytes.Holder holder) {
+        Lease(BufferBudget.Holder holder) {
             this.holder = holder;
         }
 
@@ -119,7 +119,7 @@ final class Exchange implements HttpExchange {
 
     private void start(Attributes connection) {
         if (!bodyBytes.grow(question.length())) {
-            answer(calls.overloaded(question, calls.limits().transit().requests()));
+            answer(calls.overloaded(question, calls.limits().buffers().requests()));
             return;
         }
         bodyLimit =
@@ -140,7 +140,7 @@ final class Exchange implements HttpExchange {
         if (size > calls.limits().bodyBytesMax()) {
             answer(calls.tooLarge(question));
         } else if (!bodyBytes.grow(size)) {
-            answer(calls.overloaded(question, calls.limits().transit().requests()));
+            answer(calls.overloaded(question, calls.limits().buffers().requests()));
         } else {
             body.write(ByteBufUtil.getBytes(part), 0, part.readableBytes());
         }
@@ -193,7 +193,7 @@ final class Exchange implements HttpExchange {
         if (size < REFUSABLE_BYTES_MIN || message instanceof CommitResponse) {
             answerBytes.set(memory);
         } else if (!answerBytes.grow(memory)) {
-            answer(calls.overloaded(question, calls.limits().transit().answers()));
+            answer(calls.overloaded(question, calls.limits().buffers().answers()));
             return;
         }
         run(memory, () -> {

@@ -1,7 +1,7 @@
 package io.grove.server.endpoint.grpc.json;
 
 import com.google.protobuf.ByteString;
-import io.grove.server.endpoint.TransitBytes;
+import io.grove.server.endpoint.BufferBudget;
 import io.grove.server.http.Connections;
 import io.grove.server.http.HeadOnly;
 import io.grove.server.http.HttpAnswer;
@@ -56,7 +56,7 @@ public final class Http2Calls extends Http2FrameListenerDecorator {
     private @Nullable Attributes connection;
 
     /** A stream with the memory that it holds until it is closed. */
-    private record Taken(HttpExchange exchange, TransitBytes.Holder holder, long bytes) {}
+    private record Taken(HttpExchange exchange, BufferBudget.Holder holder, long bytes) {}
 
     private Http2Calls(JsonCalls calls, GrpcHttp2ConnectionHandler grpc, Http2FrameListener next) {
         super(next);
@@ -142,12 +142,12 @@ public final class Http2Calls extends Http2FrameListenerDecorator {
             bytes += HEADER_BYTES
                     + 2L * (header.getKey().length() + header.getValue().length());
         }
-        TransitBytes.Holder holder = JsonCalls.room(connection).requests();
+        BufferBudget.Holder holder = JsonCalls.room(connection).requests();
         if (holder.take(bytes)) {
             return new Taken(begin(context, id, question, connection), holder, bytes);
         }
         holder.force(bytes);
-        HttpAnswer refusal = calls.overloaded(question, calls.limits().transit().requests());
+        HttpAnswer refusal = calls.overloaded(question, calls.limits().buffers().requests());
         context.executor().execute(() -> answer(context, id, refusal, question.isHead()));
         return new Taken(HeadOnly.ANSWERED, holder, bytes);
     }

@@ -2,10 +2,10 @@ package io.grove.server.endpoint.grpc.json;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.grove.server.endpoint.BufferBudget;
 import io.grove.server.endpoint.LargeRequests;
+import io.grove.server.endpoint.NetworkBuffers;
 import io.grove.server.endpoint.Overloads;
-import io.grove.server.endpoint.Transit;
-import io.grove.server.endpoint.TransitBytes;
 import io.grove.server.http.Connections;
 import io.grove.server.http.HeadOnly;
 import io.grove.server.http.HttpAnswer;
@@ -51,13 +51,13 @@ public final class JsonCalls implements HttpService {
      *
      * @param bodyBytesMax largest body
      * @param bodyMs how long the client may take to send it
-     * @param transit the memory for the bodies and answers of all connections
+     * @param buffers the memory for the bodies and answers of all connections
      * @param large reads and prints long JSON
      */
-    public record Limits(int bodyBytesMax, long bodyMs, Transit transit, LargeRequests large) {}
+    public record Limits(int bodyBytesMax, long bodyMs, NetworkBuffers buffers, LargeRequests large) {}
 
     /** The memory that one connection holds. */
-    record Room(TransitBytes.Holder requests, TransitBytes.Holder answers) {}
+    record Room(BufferBudget.Holder requests, BufferBudget.Holder answers) {}
 
     /**
      * Creates it.
@@ -95,7 +95,7 @@ public final class JsonCalls implements HttpService {
     public Attributes opened(Attributes connection) {
         Channel channel = Objects.requireNonNull(connection.get(Connections.CHANNEL));
         Room room =
-                new Room(limits.transit().requestsOf(channel), limits.transit().answersOf(channel));
+                new Room(limits.buffers().requestsOf(channel), limits.buffers().answersOf(channel));
         return connections.transportReady(connection.toBuilder().set(ROOM, room).build());
     }
 
@@ -223,9 +223,9 @@ public final class JsonCalls implements HttpService {
     }
 
     /** A pool has no room for the body or for the answer of a read. */
-    HttpAnswer overloaded(HttpQuestion question, TransitBytes pool) {
+    HttpAnswer overloaded(HttpQuestion question, BufferBudget pool) {
         Refusal refusal = pool.refusal();
-        Overloads.count(limits.transit().meters(), refusal);
+        Overloads.count(limits.buffers().meters(), refusal);
         return refused(question, 429, Code.RESOURCE_EXHAUSTED, "OVERLOADED", refusal.message())
                 .with("retry-after", "1");
     }

@@ -9,7 +9,7 @@ import io.grove.server.audit.AuditFilter;
 import io.grove.server.audit.AuditPage;
 import io.grove.server.audit.AuditQuery;
 import io.grove.server.audit.AuditRecord.Client;
-import io.grove.server.read.Sight;
+import io.grove.server.read.Visibility;
 import java.util.Set;
 
 /** Translates the search for records. */
@@ -39,7 +39,7 @@ public final class AuditMapping {
                 size == 0 ? PAGE_SIZE : (int) Math.min(size, PAGE_SIZE_MAX),
                 request.getPageToken(),
                 request.getAfterToken(),
-                request.getAsOwner() ? Sight.ofOwners(state, request.getTenantsList()) : Sight.WHOLE);
+                request.getAsOwner() ? Visibility.ofOwners(state, request.getTenantsList()) : Visibility.WHOLE);
         if (!query.hasGoodTokens()) {
             throw RefusedException.badArguments("page_token or after_token is not one that a member has answered");
         }

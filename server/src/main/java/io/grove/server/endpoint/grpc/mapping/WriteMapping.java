@@ -34,7 +34,7 @@ import io.grove.command.Result;
 import io.grove.server.pipeline.RequestPipeline;
 import io.grove.server.request.Credential;
 import io.grove.server.request.Request;
-import io.grove.server.watch.Turn;
+import io.grove.server.watch.QueueHead;
 import io.grove.tree.Acl;
 import io.grove.tree.CreateMode;
 import io.grove.tree.FirstNumbers;
@@ -74,7 +74,7 @@ final class WriteMapping {
         ZnodePath queue = new ZnodePath(slash == 0 ? "/" : command.path().substring(0, slash));
         String prefix = command.path().substring(slash + 1);
         return new Request.TurnWatch(
-                WatchMapping.watchId(asked.getWatchId()), new Turn(queue, prefix, Math.max(1, asked.getPlaces())));
+                WatchMapping.watchId(asked.getWatchId()), new QueueHead(queue, prefix, Math.max(1, asked.getPlaces())));
     }
 
     /** A create request of a unary call, which names the owner. */

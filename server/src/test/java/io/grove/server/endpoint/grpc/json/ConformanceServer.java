@@ -11,7 +11,7 @@ import com.google.protobuf.Message;
 import io.grove.server.config.ConfigLoader;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.endpoint.LargeRequests;
-import io.grove.server.endpoint.Transit;
+import io.grove.server.endpoint.NetworkBuffers;
 import io.grove.server.endpoint.grpc.ClientPortPlain;
 import io.grove.server.http.PageGuard;
 import io.grove.server.metrics.ServerMeters;
@@ -80,12 +80,13 @@ public final class ConformanceServer {
         GroveConfig config = ConfigLoader.load(
                         List.of("--cluster=test", "--member=m1", "--members=m1=127.0.0.1:1:2:3", "--data=unused"))
                 .config();
-        Transit transit = Transit.of(config, new SystemTicker(), new ServerMeters(new SimpleMeterRegistry()));
+        NetworkBuffers buffers =
+                NetworkBuffers.of(config, new SystemTicker(), new ServerMeters(new SimpleMeterRegistry()));
         JsonCalls calls = new JsonCalls(
                 List.of(ConformanceService.of(type("UnaryRequest").getFile())),
                 List.of("x-conformance-test"),
                 new ServerTransportFilter() {},
-                new JsonCalls.Limits(bodyBytesMax, 30_000, transit, new LargeRequests(Runnable::run)),
+                new JsonCalls.Limits(bodyBytesMax, 30_000, buffers, new LargeRequests(Runnable::run)),
                 PageGuard.of(config));
         return NettyServerBuilder.forAddress(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),

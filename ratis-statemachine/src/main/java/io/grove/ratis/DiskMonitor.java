@@ -1,0 +1,159 @@
+package io.grove.ratis;
+
+import io.grove.ratis.folder.MemberMemory;
+import io.grove.ratis.folder.RatisSettings;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.ratis.util.Timestamp;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes the {@link MemberMemory} periodically and forces it to disk. So it detects a volume that has failed, is
+ * read-only, full or stalls before Ratis does, which would then block all writes or continue with a dead log. Ratis
+ * commits nothing on a leader that cannot force its own log, even if the other members have the entries; so a leader
+ * whose disk stalls transfers leadership, and stops if that fails. A follower only logs the stall, because the others
+ * continue without it.
+ */
+final class DiskMonitor implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(DiskMonitor.class);
+    private static final long PROBE_MS_MAX = 1_000;
+    private static final long LOOK_MS_MAX = 500;
+    private static final long CLOSE_MS = 2_000;
+
+    private final RatisSettings.Disk settings;
+    private final Path folder;
+    private final Member member;
+    private final FailStop failStop;
+    private final DiskProbe probe;
+    private final ScheduledExecutorService prober;
+    private final ScheduledExecutorService checker;
+    private final long checkMs;
+
+    private volatile boolean isStarted;
+    private volatile long stalledMs;
+    private final AtomicLong stalls = new AtomicLong();
+
+    // Used by the watching thread only.
+    private long probesSeen;
+    private Timestamp checkedAt = Timestamp.currentTime();
+    private boolean isStallReported;
+
+    /** How the disk watch acts on the member. */
+    interface Member {
+        /** The member's memory. Reading it touches no disk, except for the file with the member list. */
+        MemberMemory memory() throws IOException;
+
+        /** Whether the member leads an ensemble of several members. */
+        boolean leadsOthers();
+
+        /** Tries to transfer leadership, within a time limit. */
+        void handOver();
+
+        /** Frees space, if possible. */
+        void purge();
+
+        /** Deletes at once the history that the free space no longer allows. */
+        default void pruneHistory() {}
+    }
+
+    DiskMonitor(RatisSettings.Disk settings, Path folder, Member member, FailStop failStop) {
+        this.settings = settings;
+        this.folder = folder;
+        this.member = member;
+        this.failStop = failStop;
+        this.probe = new DiskProbe(settings, folder, member, failStop);
+        this.prober = Timers.named("grove-disk-probe");
+        this.checker = Timers.named("grove-disk-watch");
+        this.checkMs = Math.min(LOOK_MS_MAX, settings.stallMaxMs() / 4);
+    }
+
+    void start() {
+        isStarted = true;
+        long probeMs = Math.min(PROBE_MS_MAX, settings.stallMaxMs() / 4);
+        ScheduledFuture<?> probing = prober.scheduleWithFixedDelay(probe::run, 0, probeMs, TimeUnit.MILLISECONDS);
+        ScheduledFuture<?> looking =
+                checker.scheduleWithFixedDelay(this::checkAgain, checkMs, checkMs, TimeUnit.MILLISECONDS);
+        LOG.debug("event=disk_watched by={},{}", probing, looking);
+    }
+
+    /** Whatever goes wrong once, the next check takes place. */
+    private void checkAgain() {
+        try {
+            check();
+        } catch (RuntimeException | Error e) {
+            LOG.error("event=disk_not_watched", e);
+        }
+    }
+
+    /** Counts only time during which this process ran: a pause of the process is no stall of the disk. */
+    private void check() {
+        long sinceMs = Math.min(checkedAt.elapsedTimeMs(), 2 * checkMs);
+        checkedAt = Timestamp.currentTime();
+        boolean isSameProbe = probe.isProbing() && probe.count() == probesSeen;
+        probesSeen = probe.count();
+        long stalled = isSameProbe ? stalledMs + sinceMs : 0;
+        stalledMs = stalled;
+        if (stalled >= settings.stallMaxMs()) {
+            stalled(stalled);
+        } else if (isStallReported && stalled == 0) {
+            LOG.info("event=disk_recovered folder={}", folder);
+            isStallReported = false;
+        }
+    }
+
+    private void stalled(long forMs) {
+        boolean leads = member.leadsOthers();
+        if (!isStallReported) {
+            isStallReported = true;
+            stalls.incrementAndGet();
+            LOG.warn("event=disk_stalled folder={} for_ms={} leads={}", folder, forMs, leads);
+            if (leads) {
+                // This may wait for a lock whose owner waits for the disk.
+                Thread thread = new Thread(member::handOver, "grove-disk-hand-over");
+                thread.setDaemon(true);
+                thread.start();
+            }
+        } else if (leads && forMs >= 2 * settings.stallMaxMs()) {
+            failStop.stop(
+                    "the disk of data folder " + folder + " has stalled for " + forMs
+                            + " ms, and leadership could not be handed over",
+                    null);
+        }
+    }
+
+    /** Free bytes at the last check; -1 before the first. */
+    long freeBytes() {
+        return probe.freeBytes();
+    }
+
+    /** How long the current write has taken, once it is late; otherwise 0. */
+    long stalledMs() {
+        return stalledMs >= settings.stallMaxMs() ? stalledMs : 0;
+    }
+
+    long stalls() {
+        return stalls.get();
+    }
+
+    /** Writes the memory a last time, if the disk allows it. */
+    @Override
+    public void close() {
+        checker.shutdownNow();
+        if (isStarted) {
+            prober.execute(probe::run);
+        }
+        prober.shutdown();
+        try {
+            if (!prober.awaitTermination(CLOSE_MS, TimeUnit.MILLISECONDS)) {
+                LOG.warn("event=disk_stalled_at_close folder={}", folder);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

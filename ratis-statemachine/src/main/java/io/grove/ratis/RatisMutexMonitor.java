@@ -1,0 +1,51 @@
+package io.grove.ratis;
+
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+
+/**
+ * Stops a member in which Ratis no longer releases its server lock. Such a member answers no other member, and nothing
+ * else would show that. Thread-safe.
+ */
+final class RatisMutexMonitor {
+    private final Object lock;
+    private final LongSupplier diskStalledMs;
+    private final FailStop failStop;
+    private final int looksMax;
+    private final AtomicLong passes = new AtomicLong();
+
+    // Used by the watching thread only.
+    private long passesSeen;
+    private int missed;
+
+    /**
+     * @param lock Ratis's server lock
+     * @param looksMax number of checks without a pass after which the member stops. Checks are counted instead of time,
+     *     because a pause of the process also stops the threads that would release the lock
+     * @param diskStalledMs how long the disk has not answered, because the owner of the lock may wait for it; 0 when
+     *     the disk answers
+     */
+    RatisMutexMonitor(Object lock, int looksMax, LongSupplier diskStalledMs, FailStop failStop) {
+        this.lock = lock;
+        this.looksMax = looksMax;
+        this.diskStalledMs = diskStalledMs;
+        this.failStop = failStop;
+    }
+
+    /** Takes the lock and releases it. Called again and again, on its own thread. */
+    void pass() {
+        synchronized (lock) {
+            passes.incrementAndGet();
+        }
+    }
+
+    /** Called by one thread, several times a second. */
+    void check() {
+        long now = passes.get();
+        missed = now == passesSeen && diskStalledMs.getAsLong() == 0 ? missed + 1 : 0;
+        passesSeen = now;
+        if (missed >= looksMax) {
+            failStop.stop("Ratis does not release its lock", null);
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package io.grove.ratis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.grove.ratis.folder.MemberMemory;
+import io.grove.ratis.folder.RatisSettings;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DiskMonitorTest {
+    private final AtomicInteger probes = new AtomicInteger();
+    private final AtomicInteger stops = new AtomicInteger();
+
+    /** Otherwise nothing would notice from then on that the disk has failed. */
+    @Test
+    void watchesOnAfterAnError(@TempDir Path folder) {
+        DiskMonitor.Member failing = new DiskMonitor.Member() {
+            @Override
+            public MemberMemory memory() {
+                probes.incrementAndGet();
+                throw new AssertionError("on purpose");
+            }
+
+            @Override
+            public boolean leadsOthers() {
+                return false;
+            }
+
+            @Override
+            public void handOver() {}
+
+            @Override
+            public void purge() {}
+        };
+        FailStop failStop = new FailStop(why -> stops.incrementAndGet());
+        try (DiskMonitor monitor = new DiskMonitor(new RatisSettings.Disk(0, 400), folder, failing, failStop)) {
+            monitor.start();
+
+            await().atMost(Duration.ofSeconds(30)).until(() -> probes.get() > 2);
+        }
+        assertThat(stops).hasValue(0);
+    }
+}

@@ -1,0 +1,50 @@
+package io.grove.ratis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+class RatisMutexMonitorTest {
+    private static final int LOOKS_MAX = 3;
+
+    private final List<String> failures = new CopyOnWriteArrayList<>();
+    private final AtomicLong diskStalledMs = new AtomicLong();
+    private final RatisMutexMonitor monitor =
+            new RatisMutexMonitor(new Object(), LOOKS_MAX, diskStalledMs::get, new FailStop(failures::add));
+
+    @Test
+    void aLockThatIsNotReleasedEndsTheMember() {
+        monitor.pass();
+        for (int look = 0; look <= LOOKS_MAX; look++) {
+            monitor.check();
+        }
+        await().atMost(20, TimeUnit.SECONDS)
+                .untilAsserted(() -> assertThat(failures).containsExactly("Ratis does not release its lock"));
+    }
+
+    @Test
+    void aLockThatIsReleasedNowAndThenDoesNot() {
+        for (int look = 0; look < 10 * LOOKS_MAX; look++) {
+            if (look % LOOKS_MAX == 0) {
+                monitor.pass();
+            }
+            monitor.check();
+        }
+        assertThat(failures).isEmpty();
+    }
+
+    /** Ratis writes votes, and waits for room in its queue, under the lock. */
+    @Test
+    void aDiskThatStallsIsNoFaultOfTheLock() {
+        diskStalledMs.set(10_000);
+        for (int look = 0; look < 10 * LOOKS_MAX; look++) {
+            monitor.check();
+        }
+        assertThat(failures).isEmpty();
+    }
+}

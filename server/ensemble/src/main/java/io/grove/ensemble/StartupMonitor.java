@@ -1,0 +1,66 @@
+package io.grove.ensemble;
+
+import static io.grove.ensemble.Deadline.seconds;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+
+/**
+ * Waits for members that start, however slow the machine is, and stops when there is no more progress. Progress means
+ * that a member waits for something new; repeated elections are no progress.
+ */
+final class StartupMonitor {
+    private static final Duration LOOK = Duration.ofMillis(200);
+
+    private final Duration stillMax;
+    private final Duration reportEvery;
+    private final Consumer<String> reporter;
+
+    /** Describes what is missing now, with a line for each member that is not ready; empty when all are ready. */
+    interface Missing {
+        List<String> look() throws EnsembleException;
+    }
+
+    /**
+     * Creates one.
+     *
+     * @param stillMax gives up when nothing has moved for this duration
+     * @param reportEvery how often it reports what it waits for
+     * @param reporter receives these reports, each one line
+     */
+    StartupMonitor(Duration stillMax, Duration reportEvery, Consumer<String> reporter) {
+        this.stillMax = stillMax;
+        this.reportEvery = reportEvery;
+        this.reporter = reporter;
+    }
+
+    void await(Missing missing) throws InterruptedException, TimeoutException, EnsembleException {
+        Deadline begun = Deadline.after(Duration.ZERO);
+        Deadline still = Deadline.after(stillMax);
+        Deadline report = Deadline.after(reportEvery);
+        Set<String> seen = new HashSet<>();
+        while (true) {
+            boolean isStill = still.isOver();
+            List<String> now = missing.look();
+            if (now.isEmpty()) {
+                return;
+            }
+            String what = String.join("; ", now);
+            if (seen.addAll(now)) {
+                still = Deadline.after(stillMax);
+            } else if (isStill) {
+                throw new TimeoutException("not ready after " + seconds(begun.elapsed())
+                        + ", and nothing has moved for " + seconds(stillMax) + ": " + what);
+            }
+            if (report.isOver()) {
+                reporter.accept("Waiting for " + seconds(begun.elapsed()) + ": " + what);
+                report = Deadline.after(reportEvery);
+            }
+            Deadline.after(LOOK).pause(LOOK);
+        }
+    }
+}

@@ -1,0 +1,186 @@
+package io.grove.server.endpoint;
+
+import io.grove.server.request.Overload;
+import io.grove.server.request.Reply.Refusal;
+import io.grove.server.time.Ticker;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * Limits the memory of messages between the network and the pipeline, in one direction: requests until they are parsed,
+ * or answers until the network has taken them. Each connection is a holder.
+ *
+ * <ul>
+ *   <li>A holder gets {@link #SMALL_BYTES} in any case, and more only if as much stays free as it then holds. So a
+ *       request finds room however many larger ones there are.
+ *   <li>Some bytes cannot be refused. When they exceed the limit, the largest holder is disconnected.
+ *   <li>When a holder is refused, all holders that have not moved their bytes within the patience are disconnected.
+ * </ul>
+ *
+ * <p>Thread-safe; its lock is a leaf.
+ */
+public final class BufferBudget {
+    /** What a connection may always hold. */
+    public static final int SMALL_BYTES = 64 << 10;
+
+    private static final long RETRY_AFTER_MS = 100;
+
+    private final Overload limit;
+    private final long bytesMax;
+    private final long patienceNanos;
+    private final Ticker ticker;
+
+    // Guarded by this object.
+    private final Set<Holder> holders = new HashSet<>();
+    private long bytes;
+    private long checkedNanos;
+
+    /** An empty pool. */
+    public BufferBudget(Overload limit, long bytesMax, long patienceMs, Ticker ticker) {
+        this.limit = limit;
+        this.bytesMax = bytesMax;
+        this.patienceNanos = TimeUnit.MILLISECONDS.toNanos(patienceMs);
+        this.ticker = ticker;
+        this.checkedNanos = ticker.nanos();
+    }
+
+    /**
+     * A new holder, which has to be closed.
+     *
+     * @param disconnect ends its connection for the given reason; called at most once, from any thread, and must not
+     *     block or call back
+     */
+    public synchronized Holder open(Consumer<Refusal> disconnect) {
+        Holder holder = new Holder(disconnect);
+        holders.add(holder);
+        return holder;
+    }
+
+    /** The answer for a client whose bytes were not taken. */
+    public Refusal refusal() {
+        String what = limit == Overload.BYTES ? "requests that are being read" : "answers that are being sent";
+        return Refusal.overloaded(
+                limit,
+                "this member has " + bytesMax + " bytes for " + what
+                        + ", and a connection may hold no more than is free",
+                RETRY_AFTER_MS);
+    }
+
+    synchronized long bytes() {
+        return bytes;
+    }
+
+    /** Closes the holders that are stuck. Looks at most ten times within the patience, because it looks at all. */
+    private List<Holder> closeStuck() {
+        long now = ticker.nanos();
+        if (now - checkedNanos < patienceNanos / 10) {
+            return List.of();
+        }
+        checkedNanos = now;
+        List<Holder> stuck = holders.stream()
+                .filter(holder -> holder.held > SMALL_BYTES && now - holder.dueSinceNanos > patienceNanos)
+                .toList();
+        stuck.forEach(Holder::close);
+        return stuck;
+    }
+
+    private List<Holder> closeLargest() {
+        if (bytes <= bytesMax) {
+            return List.of();
+        }
+        List<Holder> closed = new ArrayList<>();
+        while (bytes > bytesMax) {
+            Holder largest = holders.stream()
+                    .max(Comparator.comparingLong(holder -> holder.held))
+                    .orElseThrow();
+            largest.close();
+            closed.add(largest);
+        }
+        return closed;
+    }
+
+    private void disconnect(List<Holder> closed) {
+        for (Holder holder : closed) {
+            holder.disconnect.accept(refusal());
+        }
+    }
+
+    /** The bytes of one connection. After it is closed it holds nothing and gets nothing. */
+    public final class Holder implements AutoCloseable {
+        private final Consumer<Refusal> disconnect;
+
+        // Guarded by the pool.
+        private long held;
+        private boolean isClosed;
+        /** What it has to release to count as moving: all that it held at the time below. */
+        private long due;
+
+        private long dueSinceNanos;
+
+        private Holder(Consumer<Refusal> disconnect) {
+            this.disconnect = disconnect;
+        }
+
+        /** Takes bytes if there is room for them; they have to be released. */
+        public boolean take(long more) {
+            return take(more, false);
+        }
+
+        /** Takes bytes that cannot be refused; returns false if this holder was disconnected instead. */
+        public boolean force(long more) {
+            return take(more, true);
+        }
+
+        private boolean take(long more, boolean isForced) {
+            boolean isTaken;
+            List<Holder> closed;
+            synchronized (BufferBudget.this) {
+                if (isClosed) {
+                    return false;
+                }
+                isTaken = isForced || held + more <= Math.max(SMALL_BYTES, bytesMax - bytes - more);
+                if (isTaken) {
+                    add(more);
+                }
+                closed = isTaken ? closeLargest() : closeStuck();
+                isTaken &= !isClosed;
+            }
+            disconnect(closed);
+            return isTaken;
+        }
+
+        private void add(long more) {
+            boolean wasSmall = held <= SMALL_BYTES;
+            held += more;
+            bytes += more;
+            due += Math.min(0, more);
+            if (held > SMALL_BYTES && (wasSmall || due <= 0)) {
+                due = held;
+                dueSinceNanos = ticker.nanos();
+            }
+        }
+
+        /** Returns bytes that were taken. */
+        public void release(long taken) {
+            synchronized (BufferBudget.this) {
+                if (!isClosed) {
+                    add(-taken);
+                }
+            }
+        }
+
+        @Override
+        public void close() {
+            synchronized (BufferBudget.this) {
+                release(held);
+                isClosed = true;
+                holders.remove(this);
+            }
+        }
+    }
+}

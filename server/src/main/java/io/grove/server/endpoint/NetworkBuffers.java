@@ -1,0 +1,76 @@
+package io.grove.server.endpoint;
+
+import io.grove.server.config.GroveConfig;
+import io.grove.server.config.HeapShare;
+import io.grove.server.config.Settings;
+import io.grove.server.config.ZooKeeperSettings;
+import io.grove.server.metrics.ServerMeters;
+import io.grove.server.request.Overload;
+import io.grove.server.time.Ticker;
+import io.grpc.netty.shaded.io.netty.channel.Channel;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The room for messages between the network and the pipeline, which all client ports share.
+ *
+ * @param requests those that are being read and parsed
+ * @param answers those that the network has not taken yet
+ * @param meters counts the connections that had to give way
+ */
+public record NetworkBuffers(BufferBudget requests, BufferBudget answers, ServerMeters meters) {
+    private static final Logger LOG = LoggerFactory.getLogger(NetworkBuffers.class);
+
+    private static final long BYTES_MIN = 32 << 20;
+
+    /** A message may be twice as large as a request, and a connection may hold half of the room. */
+    private static final int LARGEST_REQUESTS = 5;
+
+    /** Requests wait on the heap and get a share of it. Answers wait outside, where Java allows as much again. */
+    public static NetworkBuffers of(GroveConfig config, Ticker ticker, ServerMeters meters) {
+        long heap = Runtime.getRuntime().maxMemory();
+        long largest =
+                Math.max(config.get(Settings.REQUEST_BYTES_MAX), config.get(ZooKeeperSettings.REQUEST_BYTES_MAX));
+        long least = Math.max(BYTES_MIN, LARGEST_REQUESTS * largest);
+        long patienceMs = config.get(Settings.REQUEST_TIMEOUT);
+        return new NetworkBuffers(
+                new BufferBudget(Overload.BYTES, Math.max(least, HeapShare.TRANSIT.bytes()), patienceMs, ticker),
+                new BufferBudget(Overload.OUTBOX, Math.max(least, heap / 4), patienceMs, ticker),
+                meters);
+    }
+
+    /** The requests of a connection, until it is closed. */
+    public BufferBudget.Holder requestsOf(Channel channel) {
+        return holder(requests, channel);
+    }
+
+    /** The answers of a connection, until it is closed. */
+    public BufferBudget.Holder answersOf(Channel channel) {
+        return holder(answers, channel);
+    }
+
+    private BufferBudget.Holder holder(BufferBudget pool, Channel channel) {
+        BufferBudget.Holder holder = pool.open(refusal -> {
+            Overloads.count(meters, refusal);
+            cutOff(channel, refusal.message());
+        });
+        Future<?> unused = channel.closeFuture().addListener(closed -> holder.close());
+        return holder;
+    }
+
+    /** Closes a connection soon, past its handlers, which would wait for the client. From any thread. */
+    public static void cutOff(Channel channel, String reason) {
+        LOG.info("event=client_cut_off client={} reason=\"{}\"", channel.remoteAddress(), reason);
+        try {
+            channel.eventLoop().execute(() -> {
+                if (channel.isOpen()) {
+                    Future<?> unused = channel.pipeline().firstContext().close();
+                }
+            });
+        } catch (RejectedExecutionException ended) {
+            // The member stops, and closes all connections.
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package io.grove.server.endpoint.zookeeper;
+
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * Decides which clients a member without a leader serves with reads. Thread-safe.
+ *
+ * <p>The member cannot know whether the others are well. Some clients, such as ClickHouse, allow read-only service
+ * although they write, and always begin at the member that they prefer. So the member sends every other connection of
+ * an address away: its client tries the other members, and is served here when it comes back.
+ */
+final class ReadOnlyAdmission {
+    private static final int ADDRESSES_MAX = 100_000;
+
+    private final Set<String> sentAway = new HashSet<>();
+
+    /** Whether this connection from an address is served. */
+    synchronized boolean admits(String address) {
+        if (sentAway.remove(address)) {
+            return true;
+        }
+        if (sentAway.size() == ADDRESSES_MAX) {
+            sentAway.clear();
+        }
+        sentAway.add(address);
+        return false;
+    }
+
+    /** The member has a leader, so the next outage begins anew. */
+    synchronized void reset() {
+        sentAway.clear();
+    }
+}

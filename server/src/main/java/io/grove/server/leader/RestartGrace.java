@@ -1,0 +1,70 @@
+package io.grove.server.leader;
+
+import io.grove.replication.Leadership;
+import io.grove.replication.MemberId;
+import io.grove.server.config.GroveConfig;
+import io.grove.server.config.Settings;
+import io.grove.server.time.Ticker;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The time after a start in which clients may still have the former address of this member. If the ensemble has kept
+ * its leader meanwhile, the member delays its readiness probe, so that the next member is not restarted yet. Otherwise
+ * all members may have moved: the member is ready at once, and as a leader it waits for the clients. Thread-safe.
+ */
+public final class RestartGrace {
+    private final MemberId self;
+    private final Ticker ticker;
+    private final long startNanos;
+    private final long readyDelayMs;
+    private final long graceMs;
+
+    private long storedTerm;
+    private Found found = Found.NO_LEADER_YET;
+    private boolean isLeaderKept;
+
+    /** What the first leader after the start has shown. */
+    private enum Found {
+        NO_LEADER_YET,
+        SAME_TERM,
+        NEW_TERM
+    }
+
+    /** The time begins now. */
+    public RestartGrace(MemberId self, Ticker ticker, GroveConfig config) {
+        this.self = self;
+        this.ticker = ticker;
+        this.startNanos = ticker.nanos();
+        this.readyDelayMs = config.get(Settings.REJOIN_READY_DELAY);
+        this.graceMs = config.get(Settings.SESSION_OUTAGE_GRACE);
+    }
+
+    /** The log has started in this term. Must be called before {@link #leadershipChanged}. */
+    public synchronized void started(long term) {
+        storedTerm = term;
+    }
+
+    /** Must be called at each change, in order. */
+    public synchronized void leadershipChanged(Leadership leadership) {
+        // A member that is alone may have elected itself before its term was read.
+        isLeaderKept = leadership.term() == storedTerm
+                && leadership.leader().filter(leader -> !leader.equals(self)).isPresent();
+        if (found == Found.NO_LEADER_YET && leadership.leader().isPresent()) {
+            found = isLeaderKept ? Found.SAME_TERM : Found.NEW_TERM;
+        }
+    }
+
+    /** How long the readiness probe still has to fail. An election ends the delay: this member may be needed. */
+    public synchronized long readyInMs() {
+        return isLeaderKept ? left(readyDelayMs) : 0;
+    }
+
+    /** How long this member, as a leader, still keeps the sessions of clients that have not returned. */
+    synchronized long graceLeftMs() {
+        return found == Found.NEW_TERM ? left(graceMs) : 0;
+    }
+
+    private long left(long ms) {
+        return Math.max(0, ms - TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - startNanos));
+    }
+}

@@ -1,0 +1,135 @@
+package io.grove.server.members;
+
+import io.grove.ratis.folder.MemberFolder;
+import io.grove.replication.Affiliation;
+import io.grove.replication.EnsembleId;
+import io.grove.replication.Member;
+import io.grove.replication.Membership;
+import io.grove.replication.Recognition;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Applies the rules of {@link AffiliationRules} while a member runs, and keeps its note of the members that the settings do
+ * not name. It asks the others only while the ensemble has no id, and after a mismatch. For one thread, which may wait
+ * for the others and for the disk.
+ */
+public final class AffiliationMonitor {
+    /** Time between two calls of {@link #tick}. */
+    public static final long PERIOD_MS = 500;
+
+    private static final Logger LOG = LoggerFactory.getLogger(AffiliationMonitor.class);
+
+    private final Newcomer.Rules rules;
+    private final Supplier<Description> describe;
+    private final MemberFolder folder;
+    private final Recognition recognition;
+    private final MemberCalls calls;
+    private final Consumer<String> refused;
+    /** A member that cannot begin an ensemble needs no note, but reads one that it has from earlier settings. */
+    private final boolean keepsNote;
+
+    private @Nullable List<Member> noted;
+    private long mismatches;
+    private boolean isIdLogged;
+    private boolean isRefused;
+
+    /**
+     * Creates it.
+     *
+     * @param describe describes this member
+     * @param refused called at most once, with the reason, when the data folder is of another ensemble
+     */
+    public AffiliationMonitor(
+            Newcomer.Rules rules,
+            Supplier<Description> describe,
+            MemberFolder folder,
+            Recognition recognition,
+            MemberCalls calls,
+            Consumer<String> refused) {
+        this.rules = rules;
+        this.describe = describe;
+        this.folder = folder;
+        this.recognition = recognition;
+        this.calls = calls;
+        this.refused = refused;
+        this.keepsNote = rules.entry() == Newcomer.Entry.BEGIN
+                || Files.exists(folder.note().file());
+    }
+
+    /** Does what is due. */
+    public void tick() {
+        Description self = describe.get();
+        if (isRefused || !self.isAdmitted() || self.membership().voters().isEmpty()) {
+            return;
+        }
+        note(self);
+        long before = mismatches;
+        mismatches = recognition.mismatches();
+        Optional<EnsembleId> id = self.identity().affiliation().ensemble();
+        if (id.isPresent() && !isIdLogged) {
+            isIdLogged = true;
+            LOG.info("event=ensemble_id id={}", id.get());
+        }
+        if (id.isPresent() && mismatches == before) {
+            return;
+        }
+        List<Description> answers = ask(self);
+        Optional<String> refusal = AffiliationRules.refusal(self, answers);
+        if (refusal.isPresent()) {
+            isRefused = true;
+            refused.accept(refusal.get());
+        } else if (id.isEmpty()) {
+            record(self, AffiliationRules.next(self, answers, EnsembleId::random));
+        }
+    }
+
+    private void record(Description self, Affiliation next) {
+        if (!next.equals(self.identity().affiliation())) {
+            folder.affiliate(next);
+        }
+    }
+
+    /** A list without this member, or one that a joining member passes on its way, is no reason for a change. */
+    private void note(Description self) {
+        Membership list = self.membership();
+        if (!keepsNote || !list.contains(self.self().id())) {
+            return;
+        }
+        List<Member> unnamed = others(self, list.all())
+                .filter(member ->
+                        rules.named().stream().noneMatch(named -> named.id().equals(member.id())))
+                .toList();
+        if (!unnamed.equals(noted) && (list.isSettled() || !unnamed.isEmpty())) {
+            folder.note().write(unnamed);
+            noted = unnamed;
+        }
+    }
+
+    private List<Description> ask(Description self) {
+        List<CompletableFuture<Optional<Description>>> questions = others(
+                        self,
+                        Stream.of(self.membership().all(), rules.named().stream(), recognition.callers().stream())
+                                .flatMap(members -> members))
+                .map(Member::peerAddress)
+                .distinct()
+                .map(address -> calls.describe(address).thenApply(Optional::of).exceptionally(none -> Optional.empty()))
+                .toList();
+        return questions.stream()
+                .map(CompletableFuture::join)
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private static Stream<Member> others(Description self, Stream<Member> members) {
+        return members.filter(member -> !member.id().equals(self.self().id()));
+    }
+}

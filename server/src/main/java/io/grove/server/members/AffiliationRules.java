@@ -1,0 +1,108 @@
+package io.grove.server.members;
+
+import io.grove.replication.Affiliation;
+import io.grove.replication.EnsembleId;
+import io.grove.replication.Identity;
+import io.grove.replication.Member;
+import io.grove.replication.MemberId;
+import io.grove.replication.Membership;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Decides from the answers of the others to which ensemble a member belongs. Pure functions. */
+final class AffiliationRules {
+    private AffiliationRules() {}
+
+    /**
+     * Why a member's data folder is not one of the ensemble that counts on this member; empty if the answers do not
+     * show that. One stranger at a member's address must not stop a sound member, so this takes a majority of the other
+     * ensemble's voters, and no majority of the member's own.
+     *
+     * @param self the member's own description; its list may be empty before the start
+     */
+    static Optional<String> refusal(Description self, List<Description> answers) {
+        Set<MemberId> fellows = Stream.concat(
+                        Stream.of(self), answers.stream().filter(other -> other.isAdmitted() && self.isWith(other)))
+                .map(member -> member.self().id())
+                .collect(Collectors.toSet());
+        if (fellows.size() > 1 && isMajority(fellows, self.membership())) {
+            return Optional.empty();
+        }
+        return answers.stream()
+                .filter(other -> other.isAdmitted() && other.disowns(self.identity()))
+                .collect(Collectors.groupingBy(other -> other.identity().ensembleText()))
+                .values()
+                .stream()
+                .flatMap(others -> refusalBy(others, self.identity()).stream())
+                .findFirst();
+    }
+
+    private static Optional<String> refusalBy(List<Description> others, Identity self) {
+        Description newest = others.stream()
+                .max(Comparator.comparingLong(other -> other.membership().index()))
+                .orElseThrow();
+        Set<MemberId> ids = others.stream().map(other -> other.self().id()).collect(Collectors.toSet());
+        boolean countsOnSelf = newest.membership()
+                .find(self.member().id())
+                .filter(listed -> listed.peerAddress().equals(self.member().peerAddress()))
+                .isPresent();
+        if (!countsOnSelf || !isMajority(ids, newest.membership())) {
+            return Optional.empty();
+        }
+        return Optional.of("the data folder belongs to " + self.ensembleText() + ", but members "
+                + ids.stream().map(MemberId::value).sorted().collect(Collectors.joining(", ")) + " count on member "
+                + self.member().id() + " for " + newest.identity().ensembleText()
+                + ": mount the right volume, or replace this member");
+    }
+
+    private static boolean isMajority(Set<MemberId> ids, Membership list) {
+        return ids.stream().filter(list::hasVoter).count() > list.voters().size() / 2;
+    }
+
+    /**
+     * The next step of a member towards an id for its ensemble, which an earlier version has begun. If no member has an
+     * id or a proposal, it makes a proposal. All take the smallest one, which is the id when all have it: no other can
+     * arise then, because each member proposes only before it has taken one.
+     *
+     * @param self the description of a member without an id
+     */
+    static Affiliation next(Description self, List<Description> answers, Supplier<EnsembleId> random) {
+        List<Description> fellows = answers.stream()
+                .filter(other -> other.isAdmitted() && self.isWith(other))
+                .toList();
+        Optional<EnsembleId> known = fellows.stream()
+                .flatMap(other -> other.identity().affiliation().ensemble().stream())
+                .findFirst();
+        if (known.isPresent()) {
+            return Affiliation.to(known.get());
+        }
+        if (!haveAllAnswered(self, fellows)) {
+            return self.identity().affiliation();
+        }
+        List<Optional<EnsembleId>> proposals = Stream.concat(Stream.of(self), fellows.stream())
+                .map(member -> member.identity().affiliation().proposed())
+                .toList();
+        EnsembleId smallest = proposals.stream()
+                .flatMap(Optional::stream)
+                .min(Comparator.naturalOrder())
+                .orElseGet(random);
+        return proposals.stream().allMatch(Optional.of(smallest)::equals)
+                ? Affiliation.to(smallest)
+                : Affiliation.proposing(smallest);
+    }
+
+    /** With the same list, so that no member was added that some do not know yet. */
+    private static boolean haveAllAnswered(Description self, List<Description> fellows) {
+        Membership list = self.membership();
+        Set<MemberId> agreeing = Stream.concat(Stream.of(self), fellows.stream())
+                .filter(member -> member.greets() && member.membership().index() == list.index())
+                .map(member -> member.self().id())
+                .collect(Collectors.toSet());
+        return list.isSettled() && list.all().map(Member::id).allMatch(agreeing::contains);
+    }
+}

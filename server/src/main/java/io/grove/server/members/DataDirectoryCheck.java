@@ -1,0 +1,167 @@
+package io.grove.server.members;
+
+import io.grove.ratis.RatisNode;
+import io.grove.ratis.folder.StartRefusedException;
+import io.grove.ratis.folder.StartRefusedException.Reason;
+import io.grove.replication.HostPort;
+import io.grove.replication.Member;
+import io.grove.replication.MemberId;
+import io.grove.replication.Membership;
+import io.grove.replication.PeerRoute;
+import java.io.IOException;
+import java.net.Proxy;
+import java.net.Socket;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/**
+ * Asks the other members how far this one once had the log, because the data folder may be an old copy, whether the
+ * original runs elsewhere, and whether the folder is of their ensemble at all. The start must not wait for members that
+ * cannot answer, because most folders are sound, and an ensemble may have to start with few of its members. Whether a
+ * member runs shows at once, even on a busy machine: then its answer is worth some seconds.
+ */
+public final class DataDirectoryCheck {
+    private static final int CONNECT_MS = 500;
+    /** With the time to find the address of the host. */
+    private static final long LOOK_MS = 1_000;
+
+    private final Member self;
+    private final List<Member> named;
+    private final RatisNode log;
+    private final MemberCalls calls;
+    private final PeerRoute route;
+
+    /** With the other members in the settings. */
+    public DataDirectoryCheck(Member self, List<Member> named, RatisNode log, MemberCalls calls, PeerRoute route) {
+        this.self = self;
+        this.named = List.copyOf(named);
+        this.log = log;
+        this.calls = calls;
+        this.route = route;
+    }
+
+    /**
+     * Asks all members at once.
+     *
+     * @return waits for the answers, and supplies the last log entry that this member is known to have had; -1 if no
+     *     member remembers one. When this member runs already, or the folder is of another ensemble, it throws an
+     *     exception with a {@link StartRefusedException} as its cause
+     */
+    public LongSupplier ask() {
+        Map<MemberId, Member> asked = new LinkedHashMap<>();
+        List<Member> last = log.folder().lastMembers();
+        noted().forEach(member -> asked.put(member.id(), member));
+        last.forEach(member -> asked.put(member.id(), member));
+        named.forEach(member -> asked.put(member.id(), member));
+        asked.remove(self.id());
+        List<CompletableFuture<Optional<Description>>> questions =
+                asked.values().stream().map(this::describe).toList();
+        return () -> {
+            requireOurs(last, answers(questions));
+            List<Description> answers = fellows(questions);
+            requireAlone(last, answers);
+            return answers.stream()
+                    .mapToLong(description -> description.committed().getOrDefault(self.id(), -1L))
+                    .max()
+                    .orElse(-1);
+        };
+    }
+
+    /** A copy of the folder may be from before these members were added. */
+    private List<Member> noted() {
+        try {
+            return log.folder().note().read();
+        } catch (StartRefusedException damaged) {
+            // The member writes the note again when it runs.
+            return List.of();
+        }
+    }
+
+    private void requireOurs(List<Member> last, List<Description> answers) {
+        Description own = new Description(
+                log.identity(),
+                true,
+                true,
+                Optional.empty(),
+                new Membership(-1, false, last, List.of()),
+                List.of(),
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                log.knownFeatureLevel(),
+                false);
+        AffiliationRules.refusal(own, answers).ifPresent(reason -> {
+            throw new CompletionException(new StartRefusedException(Reason.OTHER_CLUSTER, reason));
+        });
+    }
+
+    /**
+     * Two processes with copies of one folder could vote twice in an election, and so elect two leaders. The other one
+     * is where the folder or other members have this member, if that is not where the settings have it now.
+     */
+    private void requireAlone(List<Member> last, List<Description> others) {
+        List<CompletableFuture<Optional<Description>>> questions = Stream.concat(
+                        last.stream().filter(member -> member.id().equals(self.id())),
+                        others.stream().flatMap(other -> other.membership().find(self.id()).stream()))
+                .filter(known -> !known.peerAddress().equals(self.peerAddress()))
+                .distinct()
+                .map(this::describe)
+                .toList();
+        fellows(questions).stream()
+                // This process may be reached at its old address, too, but has no member list yet.
+                .filter(other -> other.self().id().equals(self.id())
+                        && !other.membership().voters().isEmpty())
+                .findFirst()
+                .ifPresent(other -> {
+                    throw new CompletionException(new StartRefusedException(
+                            Reason.FOLDER_IN_USE,
+                            "member '" + self.id() + "' runs already, at "
+                                    + other.self().peerAddress()
+                                    + ", with another copy of this data folder: stop it first"));
+                });
+    }
+
+    private List<Description> fellows(List<CompletableFuture<Optional<Description>>> questions) {
+        return answers(questions).stream().filter(other -> other.isWith(log)).toList();
+    }
+
+    private static List<Description> answers(List<CompletableFuture<Optional<Description>>> questions) {
+        return questions.stream()
+                .map(CompletableFuture::join)
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private CompletableFuture<Optional<Description>> describe(Member member) {
+        return running(member)
+                .thenCompose(isRunning -> isRunning
+                        ? calls.describe(member.peerAddress()).thenApply(Optional::of)
+                        : CompletableFuture.completedFuture(Optional.<Description>empty()))
+                .exceptionally(noAnswer -> Optional.empty());
+    }
+
+    /** Whether a member accepts connections. */
+    private CompletableFuture<Boolean> running(Member member) {
+        CompletableFuture<Boolean> answer = new CompletableFuture<>();
+        Thread looking = new Thread(() -> answer.complete(accepts(member.raftAddress())), "grove-remembrance");
+        looking.setDaemon(true);
+        looking.start();
+        return answer.completeOnTimeout(false, LOOK_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private boolean accepts(String address) {
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            socket.connect(route.addresses(HostPort.parse(address)).get(0), CONNECT_MS);
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,258 @@
+package io.grove.server.members;
+
+import io.grove.replication.Member;
+import io.grove.replication.Membership;
+import io.grove.server.time.Ticker;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Applies the rules of {@link Replicas} while a member runs, and before it stops. Any member may request a change, so
+ * that this also works with a leader of an earlier release; the leader makes it, with its usual refusals, and nothing
+ * is forced. Without a number from Kubernetes, and with zero voters, nothing changes.
+ */
+public final class ReplicasMonitor {
+    /** Time between two calls of {@link #tick}. */
+    public static final long PERIOD_MS = 2_000;
+
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicasMonitor.class);
+
+    /** A member that does not lead asks Kubernetes only at each of these ticks. */
+    private static final int FOLLOWER_TICKS = 15;
+
+    private static final long DESCRIBE_MS = 2_000;
+    private static final long FILL_MS = 600_000;
+    private static final long CHANGE_MS = 5_000;
+    private static final long PAUSE_MS = 200;
+
+    /** Half of the time that the chart gives a pod to stop. */
+    private static final long LINGER_MS = 30_000;
+
+    private final Member self;
+    private final String listeners;
+    private final List<Member> named;
+    private final Supplier<Description> own;
+    private final MemberCalls calls;
+    private final Scale scale;
+    private final Ticker ticker;
+    private final long silenceMsMax;
+
+    private volatile Optional<Replicas> last = Optional.empty();
+    private volatile String lastNews = "";
+    private int idleTicks;
+
+    /** The port to Kubernetes. */
+    @FunctionalInterface
+    public interface Scale {
+        /** The number of pods that a StatefulSet is to have. Blocks for a few seconds at most. */
+        int of(String statefulSet) throws IOException;
+    }
+
+    /**
+     * Creates it; nothing runs yet.
+     *
+     * @param listeners the name of the StatefulSet of listeners to follow; empty for this member's own one, of voters
+     * @param named the other members in the settings
+     * @param own this member's description
+     * @param silenceMsMax a member that has not answered for this time counts as not running, in milliseconds
+     */
+    public ReplicasMonitor(
+            Member self,
+            String listeners,
+            List<Member> named,
+            Supplier<Description> own,
+            MemberCalls calls,
+            Scale scale,
+            Ticker ticker,
+            long silenceMsMax) {
+        this.self = self;
+        this.listeners = listeners;
+        this.named = List.copyOf(named);
+        this.own = own;
+        this.calls = calls;
+        this.scale = scale;
+        this.ticker = ticker;
+        this.silenceMsMax = silenceMsMax;
+    }
+
+    /** Whether a member is a pod of the StatefulSet with this name. */
+    public static boolean isPodOf(Member member, String statefulSet) {
+        return Replicas.setOf(member).equals(Optional.of(statefulSet));
+    }
+
+    /** The sum of {@link #mismatches} of those that know theirs; NaN if none does. */
+    public static double mismatchesOf(List<ReplicasMonitor> monitors) {
+        return monitors.stream()
+                .mapToDouble(ReplicasMonitor::mismatches)
+                .filter(count -> !Double.isNaN(count))
+                .reduce(Double::sum)
+                .orElse(Double.NaN);
+    }
+
+    /** See {@link Replicas#mismatches}; NaN while it is not known. */
+    double mismatches() {
+        Description now = own.get();
+        return last.filter(replicas -> now.isAdmitted())
+                .map(replicas -> (double) replicas.mismatches(now.membership()))
+                .orElse(Double.NaN);
+    }
+
+    /** Makes the changes that are due. Called periodically by one thread, which may wait for minutes. */
+    public void tick() {
+        Description now = own.get();
+        boolean follows = now.isAdmitted() && !now.leads() && now.membership().contains(self.id());
+        if (follows && mismatches() == 0 && ++idleTicks < FOLLOWER_TICKS) {
+            return;
+        }
+        idleTicks = 0;
+        boolean hasChanged = true;
+        while (hasChanged) {
+            hasChanged = read().filter(replicas -> !isReached(replicas))
+                    .flatMap(replicas -> leader().map(leader -> step(replicas, leader)))
+                    .orElse(false);
+        }
+    }
+
+    private boolean step(Replicas replicas, Description leader) {
+        List<ChangeOrder> orders = new ArrayList<>();
+        if (replicas.isWanted(self)
+                && !leader.membership().contains(self.id())
+                && !own.get().isAdmitted()) {
+            MemberChange.Applicant applicant = new MemberChange.Applicant(
+                    self.id().value(), self.raftAddress(), self.peerAddress(), self.clientAddress());
+            orders.add(new ChangeOrder(new MemberChange.Add(applicant, false), false, FILL_MS));
+        }
+        orders.addAll(due(replicas, leader));
+        return request(leader, orders, 2 * FILL_MS);
+    }
+
+    /**
+     * Returns when this member may stop. A StatefulSet ends all surplus pods at once, and may restart another one at
+     * the same moment: together they can be the majority that the removals need.
+     *
+     * @return whether this member has left the ensemble
+     */
+    public boolean linger() {
+        long end = ticker.nanos() + TimeUnit.MILLISECONDS.toNanos(LINGER_MS);
+        // Twice, because a new connection can take too long on a busy node.
+        Optional<Replicas> fresh = own.get().isAdmitted() ? read().or(this::read) : Optional.empty();
+        if (fresh.isEmpty() || isReached(fresh.get())) {
+            return false;
+        }
+        Replicas wanted = fresh.get();
+        while (true) {
+            Optional<Description> leader = leader();
+            Description known = leader.orElseGet(own);
+            List<ChangeOrder> orders = due(wanted, known);
+            Membership list = known.membership();
+            if (list.isSettled() && (orders.isEmpty() || !list.contains(self.id()))) {
+                return !list.contains(self.id());
+            }
+            long leftMs = TimeUnit.NANOSECONDS.toMillis(end - ticker.nanos());
+            if (leftMs <= 0 || Thread.currentThread().isInterrupted()) {
+                LOG.warn("event=replicas_not_reached members=\"{}\"", list);
+                return false;
+            }
+            // An old number is a reason to wait for the others, but none to request a change.
+            if (fresh.isEmpty() || leader.isEmpty() || !request(known, orders, Math.min(leftMs, CHANGE_MS))) {
+                Optional<?> unused = await(new CompletableFuture<>(), PAUSE_MS);
+            }
+            fresh = read();
+            wanted = fresh.orElse(wanted);
+        }
+    }
+
+    /** By this member's own list, which spares the call to the leader. */
+    private boolean isReached(Replicas replicas) {
+        Description now = own.get();
+        Membership list = now.membership();
+        // Without a leader, a member may not know that its list is committed.
+        boolean isFinal = list.isSettled() || now.leader().isEmpty();
+        return now.isAdmitted() && isFinal && list.contains(self.id()) && replicas.mismatches(list) == 0;
+    }
+
+    private List<ChangeOrder> due(Replicas replicas, Description leader) {
+        return replicas.changes(leader, silenceMsMax).stream()
+                .map(change -> new ChangeOrder(change, false, CHANGE_MS))
+                .toList();
+    }
+
+    /** Whether the leader has made one of these changes. It logs them, and why it refuses. */
+    private boolean request(Description leader, List<ChangeOrder> orders, long timeoutMs) {
+        return orders.stream()
+                .anyMatch(order -> await(calls.change(leader.self().peerAddress(), order), timeoutMs)
+                        .isPresent());
+    }
+
+    private Optional<Replicas> read() {
+        try {
+            boolean hasVotes = listeners.isEmpty();
+            String set = (hasVotes ? Replicas.setOf(self) : Optional.of(listeners))
+                    .orElseThrow(() -> new IOException(self.id() + " is not the name of a pod of a StatefulSet"));
+            int count = scale.of(set);
+            if (isNews(String.valueOf(count))) {
+                LOG.info("event=replicas_read statefulset={} replicas={}", set, count);
+            }
+            return remember(
+                    hasVotes && count == 0 ? Optional.empty() : Optional.of(new Replicas(self, set, hasVotes, count)));
+        } catch (IOException e) {
+            if (isNews(String.valueOf(e.getMessage()))) {
+                LOG.warn("event=replicas_unknown reason=\"{}\"", e.getMessage());
+            }
+            return remember(Optional.empty());
+        }
+    }
+
+    private Optional<Replicas> remember(Optional<Replicas> replicas) {
+        last = replicas;
+        return replicas;
+    }
+
+    private boolean isNews(String news) {
+        boolean isNew = !news.equals(lastNews);
+        lastNews = news;
+        return isNew;
+    }
+
+    /** A member that waits to be added, or was removed, knows no leader: so all are asked. */
+    private Optional<Description> leader() {
+        Description now = own.get();
+        if (now.leads()) {
+            return Optional.of(now);
+        }
+        CompletableFuture<Description> found = new CompletableFuture<>();
+        Stream.concat(named.stream(), now.membership().all())
+                .filter(member -> !member.id().equals(self.id()))
+                .map(Member::peerAddress)
+                .distinct()
+                .forEach(address -> {
+                    CompletableFuture<?> unused = calls.describe(address).thenAccept(other -> {
+                        if (other.leads() && other.groupId().equals(now.groupId())) {
+                            found.complete(other);
+                        }
+                    });
+                });
+        return await(found, DESCRIBE_MS);
+    }
+
+    private static <T> Optional<T> await(CompletableFuture<T> outcome, long timeoutMs) {
+        try {
+            return Optional.of(outcome.get(timeoutMs, TimeUnit.MILLISECONDS));
+        } catch (ExecutionException | TimeoutException e) {
+            return Optional.empty();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
+    }
+}

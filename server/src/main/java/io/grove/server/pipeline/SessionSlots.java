@@ -1,0 +1,94 @@
+package io.grove.server.pipeline;
+
+import io.grove.command.Command;
+import io.grove.machine.Applied;
+import io.grove.machine.MachineState;
+import io.grove.server.request.Overload;
+import io.grove.server.request.Reply;
+import io.grove.server.shares.Owner;
+import io.grove.server.shares.Usage;
+import io.grove.server.state.AppliedObserver;
+import io.grove.session.SessionTable;
+import io.grove.tree.SessionId;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Limits the sessions of the ensemble. No session ends to make room: the last places are kept for clients with few
+ * sessions instead. A member knows the owners of the sessions that were opened or attached through it since its start.
+ * Thread-safe; its lock is a leaf.
+ */
+final class SessionSlots implements AppliedObserver {
+    private static final long RETRY_AFTER_MS = 1_000;
+
+    private final int sessionsMax;
+
+    // Guarded by this object.
+    private final Usage usage = new Usage();
+    private final Map<SessionId, Owner> owners = new HashMap<>();
+    private final Map<Object, Owner> openings = new HashMap<>();
+
+    SessionSlots(int sessionsMax) {
+        this.sessionsMax = sessionsMax;
+    }
+
+    /**
+     * Reserves a place until {@link #release}; returns null, or the refusal.
+     *
+     * @param opening identifies the request
+     */
+    synchronized Reply.@Nullable Refusal reserve(Object opening, Owner owner, SessionTable sessions) {
+        release(opening);
+        int count = sessions.clientCount() + openings.size();
+        if (!usage.allowsNearlyAll(owner, 1, (long) sessionsMax - count)) {
+            String rest = count < sessionsMax ? ", and the rest is kept for clients that have fewer than this one" : "";
+            return Reply.Refusal.overloaded(
+                    Overload.SESSIONS,
+                    "the ensemble has " + count + " of " + sessionsMax + " sessions (sessions.max)" + rest,
+                    RETRY_AFTER_MS);
+        }
+        openings.put(opening, owner);
+        usage.add(owner, 1);
+        return null;
+    }
+
+    /** An opening has ended, with or without a session. May be called repeatedly. */
+    synchronized void release(Object opening) {
+        forget(openings.remove(opening));
+    }
+
+    /** Records the owner of a session that exists. Called under the state lock. */
+    synchronized void own(SessionId session, Owner owner) {
+        // Without the connection, which the session may outlive.
+        Owner lasting = new Owner(owner.address(), owner.user(), Owner.ANY_CONNECTION);
+        forget(owners.put(session, lasting));
+        usage.add(lasting, 1);
+    }
+
+    private void forget(@Nullable Owner owner) {
+        if (owner != null) {
+            usage.add(owner, -1);
+        }
+    }
+
+    @Override
+    public void applied(Applied applied) {
+        if (applied.envelope().command() instanceof Command.CloseSession close
+                && applied.next().sessions().find(close.sessionId()) == null) {
+            closed(close.sessionId());
+        }
+    }
+
+    private synchronized void closed(SessionId session) {
+        forget(owners.remove(session));
+    }
+
+    @Override
+    public synchronized void restored(MachineState state) {
+        owners.keySet().stream()
+                .filter(session -> state.sessions().find(session) == null)
+                .toList()
+                .forEach(this::closed);
+    }
+}

@@ -1,0 +1,168 @@
+package io.grove.server.security;
+
+import io.grove.server.time.ThreadScheduler;
+import io.grove.server.time.Ticker;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads the TLS files of this member, and checks regularly whether they were renewed, on a thread of its own because
+ * disks can hang. Files that cannot be used change nothing and are reported, so that a certificate and its key need not
+ * be replaced in one step. Add all files before the start.
+ *
+ * <p>A certificate that the other side would refuse never replaces one that it takes. Without a better one it is used,
+ * with a warning: a member that never connects to others, or whose clients do not verify it, works with it.
+ */
+public final class CertificateMonitor implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(CertificateMonitor.class);
+
+    private final Ticker ticker;
+    private final CertificateEnds ends = new CertificateEnds();
+    private final List<Watched> watched = new ArrayList<>();
+    private final ThreadScheduler reader = new ThreadScheduler("grove-certificates");
+    private final AtomicBoolean isAsked = new AtomicBoolean();
+
+    /** Receives what files contain, at the start and whenever it has changed. */
+    @FunctionalInterface
+    public interface User {
+        /** Uses it from now on, or refuses it and keeps the former one. */
+        void use(TlsMaterial material) throws TlsFilesException;
+    }
+
+    /** Watches nothing yet. */
+    public CertificateMonitor(Ticker ticker) {
+        this.ticker = ticker;
+    }
+
+    /** Adds files that are checked this often. */
+    public void add(TlsFiles files, long intervalMs, CertificateCheck suitability, User user) {
+        watched.add(new Watched(files, intervalMs, suitability, user));
+    }
+
+    /**
+     * Reads all files for the first time.
+     *
+     * @throws TlsFilesException when some cannot be used
+     */
+    public synchronized void start() throws TlsFilesException {
+        for (Watched files : watched) {
+            files.use(files.files.read());
+        }
+        ends.check(now());
+        for (Watched files : watched) {
+            reader.repeat(files::look, files.intervalMs);
+        }
+    }
+
+    /** Checks all files now, and logs again what is wrong with them. Returns at once. */
+    public void reload() {
+        if (isAsked.compareAndSet(false, true)) {
+            reader.schedule(this::lookAtAll, 0);
+        }
+    }
+
+    /** Waits for a start that is reading the files. One that is yet to come reads them itself. */
+    private synchronized void lookAtAll() {
+        isAsked.set(false);
+        for (Watched files : watched) {
+            if (files.present != null) {
+                files.problem = "";
+                files.look();
+            }
+        }
+    }
+
+    private Instant now() {
+        return Instant.ofEpochMilli(ticker.wallMillis());
+    }
+
+    /** Seconds until the first of the certificates in use ends, negative afterwards; infinite if there is none. */
+    public double remainingSeconds() {
+        return ends.remainingSeconds(now());
+    }
+
+    @Override
+    public void close() {
+        reader.close();
+    }
+
+    /** Files and who uses them. */
+    private final class Watched {
+        private final TlsFiles files;
+        private final long intervalMs;
+        private final CertificateCheck suitability;
+        private final User user;
+        private @Nullable TlsMaterial present;
+        private String problem = "";
+
+        Watched(TlsFiles files, long intervalMs, CertificateCheck suitability, User user) {
+            this.files = files;
+            this.intervalMs = intervalMs;
+            this.suitability = suitability;
+            this.user = user;
+        }
+
+        void use(TlsMaterial material) throws TlsFilesException {
+            Optional<String> objection = suitability.objection(material, now());
+            if (objection.isPresent() && hasBetterThan(material)) {
+                useAuthoritiesOf(material);
+                throw new TlsFilesException(files.certificate() + " would be refused: " + objection.get());
+            }
+            user.use(material);
+            present = material;
+            ends.use(this, files, material);
+            objection.ifPresent(why -> LOG.warn(
+                    "event=certificate_unfit file={}: connections will be refused, replace the file; {}",
+                    files.certificate(),
+                    why));
+        }
+
+        /** A certificate that is refused must not delay the revocation of an authority. */
+        private void useAuthoritiesOf(TlsMaterial refused) throws TlsFilesException {
+            TlsMaterial old = Objects.requireNonNull(present);
+            TlsMaterial kept = new TlsMaterial(old.chain(), old.key(), refused.trusted());
+            if (!kept.equals(old) && suitability.objection(kept, now()).isEmpty()) {
+                use(kept);
+            }
+        }
+
+        /** A change of the authorities alone always applies, because it may revoke one. */
+        private boolean hasBetterThan(TlsMaterial next) {
+            return present != null
+                    && !present.chain().equals(next.chain())
+                    && suitability.objection(present, now()).isEmpty();
+        }
+
+        void look() {
+            readAgain();
+            ends.check(now());
+        }
+
+        private void readAgain() {
+            try {
+                TlsMaterial read = files.read();
+                if (!read.equals(present)) {
+                    use(read);
+                    LOG.info(
+                            "event=certificates_renewed now={} valid_until={}",
+                            read,
+                            read.chain().get(0).getNotAfter().toInstant());
+                }
+                problem = "";
+            } catch (TlsFilesException e) {
+                String again = String.valueOf(e.getMessage());
+                if (!again.equals(problem)) {
+                    LOG.warn("event=certificates_unusable going_on_with={} problem={}", present, again);
+                }
+                problem = again;
+            }
+        }
+    }
+}

@@ -1,0 +1,143 @@
+package io.grove.server.watch;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.grove.api.internal.lock.QueueEntry;
+import io.grove.collection.PersistentSortedMap;
+import io.grove.machine.MachineState;
+import io.grove.tree.SessionId;
+import io.grove.tree.Znode;
+import io.grove.tree.ZnodePath;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * When it is the turn of znodes that were created with the same sequential path: when they are the first ones.
+ *
+ * <p>Names are sorted as text, which is the order of numbers with ten digits. Longer numbers, which begin after
+ * 10,000,000,000 znodes, are behind all others, and have no turns.
+ *
+ * <p>The contenders of a lock or election ({@link QueueEntry}) form one queue whatever their prefixes. Such a znode
+ * has a turn only among its own kind; in a mixed queue its client reads the children and decides.
+ *
+ * @param queue their parent
+ * @param prefix their names without the number
+ * @param places it is the turn of this number of znodes at a time
+ */
+public record QueueHead(ZnodePath queue, String prefix, int places) {
+    /** A contender whose parent has more children outside of the queue has no turn: they are not searched. */
+    private static final int OTHERS_MAX = 1_000;
+
+    /** A new contender is compared with this number of first ones, and with its predecessor. */
+    private static final int COMPARED_MAX = 32;
+
+    private static final String SLOTS = "slots=";
+    private static final int SLOTS_LENGTH_MAX = "slots=1000 ".length();
+
+    /** Whether this znode, which exists, has a turn. The work does not grow with the number of its siblings. */
+    public boolean includes(ZnodePath znode, MachineState state) {
+        String name = znode.name();
+        Znode parent = state.tree().find(queue);
+        Znode own = parent == null ? null : parent.child(name);
+        if (parent == null || own == null || !isQueued(name)) {
+            return false;
+        }
+        return !isContender(name, own)
+                || (followsItsKind(parent.children(), name, slots(own)) && !mayHaveForeign(parent.children(), name));
+    }
+
+    /** Whether it is the turn of this znode, which exists. */
+    public boolean isOf(ZnodePath znode, MachineState state) {
+        return first(state).contains(znode);
+    }
+
+    /** The znodes whose turn it is. Those of a semaphore do not share it with a contender of another kind. */
+    List<ZnodePath> first(MachineState state) {
+        List<ZnodePath> first = new ArrayList<>();
+        Znode parent = state.tree().find(queue);
+        if (parent == null) {
+            return first;
+        }
+        String slots = null;
+        String beyond = prefix + (char) ('9' + 1);
+        for (Map.Entry<String, Znode> child : parent.children().entriesFrom(lowest())) {
+            String name = child.getKey();
+            if (first.size() == places || name.compareTo(beyond) >= 0) {
+                break;
+            }
+            if (isQueued(name)) {
+                String own = slots(child.getValue());
+                if (slots != null && !slots.equals(own)) {
+                    break;
+                }
+                slots = own;
+                first.add(queue.child(name));
+            }
+        }
+        return first;
+    }
+
+    private boolean followsItsKind(PersistentSortedMap<String, Znode> children, String name, String slots) {
+        int compared = 0;
+        for (Map.Entry<String, Znode> child : children.entriesFrom(lowest())) {
+            if (child.getKey().equals(name)) {
+                return true;
+            }
+            if (!isOfKind(child, slots)) {
+                return false;
+            }
+            if (++compared == COMPARED_MAX) {
+                break;
+            }
+        }
+        return isOfKind(children.descendingBefore(name).iterator().next(), slots);
+    }
+
+    private boolean isOfKind(Map.Entry<String, Znode> child, String slots) {
+        return isQueued(child.getKey())
+                && isContender(child.getKey(), child.getValue())
+                && slots(child.getValue()).equals(slots);
+    }
+
+    /** Searches the children on both sides of the queue, which ends with this name unless its request was repeated. */
+    private boolean mayHaveForeign(PersistentSortedMap<String, Znode> children, String last) {
+        Iterator<Map.Entry<String, Znode>> below =
+                children.descendingBefore(lowest()).iterator();
+        Iterator<Map.Entry<String, Znode>> above = children.entriesAfter(last).iterator();
+        for (int searched = 0; below.hasNext() || above.hasNext(); searched++) {
+            Map.Entry<String, Znode> child = below.hasNext() ? below.next() : above.next();
+            String name = child.getKey();
+            if (searched == OTHERS_MAX || (!isQueued(name) && isContender(name, child.getValue()))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isContender(String name, Znode znode) {
+        return !znode.owner().equals(SessionId.NONE)
+                && QueueEntry.of(name, null).isPresent();
+    }
+
+    /** The first word of the data of a semaphore's contender, such as {@code slots=3}; empty for other znodes. */
+    private String slots(Znode znode) {
+        byte[] data = znode.data();
+        if (data == null || !prefix.equals("lock-")) {
+            return "";
+        }
+        String start = new String(data, 0, Math.min(data.length, SLOTS_LENGTH_MAX), US_ASCII);
+        int space = start.indexOf(' ');
+        return !start.startsWith(SLOTS) ? "" : space < 0 ? start : start.substring(0, space);
+    }
+
+    private boolean isQueued(String name) {
+        return name.length() == prefix.length() + QueueEntry.DIGITS && name.startsWith(prefix);
+    }
+
+    /** The names that continue the prefix with a digit begin here. */
+    private String lowest() {
+        return prefix + '0';
+    }
+}

@@ -1,0 +1,42 @@
+package io.grove.server.write;
+
+import io.grove.machine.MachineState;
+import io.grove.server.request.Overload;
+import io.grove.server.request.Reply;
+import io.grove.session.Session;
+import org.jspecify.annotations.Nullable;
+
+/** Limits the writes of one session that are in flight, or whose results every member has to remember. */
+public record WriteLimits(int writesInFlightMax, StateLimit stateLimit) {
+    /** A client that acknowledges with each frame leaves no more results than twice its writes in flight. */
+    private static final int UNACKNOWLEDGED_FACTOR = 4;
+
+    private static final long RETRY_AFTER_MS = 100;
+
+    /** Returns null, or why the lane has no room for the write with this number. */
+    public Reply.@Nullable Refusal check(MachineState state, SessionLane lane, long writeNumber) {
+        if (lane.writes() >= writesInFlightMax) {
+            return Reply.Refusal.overloaded(
+                    Overload.WRITES,
+                    "the stream has " + lane.writes() + " writes in flight, as many as it may",
+                    RETRY_AFTER_MS);
+        }
+        long unacknowledgedMax = stateLimit.unacknowledgedMax(state.footprint());
+        if (writeNumber - lane.acknowledged() > unacknowledgedMax) {
+            return Reply.Refusal.overloaded(
+                    Overload.UNACKNOWLEDGED,
+                    "the state is beyond state.bytes.max, so a session may have only " + unacknowledgedMax
+                            + " writes whose answers it has not acknowledged",
+                    RETRY_AFTER_MS);
+        }
+        Session session = state.sessions().find(lane.sessionId());
+        int kept = session == null ? 0 : session.window().recorded().size();
+        return kept >= UNACKNOWLEDGED_FACTOR * writesInFlightMax
+                ? Reply.Refusal.overloaded(
+                        Overload.UNACKNOWLEDGED,
+                        "the client has not acknowledged the answers of " + kept
+                                + " writes, which the ensemble has to keep for it",
+                        RETRY_AFTER_MS)
+                : null;
+    }
+}

@@ -1,0 +1,126 @@
+package io.grove.server.members;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grove.command.FeatureLevel;
+import io.grove.replication.Affiliation;
+import io.grove.replication.EnsembleId;
+import io.grove.replication.FixedSelf;
+import io.grove.replication.Identity;
+import io.grove.replication.Membership;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The verdict on a data folder, and the agreement on an id. */
+class AffiliationRulesTest {
+    private static final Affiliation OURS = Affiliation.to(new EnsembleId(new UUID(0, 2)));
+    private static final Affiliation THEIRS = Affiliation.to(new EnsembleId(new UUID(0, 3)));
+
+    private static List<String> ids(String text) {
+        return text == null ? List.of() : List.of(text.split(" "));
+    }
+
+    private static Description describe(String id, Affiliation affiliation, List<String> voters, boolean greets) {
+        return new Description(
+                new Identity("test", new UUID(0, 1), affiliation, FixedSelf.member(id), 0),
+                greets,
+                true,
+                Optional.empty(),
+                new Membership(1, true, voters.stream().map(FixedSelf::member).toList(), List.of()),
+                List.of(),
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                FeatureLevel.KNOWN,
+                true);
+    }
+
+    @ParameterizedTest(name = "own voters {0} with {1} answering, others {2} with {3} answering: {4}")
+    @CsvSource({
+        "m1 m2 m3,       ,      m1 m2 m3, m2 m3, true",
+        "m1 m2 m3,       ,      m1 m2 m3, m2,    false",
+        // A lone founder that has begun again.
+        "m1,             ,      m1 m2 m3, m2 m3, true",
+        // Strangers that do not count on m1.
+        "m1 m2 m3,       ,      m2,       m2,    false",
+        // Two volumes of an earlier ensemble in a larger one.
+        "m1 m2 m3 m4 m5, m4 m5, m1 m2 m3, m2 m3, false"
+    })
+    void onlyAMajorityThatCountsOnAMemberRefusesItsFolder(
+            String own, String fellows, String others, String strangers, boolean isRefused) {
+        List<Description> answers = Stream.concat(
+                        ids(fellows).stream().map(id -> describe(id, OURS, ids(own), true)),
+                        ids(strangers).stream().map(id -> describe(id, THEIRS, ids(others), true)))
+                .toList();
+
+        assertThat(AffiliationRules.refusal(describe("m1", OURS, ids(own), true), answers)
+                        .isPresent())
+                .isEqualTo(isRefused);
+    }
+
+    @Test
+    void noIdIsProposedWhileAMemberRunsAnEarlierVersion() {
+        List<String> all = ids("m1 m2");
+        List<Description> answers = List.of(describe("m2", Affiliation.NONE, all, false));
+
+        assertThat(AffiliationRules.next(describe("m1", Affiliation.NONE, all, true), answers, EnsembleId::random))
+                .isEqualTo(Affiliation.NONE);
+    }
+
+    @Test
+    void aFounderWithoutAProposalDoesNotTakeTheIdOfOthers() {
+        List<String> all = ids("m1 m2");
+
+        assertThat(AffiliationRules.next(
+                        describe("m1", Affiliation.NONE, all, true),
+                        List.of(describe("m2", THEIRS, all, true)),
+                        EnsembleId::random))
+                .isEqualTo(Affiliation.NONE);
+    }
+
+    /** Each step is one answer, one lost answer, or one decision, so that decisions rest on answers of any age. */
+    @Test
+    void allMembersEndWithOneIdInAnyOrderOfSteps() {
+        List<String> all = ids("m1 m2 m3");
+        for (long seed = 1; seed <= 500; seed++) {
+            Random random = new Random(seed);
+            Map<String, Affiliation> folders = new HashMap<>();
+            Map<String, List<Description>> heard = new HashMap<>();
+            Map<String, List<String>> open = new HashMap<>();
+            all.forEach(id -> folders.put(id, Affiliation.NONE));
+            for (int step = 0; step < 1_000; step++) {
+                String id = all.get(random.nextInt(all.size()));
+                List<String> unasked = open.computeIfAbsent(id, unused -> new ArrayList<>(all));
+                unasked.remove(id);
+                List<Description> answers = heard.computeIfAbsent(id, unused -> new ArrayList<>());
+                if (!unasked.isEmpty()) {
+                    String other = unasked.remove(random.nextInt(unasked.size()));
+                    if (random.nextInt(10) > 0) {
+                        answers.add(describe(other, folders.get(other), all, true));
+                    }
+                } else if (folders.get(id).ensemble().isEmpty()) {
+                    Description self = describe(id, folders.get(id), all, true);
+                    folders.put(
+                            id,
+                            AffiliationRules.next(self, answers, () -> new EnsembleId(new UUID(0, random.nextLong()))));
+                    open.remove(id);
+                    heard.remove(id);
+                }
+            }
+
+            assertThat(folders.values().stream().map(Affiliation::ensemble).distinct())
+                    .as("seed %s", seed)
+                    .singleElement()
+                    .matches(Optional::isPresent);
+        }
+    }
+}

@@ -1,0 +1,182 @@
+package io.grove.tools.history;
+
+import io.grove.codec.FormatException;
+import io.grove.history.CommandFile;
+import io.grove.history.Mark;
+import io.grove.snapshot.SnapshotOrigin;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+
+/**
+ * The files of one ensemble in a continuous backup, each list in the order of the log. Names begin with a log index.
+ *
+ * @param strangers files whose names only end like those of the others
+ */
+record BackupChain(Path folder, List<Full> fulls, List<Commands> commands, List<Path> strangers) {
+    private static final Pattern FULL = Pattern.compile("([0-9]{12,18})-[0-9]{8}T[0-9]{6}Z-[0-9a-f]{8}\\.grove");
+    private static final Pattern COMMANDS = Pattern.compile("([0-9]{12,18})-([0-9]{12,18})\\.commands");
+    private static final Pattern ID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    /** A file with the log entries after one index, up to another. */
+    record Commands(Path path, long after, long last) {
+        boolean isOf(UUID ensemble) {
+            try (InputStream in = open(path)) {
+                return CommandFile.ensemble(in).equals(ensemble);
+            } catch (IOException unreadable) {
+                return false;
+            }
+        }
+    }
+
+    /** A full backup of the state after a log entry. */
+    record Full(Path path, long index) {
+        UUID ensemble() throws IOException {
+            try (InputStream in = open(path)) {
+                return SnapshotOrigin.read(in)
+                        .ensemble()
+                        .orElseThrow(() -> new FormatException("it names no ensemble"));
+            }
+        }
+
+        /** Its mark, if it is of this ensemble and has the name that it was given. */
+        Mark mark(UUID expected) throws IOException {
+            UUID found = ensemble();
+            if (!found.equals(expected)) {
+                throw new FormatException("it belongs to another ensemble, " + found);
+            }
+            try (InputStream in = open(path)) {
+                var header = SnapshotOrigin.header(in);
+                Mark mark = new Mark(index, header.zxid(), header.timeMs(), header.digest());
+                if (!path.endsWith(name(mark))) {
+                    throw new FormatException("it was renamed or swapped: its content does not fit its name");
+                }
+                return mark;
+            }
+        }
+
+        Optional<Mark> markIfOf(UUID ensemble) {
+            try {
+                return Optional.of(mark(ensemble));
+            } catch (IOException unusable) {
+                return Optional.empty();
+            }
+        }
+    }
+
+    static BackupChain list(Path folder) throws IOException {
+        List<Full> fulls = new ArrayList<>();
+        List<Commands> commands = new ArrayList<>();
+        List<Path> strangers = new ArrayList<>();
+        for (Path path : entries(folder)) {
+            String name = path.getFileName().toString();
+            Matcher full = FULL.matcher(name);
+            Matcher part = COMMANDS.matcher(name);
+            if (full.matches()) {
+                fulls.add(new Full(path, Long.parseLong(full.group(1))));
+            } else if (part.matches() && Long.parseLong(part.group(1)) < Long.parseLong(part.group(2))) {
+                commands.add(new Commands(path, Long.parseLong(part.group(1)), Long.parseLong(part.group(2))));
+            } else if (name.endsWith(".grove") || name.endsWith(".commands")) {
+                strangers.add(path);
+            }
+        }
+        fulls.sort(Comparator.comparingLong(Full::index));
+        commands.sort(Comparator.comparingLong(Commands::last));
+        return new BackupChain(folder, fulls, commands, strangers);
+    }
+
+    static List<Path> entries(Path folder) throws IOException {
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.sorted().toList();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    /** The ensemble after which a folder is named. */
+    static Optional<UUID> ensembleOf(Path folder) {
+        return Optional.of(String.valueOf(folder.getFileName()))
+                .filter(ID.asMatchPredicate())
+                .map(UUID::fromString);
+    }
+
+    /** The name of a full backup. Its format has no place for the index, so a checksum ties it to the content. */
+    static String name(Mark mark) {
+        CRC32C check = new CRC32C();
+        check.update(ByteBuffer.allocate(2 * Long.BYTES)
+                .putLong(mark.index())
+                .putLong(mark.digest())
+                .flip());
+        String time = TIME.format(Instant.ofEpochMilli(mark.timeMs()));
+        return String.format(Locale.ROOT, "%012d-%s-%08x.grove", mark.index(), time, check.getValue());
+    }
+
+    /** The name of a file of commands. */
+    static String name(long after, long last) {
+        return String.format(Locale.ROOT, "%012d-%012d.commands", after, last);
+    }
+
+    static InputStream open(Path file) throws IOException {
+        if (Files.exists(file) && !Files.isRegularFile(file)) {
+            throw new FormatException("it is not a regular file");
+        }
+        return new BufferedInputStream(Files.newInputStream(file));
+    }
+
+    boolean isEmpty() {
+        return fulls.isEmpty() && commands.isEmpty();
+    }
+
+    /** The last log index in the files of this ensemble; 0 if there are none. */
+    long end(UUID ensemble) {
+        long end = fulls.stream()
+                .filter(full -> full.markIfOf(ensemble).isPresent())
+                .mapToLong(Full::index)
+                .max()
+                .orElse(0);
+        for (int i = commands.size() - 1; i >= 0 && commands.get(i).last() > end; i--) {
+            if (commands.get(i).isOf(ensemble)) {
+                end = commands.get(i).last();
+            }
+        }
+        return end;
+    }
+
+    /** Deletes what precedes the newest full backups. A file that is foreign, or damaged at its beginning, stays. */
+    void keep(int count, UUID ensemble) throws IOException {
+        List<Full> own = fulls.stream()
+                .filter(full -> full.markIfOf(ensemble).isPresent())
+                .toList();
+        if (own.size() < count) {
+            return;
+        }
+        // The backups go first, so that no interruption leaves one without its commands.
+        for (Full old : own.subList(0, own.size() - count)) {
+            Files.deleteIfExists(old.path());
+        }
+        for (Commands old : commands) {
+            if (old.last() <= own.get(own.size() - count).index() && old.isOf(ensemble)) {
+                Files.deleteIfExists(old.path());
+            }
+        }
+    }
+}

@@ -1,0 +1,213 @@
+package io.grove.tools.history;
+
+import io.grove.cli.file.OwnerOnly;
+import io.grove.cli.past.PastBackups.Plan;
+import io.grove.cli.past.PastException;
+import io.grove.client.ClientConfig;
+import io.grove.client.GroveException;
+import io.grove.codec.FormatException;
+import io.grove.history.HistoryException;
+import io.grove.history.Mark;
+import io.grove.history.Moment;
+import io.grove.history.Replay;
+import io.grove.ratis.folder.FileFault;
+import io.grove.snapshot.HeapTooSmallException;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A continuous backup. It polls the members for their log, and replays it: so it proves each file before that gets its
+ * name, and makes later full backups without the members. Most failures pass, so it names them and tries again.
+ */
+final class ContinuousBackup {
+    private static final String LOCK = "follow.lock";
+
+    /** A snapshot is work for a member, so a follower that can't use it does not ask at each poll. */
+    private static final long SNAPSHOT_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private final ClientConfig config;
+    private final Plan plan;
+    private final Consumer<String> lines;
+    private final ContinuousBackupMetrics metrics;
+
+    private @Nullable Chain chain;
+    private @Nullable String trouble;
+    private boolean wasAdmitted;
+    private long snapshotAtNanos = System.nanoTime();
+
+    /** The ensemble whose history does not continue its files. */
+    private @Nullable UUID broken;
+
+    private record Chain(MemberHistory members, UUID ensemble, ChainWriter writer, Replay replay) {}
+
+    ContinuousBackup(ClientConfig config, Plan plan, Consumer<String> lines) {
+        this.config = config;
+        this.plan = plan;
+        this.lines = line -> lines.accept(Instant.now().truncatedTo(ChronoUnit.SECONDS) + " " + line);
+        this.metrics = new ContinuousBackupMetrics(plan.copied());
+    }
+
+    /** Polls until it is stopped, and once more. */
+    void run(Future<?> stop) throws IOException {
+        Files.createDirectories(plan.folder(), OwnerOnly.folder());
+        Set<StandardOpenOption> options = Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        try (FileChannel lock = FileChannel.open(plan.folder().resolve(LOCK), options, OwnerOnly.file());
+                metrics) {
+            if (!isLocked(lock)) {
+                throw new PastException("IN_USE", "another 'grove backup --follow' writes into " + plan.folder());
+            }
+            if (plan.metrics() != null) {
+                lines.accept("the metrics are at port " + metrics.serve(plan.metrics()) + ", path /metrics");
+            }
+            try {
+                long begin;
+                do {
+                    begin = System.nanoTime();
+                    poll();
+                } while (!isStopped(stop, begin + plan.every().toNanos()));
+                poll();
+            } finally {
+                drop();
+            }
+        }
+    }
+
+    private static boolean isLocked(FileChannel lock) throws IOException {
+        try {
+            return lock.tryLock() != null;
+        } catch (OverlappingFileLockException ofThisProcess) {
+            return false;
+        }
+    }
+
+    private static boolean isStopped(Future<?> stop, long untilNanos) {
+        try {
+            stop.get(untilNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+            return true;
+        } catch (TimeoutException e) {
+            return false;
+        } catch (ExecutionException | InterruptedException e) {
+            // The interrupt is not set again: it would close the files of the last poll.
+            return true;
+        }
+    }
+
+    private void poll() throws HeapTooSmallException {
+        long begin = System.nanoTime();
+        try {
+            if (chain != null && !chain.writer().hasFolder()) {
+                drop();
+            }
+            for (int tries = 0; !read(); tries++) {
+                drop();
+                if (tries > 1) {
+                    throw new IOException("members of several ensembles answer in turn");
+                }
+            }
+            ChainWriter writer = Objects.requireNonNull(chain).writer();
+            if (!writer.takeProof()) {
+                throw new IOException("the member that answers is behind the files");
+            }
+            broken = null;
+            writer.restorable().ifPresent(end -> metrics.reached(end, begin));
+            if (trouble != null) {
+                lines.accept("the backup continues");
+                trouble = null;
+            }
+        } catch (HeapTooSmallException e) {
+            throw e;
+        } catch (IOException | GroveException e) {
+            if (!wasAdmitted && e instanceof GroveException refused && isAboutRights(refused)) {
+                throw refused;
+            }
+            String why =
+                    e instanceof GroveException failure ? failure.reason() + ": " + e.getMessage() : FileFault.text(e);
+            if (!why.equals(trouble)) {
+                lines.accept("the backup in " + plan.folder() + " lags, and tries again: " + why);
+            }
+            trouble = why;
+        }
+    }
+
+    private static boolean isAboutRights(GroveException failure) {
+        return failure.reason() == GroveException.Reason.NO_AUTH
+                || failure.reason() == GroveException.Reason.AUTH_FAILED;
+    }
+
+    /** Reads what is new. Returns false if the members can't continue the files. */
+    private boolean read() throws IOException {
+        if (chain == null) {
+            chain = open();
+        }
+        Chain now = chain;
+        Optional<Mark> before = now.replay().proven();
+        if (before.isEmpty() && System.nanoTime() - snapshotAtNanos < 0) {
+            throw new IOException(trouble);
+        }
+        try {
+            now.members().read(Moment.LATEST, now.replay());
+            return true;
+        } catch (IOException e) {
+            now.replay().rewind();
+            if (before.isEmpty()) {
+                snapshotAtNanos = System.nanoTime() + SNAPSHOT_PAUSE_NANOS;
+            } else if (e instanceof HistoryException || e instanceof FormatException) {
+                lines.accept("there is a gap after " + now.replay().proven().orElseThrow()
+                        + ", so a full backup follows: " + e.getMessage());
+                metrics.gap();
+                broken = now.ensemble();
+                return false;
+            }
+            throw e;
+        } finally {
+            if (now.replay().proven().isEmpty()) {
+                // Another ensemble may answer next time.
+                drop();
+            }
+        }
+    }
+
+    /** Asks which ensemble runs, and reads the files of that one. */
+    private Chain open() throws IOException {
+        MemberHistory members = new MemberHistory(config, MemberHistory.Freshness.IN_CONTACT, lines);
+        try {
+            // To a reader that is ahead of it, a member only says who it is.
+            Replay ahead = new Replay((mark, state) -> true, Replay.Progress.NONE);
+            ahead.trust(Long.MAX_VALUE);
+            members.read(Moment.LATEST, ahead);
+            wasAdmitted = true;
+            UUID ensemble = members.ensemble()
+                    .orElseThrow(() -> new IOException("the ensemble has no id yet; it gets one during the upgrade"));
+            members.expect(ensemble);
+            ChainWriter writer = new ChainWriter(plan, ensemble, lines);
+            return new Chain(members, ensemble, writer, ensemble.equals(broken) ? writer.restart() : writer.resume());
+        } catch (IOException | RuntimeException e) {
+            members.close();
+            throw e;
+        }
+    }
+
+    /** Releases the tree, because the heap may have room for one only. */
+    private void drop() {
+        if (chain != null) {
+            chain.members().close();
+            chain.writer().close();
+            chain = null;
+        }
+    }
+}
