@@ -16,7 +16,7 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a running log needs periodically: the watches over its disk, its lock and its leader, and the snapshots. */
+/** What a running log needs periodically: the monitors of its disk, its mutex and its leader, and the snapshots. */
 final class Chores implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Chores.class);
     private static final long CHORES_MS = 200;

@@ -20,7 +20,8 @@ import org.slf4j.LoggerFactory;
  * continue without it.
  */
 final class DiskMonitor implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(DiskMonitor.class);
+    // Operators know the logger by this name.
+    private static final Logger LOG = LoggerFactory.getLogger("io.grove.ratis.DiskWatch");
     private static final long PROBE_MS_MAX = 1_000;
     private static final long LOOK_MS_MAX = 500;
     private static final long CLOSE_MS = 2_000;
@@ -43,7 +44,7 @@ final class DiskMonitor implements AutoCloseable {
     private Timestamp checkedAt = Timestamp.currentTime();
     private boolean isStallReported;
 
-    /** How the disk watch acts on the member. */
+    /** How the disk monitor acts on the member. */
     interface Member {
         /** The member's memory. Reading it touches no disk, except for the file with the member list. */
         MemberMemory memory() throws IOException;

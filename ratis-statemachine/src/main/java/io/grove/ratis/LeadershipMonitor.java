@@ -20,7 +20,8 @@ import org.slf4j.LoggerFactory;
  * current role. A change between two checks is visible by the term, which every new leadership raises.
  */
 final class LeadershipMonitor implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(LeadershipMonitor.class);
+    // Operators know the logger by this name.
+    private static final Logger LOG = LoggerFactory.getLogger("io.grove.ratis.LeadershipWatch");
 
     private final LeadershipListener listener;
     private final RaftPeerId self;

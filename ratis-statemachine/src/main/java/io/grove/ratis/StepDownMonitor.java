@@ -16,7 +16,8 @@ import org.slf4j.LoggerFactory;
  * second.
  */
 final class StepDownMonitor {
-    private static final Logger LOG = LoggerFactory.getLogger(StepDownMonitor.class);
+    // Operators know the logger by this name.
+    private static final Logger LOG = LoggerFactory.getLogger("io.grove.ratis.StepDownWatch");
 
     private final RaftServer.Division division;
     private final Majority majority;

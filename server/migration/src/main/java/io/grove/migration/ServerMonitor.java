@@ -53,7 +53,7 @@ final class ServerMonitor implements AutoCloseable {
         STOPPED
     }
 
-    /** Is called on the thread of the watch. */
+    /** Is called on the thread of the monitor. */
     interface Listener {
         void is(Voters.Server server, State state);
 

@@ -70,7 +70,7 @@ public final class TenantRecords {
         return tenant == null || isForeign ? List.of() : List.of(tenant.name());
     }
 
-    /** The part of a record that is in a sight; null if there is none. */
+    /** The part of a record that is visible; null if there is none. */
     static @Nullable AuditRecord seen(AuditRecord record, Visibility whole) {
         if (whole.isWhole()) {
             return record;

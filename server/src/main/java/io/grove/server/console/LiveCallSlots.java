@@ -5,7 +5,7 @@ import io.grove.server.shares.Shares;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the answers that last: live changes and searches. When all places are taken, an answer of the largest holder
+ * Limits the answers that last: live changes and searches. When all slots are taken, an answer of the largest holder
  * ends. Thread-safe.
  */
 final class LiveCallSlots {
@@ -23,7 +23,7 @@ final class LiveCallSlots {
         void giveWay();
     }
 
-    /** Gives a place to an answer, or makes it give way at once and returns false. */
+    /** Gives a slot to an answer, or makes it give way at once and returns false. */
     boolean take(Owner owner, Holder holder) {
         Holder loser = add(owner, holder);
         if (loser != null) {
@@ -36,7 +36,7 @@ final class LiveCallSlots {
         return slots.add(owner, holder);
     }
 
-    /** Frees the place of an answer. May be called repeatedly. */
+    /** Frees the slot of an answer. May be called repeatedly. */
     synchronized void release(Holder holder) {
         slots.remove(holder);
     }

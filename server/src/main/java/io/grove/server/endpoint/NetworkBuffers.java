@@ -14,18 +14,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The room for messages between the network and the pipeline, which all client ports share.
+ * The memory budgets for messages between the network and the pipeline, which all client ports share.
  *
  * @param requests those that are being read and parsed
  * @param answers those that the network has not taken yet
  * @param meters counts the connections that had to give way
  */
 public record NetworkBuffers(BufferBudget requests, BufferBudget answers, ServerMeters meters) {
-    private static final Logger LOG = LoggerFactory.getLogger(NetworkBuffers.class);
+    // Operators know the logger by this name.
+    private static final Logger LOG = LoggerFactory.getLogger("io.grove.server.endpoint.Transit");
 
     private static final long BYTES_MIN = 32 << 20;
 
-    /** A message may be twice as large as a request, and a connection may hold half of the room. */
+    /** A message may be twice as large as a request, and a connection may hold half of a budget. */
     private static final int LARGEST_REQUESTS = 5;
 
     /** Requests wait on the heap and get a share of it. Answers wait outside, where Java allows as much again. */

@@ -8,7 +8,7 @@ import java.util.Map;
 /**
  * Notices that clients attach in masses, as after the failure of a member with many sessions. Members then read the
  * frames of all their clients late, so the silence of a session does not show that its client has ended. The overload
- * may also hold up the attaches themselves, so a rush continues without them for as long as they have lasted, up to a
+ * may also hold up the attaches themselves, so a storm continues without them for as long as they have lasted, up to a
  * limit. Not thread-safe.
  */
 final class ReconnectStorm {
@@ -33,7 +33,7 @@ final class ReconnectStorm {
         attachedMs.put(session, nowMs);
     }
 
-    /** Whether there is a rush among this number of sessions. To be called at each tick. */
+    /** Whether there is a storm among this number of sessions. To be called at each tick. */
     boolean isOn(long nowMs, int sessions) {
         Iterator<Long> times = attachedMs.values().iterator();
         while (times.hasNext() && nowMs - times.next() > WINDOW_MS) {

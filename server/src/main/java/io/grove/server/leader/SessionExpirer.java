@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A new leader gives every session its full time. From one tick to the next no more than two are counted: while the
  * leader itself stood still (garbage collection, a suspended machine, a slow disk) it could not receive heartbeats, so
- * that time does not count against sessions. During a {@link ReconnectStorm} it waits for overdue sessions, for a limited time.
+ * that time does not count against sessions. During a {@link ReconnectStorm} it waits a while for overdue sessions.
  *
  * <p>Thread-safe; its lock is a leaf.
  */
@@ -66,7 +66,7 @@ public final class SessionExpirer {
      * An expirer that does not lead.
      *
      * @param tickMs how often {@link #tick} is called
-     * @param rushGraceMs how much longer a session may be silent during a rush
+     * @param rushGraceMs how much longer a session may be silent during a reconnect storm
      */
     public SessionExpirer(Ticker ticker, long tickMs, long rushGraceMs, EnsembleProposer proposer) {
         this.ticker = ticker;

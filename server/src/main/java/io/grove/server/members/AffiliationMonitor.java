@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the rules of {@link AffiliationRules} while a member runs, and keeps its note of the members that the settings do
+ * Applies the {@link AffiliationRules} while a member runs, and keeps its note of the members that the settings do
  * not name. It asks the others only while the ensemble has no id, and after a mismatch. For one thread, which may wait
  * for the others and for the disk.
  */
@@ -26,7 +26,8 @@ public final class AffiliationMonitor {
     /** Time between two calls of {@link #tick}. */
     public static final long PERIOD_MS = 500;
 
-    private static final Logger LOG = LoggerFactory.getLogger(AffiliationMonitor.class);
+    // Operators know the logger by this name.
+    private static final Logger LOG = LoggerFactory.getLogger("io.grove.server.members.BelongingWatch");
 
     private final Newcomer.Rules rules;
     private final Supplier<Description> describe;

@@ -25,7 +25,8 @@ public final class ReplicasMonitor {
     /** Time between two calls of {@link #tick}. */
     public static final long PERIOD_MS = 2_000;
 
-    private static final Logger LOG = LoggerFactory.getLogger(ReplicasMonitor.class);
+    // Operators know the logger by this name.
+    private static final Logger LOG = LoggerFactory.getLogger("io.grove.server.members.ReplicasWatch");
 
     /** A member that does not lead asks Kubernetes only at each of these ticks. */
     private static final int FOLLOWER_TICKS = 15;

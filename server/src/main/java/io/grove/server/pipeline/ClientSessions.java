@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Opens and closes the sessions of clients: the rules for their parameters, their places, and the commands. */
+/** Opens and closes the sessions of clients: the rules for their parameters, their slots, and the commands. */
 final class ClientSessions {
     private final LocalState state;
     private final SessionRegistry registry;
@@ -49,7 +49,7 @@ final class ClientSessions {
     }
 
     /**
-     * Reserves a place for the session, see {@link SessionSlots#reserve}. Returns null, or the reason why the session
+     * Reserves a slot for the session, see {@link SessionSlots#reserve}. Returns null, or the reason why the session
      * may not be opened.
      */
     Reply.@Nullable Refusal admit(OpenSessionParams params, Object opening, Owner owner) {

@@ -15,7 +15,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the sessions of the ensemble. No session ends to make room: the last places are kept for clients with few
+ * Limits the sessions of the ensemble. No session ends to make room: the last slots are kept for clients with few
  * sessions instead. A member knows the owners of the sessions that were opened or attached through it since its start.
  * Thread-safe; its lock is a leaf.
  */
@@ -34,7 +34,7 @@ final class SessionSlots implements AppliedObserver {
     }
 
     /**
-     * Reserves a place until {@link #release}; returns null, or the refusal.
+     * Reserves a slot until {@link #release}; returns null, or the refusal.
      *
      * @param opening identifies the request
      */

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Lists the sessions of clients that are in the caller's {@link Visibility}. The members' own sessions are excluded. */
+/** Lists the client sessions in the caller's {@link Visibility}. The members' own sessions are excluded. */
 final class SessionsReader {
     /** Most sessions of a page. */
     static final int SESSIONS_MAX = 1_000;

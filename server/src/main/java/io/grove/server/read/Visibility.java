@@ -115,7 +115,7 @@ public record Visibility(boolean isWhole, List<Tenant> tenants) {
 
     /**
      * Why the caller may not select the tenant of this name; null if the caller may, or if the name is empty. Only a
-     * whole sight learns whether the tenant exists.
+     * whole visibility learns whether the tenant exists.
      */
     public @Nullable Refusal refusalOf(String name, MachineState state) {
         if (name.isEmpty() || (seesTenant(name) && state.access().tenants().containsKey(name))) {

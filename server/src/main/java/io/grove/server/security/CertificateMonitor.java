@@ -21,7 +21,8 @@ import org.slf4j.LoggerFactory;
  * with a warning: a member that never connects to others, or whose clients do not verify it, works with it.
  */
 public final class CertificateMonitor implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(CertificateMonitor.class);
+    // Operators know the logger by this name.
+    private static final Logger LOG = LoggerFactory.getLogger("io.grove.server.security.CertificateWatch");
 
     private final Ticker ticker;
     private final CertificateEnds ends = new CertificateEnds();

@@ -27,12 +27,12 @@ public final class OutboxBudget {
         this.owner = owner;
     }
 
-    /** The same room, for the outbox of an owner. */
+    /** The same budget, for the outbox of an owner. */
     public OutboxBudget of(Owner client) {
         return new OutboxBudget(bytesMax, usage, client);
     }
 
-    /** The same room for an outbox that holds this number of bytes, and belongs to this tenant from now on. */
+    /** The same budget for an outbox that holds this number of bytes, and belongs to this tenant from now on. */
     OutboxBudget movedTo(String tenant, long held) {
         give(held);
         usage.add(owner.in(tenant), held);

@@ -7,7 +7,8 @@ import org.slf4j.LoggerFactory;
 
 /** Logs and counts jumps of the machine's clock: it was set, or the machine was suspended. Used by one thread. */
 public final class ClockMonitor {
-    private static final Logger LOG = LoggerFactory.getLogger(ClockMonitor.class);
+    // Operators know the logger by this name.
+    private static final Logger LOG = LoggerFactory.getLogger("io.grove.server.time.ClockWatch");
 
     private static final long JUMP_MIN_MS = 1_000;
     /** If the two clocks are read further apart than this, the comparison is skipped. */
@@ -17,7 +18,7 @@ public final class ClockMonitor {
     private long differenceMs;
     private final AtomicInteger jumps = new AtomicInteger();
 
-    /** Creates a watch that starts now. */
+    /** Creates a monitor that starts now. */
     public ClockMonitor(Ticker ticker) {
         this.ticker = ticker;
         differenceMs = ticker.wallMillis() - TimeUnit.NANOSECONDS.toMillis(ticker.nanos());

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * When it is the turn of znodes that were created with the same sequential path: when they are the first ones.
+ * The head of a queue of znodes with the same sequential path. It is the turn of the znodes in the head.
  *
  * <p>Names are sorted as text, which is the order of numbers with ten digits. Longer numbers, which begin after
  * 10,000,000,000 znodes, are behind all others, and have no turns.

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param path the watched znode
  * @param mode the events that it waits for
  * @param filter the part of these events that the client wants
- * @param head the turn for which it waits, too; null for none
+ * @param head the queue head that it also waits for its znode to reach; null for none
  */
 public record Watch(
         long id,

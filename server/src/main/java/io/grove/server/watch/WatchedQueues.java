@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The turns for which watches wait, by queue. Guarded by the state lock. */
+/** The queue heads for which watches wait, by queue. Guarded by the state lock. */
 final class WatchedQueues {
     /** With the number of watches for each. */
     private final Map<ZnodePath, Map<QueueHead, Integer>> byQueue = new HashMap<>();

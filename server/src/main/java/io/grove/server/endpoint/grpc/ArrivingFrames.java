@@ -71,7 +71,7 @@ final class ArrivingFrames extends Http2FrameListenerDecorator {
         };
     }
 
-    /** The room of the call that begins on this thread; null if it does not come through gRPC's transport. */
+    /** The memory of the call that begins on this thread; null if it does not come through gRPC's transport. */
     static @Nullable CallMemory beginning() {
         return BEGINNING.get();
     }

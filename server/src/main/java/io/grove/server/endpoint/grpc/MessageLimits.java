@@ -66,7 +66,7 @@ final class MessageLimits implements ServerInterceptor {
         /** The size of a single request that waits for the end of its call's input; 0 if there is none. */
         private long parkedBytes;
 
-        /** Counts a waiting message of a call without a room. */
+        /** Counts a waiting message of a call without a {@link CallMemory}. */
         private BufferBudget.@Nullable Holder ownMemory;
 
         Intake(LimitedCall<T, ?> call, ServerCall.Listener<T> service, @Nullable CallMemory memory) {

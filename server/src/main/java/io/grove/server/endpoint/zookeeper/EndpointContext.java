@@ -12,7 +12,7 @@ import io.grove.server.time.Workers;
  * @param connections those that are open
  * @param words answers the questions of monitoring
  * @param wordWorker on this thread, as some of them take their time
- * @param buffers the room for large frames
+ * @param buffers the memory budgets for large frames
  * @param large decodes large requests
  * @param sasl evaluates the tokens of SASL
  */

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 final class ContinuousBackup {
     private static final String LOCK = "follow.lock";
 
-    /** A snapshot is work for a member, so a follower that can't use it does not ask at each poll. */
+    /** A snapshot is work for a member, so a backup that can't use it does not ask at each poll. */
     private static final long SNAPSHOT_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final ClientConfig config;
