@@ -127,29 +127,4 @@ final class Branch<K extends Comparable<? super K>, V> extends Node<K, V> {
             child(i).forEach(action);
         }
     }
-
-    @Override
-    int depth() {
-        return child(0).depth() + 1;
-    }
-
-    @Override
-    int checkStructure(boolean isRoot, boolean isRightEdge) {
-        checkKeys(isRoot, isRightEdge);
-        int counted = 0;
-        for (int i = 0; i < width(); i++) {
-            Node<K, V> child = child(i);
-            if (child.key(0) != keys[i]) {
-                throw new IllegalStateException("child begins with " + child.key(0) + ", not " + keys[i]);
-            }
-            if (i + 1 < width() && child.lastKey().compareTo(key(i + 1)) >= 0) {
-                throw new IllegalStateException("child ends with " + child.lastKey() + ", after " + keys[i + 1]);
-            }
-            if (child.depth() != child(0).depth()) {
-                throw new IllegalStateException("leaves at different depths under " + keys[i]);
-            }
-            counted += child.checkStructure(false, isRightEdge && isLast(i));
-        }
-        return counted;
-    }
 }

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Holds entries: each value has the same index as its key. */
 final class Leaf<K extends Comparable<? super K>, V> extends Node<K, V> {
-    private final Object[] values;
+    final Object[] values;
 
     Leaf(Object[] keys, Object[] values) {
         super(keys);
@@ -79,19 +79,5 @@ final class Leaf<K extends Comparable<? super K>, V> extends Node<K, V> {
         for (int i = 0; i < values.length; i++) {
             action.accept(key(i), value(i));
         }
-    }
-
-    @Override
-    int depth() {
-        return 1;
-    }
-
-    @Override
-    int checkStructure(boolean isRoot, boolean isRightEdge) {
-        checkKeys(isRoot, isRightEdge);
-        if (values.length != keys.length) {
-            throw new IllegalStateException("leaf has " + keys.length + " keys and " + values.length + " values");
-        }
-        return width();
     }
 }

@@ -119,22 +119,4 @@ abstract class Node<K extends Comparable<? super K>, V> {
     abstract Node<K, V> withoutSingleBranches();
 
     abstract void forEach(BiConsumer<? super K, ? super V> action);
-
-    /** Number of levels from here down to the leaves. */
-    abstract int depth();
-
-    /** Checks the rules of the shape, and counts the entries. */
-    abstract int checkStructure(boolean isRoot, boolean isRightEdge);
-
-    final void checkKeys(boolean isRoot, boolean isRightEdge) {
-        int least = isRoot || isRightEdge ? 1 : WIDTH_MIN;
-        if (width() < least || isOverfull()) {
-            throw new IllegalStateException("node has " + width() + " keys, not " + least + " to " + WIDTH_MAX);
-        }
-        for (int i = 1; i < width(); i++) {
-            if (key(i - 1).compareTo(key(i)) >= 0) {
-                throw new IllegalStateException("key " + key(i) + " stands after " + key(i - 1));
-            }
-        }
-    }
 }

@@ -159,17 +159,9 @@ public final class PersistentSortedMap<K extends Comparable<? super K>, V> imple
         }
     }
 
-    /** Throws {@link IllegalStateException} if the tree breaks a rule of its shape; for tests. */
-    void checkStructure() {
-        int counted = root == null ? 0 : root.checkStructure(true, true);
-        if (counted != size) {
-            throw new IllegalStateException("map of size " + size + " has " + counted + " entries");
-        }
-    }
-
-    /** Number of levels of nodes; for tests. */
-    int depth() {
-        return root == null ? 0 : root.depth();
+    /** For tests of the shape. */
+    @Nullable Node<K, V> root() {
+        return root;
     }
 
     /** In the notation of {@link java.util.Map}. */

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the {@link Invariants} of the znodes and sessions of one state. It visits each znode once, in any order, so
+ * Checks the invariants of the znodes and sessions of one state. It visits each znode once, in any order, so
  * that a member can check them while it reads a snapshot. Not thread-safe.
  */
 public final class ContentCheck implements ZnodeVisitor {

@@ -12,23 +12,23 @@ class NodeStructureTest {
     void aLeafHasAtLeastHalfOfItsKeysUnlessItStandsAtTheEdge() {
         Node<Integer, String> one = Leaf.of(1, "");
 
-        assertThat(one.checkStructure(true, false)).isEqualTo(1);
-        assertThat(one.checkStructure(false, true)).isEqualTo(1);
-        assertRefused(() -> one.checkStructure(false, false), "1 keys, not 16 to 32");
-        assertRefused(() -> leaf(1, Node.WIDTH_MIN - 1).checkStructure(false, false), "15 keys");
-        assertThat(leaf(1, Node.WIDTH_MIN).checkStructure(false, false)).isEqualTo(Node.WIDTH_MIN);
+        assertThat(TreeShape.check(one, true, false)).isEqualTo(1);
+        assertThat(TreeShape.check(one, false, true)).isEqualTo(1);
+        assertRefused(() -> TreeShape.check(one, false, false), "1 keys, not 16 to 32");
+        assertRefused(() -> TreeShape.check(leaf(1, Node.WIDTH_MIN - 1), false, false), "15 keys");
+        assertThat(TreeShape.check(leaf(1, Node.WIDTH_MIN), false, false)).isEqualTo(Node.WIDTH_MIN);
     }
 
     @Test
     void noNodeIsOverfull() {
-        assertThat(leaf(1, Node.WIDTH_MAX).checkStructure(false, false)).isEqualTo(Node.WIDTH_MAX);
-        assertRefused(() -> leaf(1, Node.WIDTH_MAX + 1).checkStructure(true, true), "33 keys");
+        assertThat(TreeShape.check(leaf(1, Node.WIDTH_MAX), false, false)).isEqualTo(Node.WIDTH_MAX);
+        assertRefused(() -> TreeShape.check(leaf(1, Node.WIDTH_MAX + 1), true, true), "33 keys");
     }
 
     @Test
     void keysAscend() {
-        assertRefused(() -> leaf(2, 1).join(leaf(1, 1)).checkStructure(true, true), "key 1 stands after 2");
-        assertRefused(() -> leaf(1, 1).join(leaf(1, 1)).checkStructure(true, true), "key 1 stands after 1");
+        assertRefused(() -> TreeShape.check(leaf(2, 1).join(leaf(1, 1)), true, true), "key 1 stands after 2");
+        assertRefused(() -> TreeShape.check(leaf(1, 1).join(leaf(1, 1)), true, true), "key 1 stands after 1");
     }
 
     @Test
@@ -36,14 +36,14 @@ class NodeStructureTest {
         Node<Integer, String> low = Branch.ofHalves(leaf(1, Node.WIDTH_MAX + 1));
         Node<Integer, String> high = Branch.ofHalves(leaf(40, Node.WIDTH_MAX + 1));
 
-        assertThat(low.checkStructure(true, true)).isEqualTo(33);
-        assertRefused(() -> low.checkStructure(true, false), "1 keys, not 16 to 32");
-        assertRefused(() -> low.checkStructure(false, false), "2 keys, not 16 to 32");
-        assertRefused(() -> low.join(high).checkStructure(true, true), "1 keys, not 16 to 32");
-        assertRefused(() -> high.join(low).checkStructure(true, true), "key 1 stands after 72");
+        assertThat(TreeShape.check(low, true, true)).isEqualTo(33);
+        assertRefused(() -> TreeShape.check(low, true, false), "1 keys, not 16 to 32");
+        assertRefused(() -> TreeShape.check(low, false, false), "2 keys, not 16 to 32");
+        assertRefused(() -> TreeShape.check(low.join(high), true, true), "1 keys, not 16 to 32");
+        assertRefused(() -> TreeShape.check(high.join(low), true, true), "key 1 stands after 72");
         Node<Integer, String> overlapping = Branch.ofHalves(leaf(20, Node.WIDTH_MAX + 1));
         assertRefused(
-                () -> low.part(0, 1).join(overlapping).checkStructure(true, true), "child ends with 32, after 20");
+                () -> TreeShape.check(low.part(0, 1).join(overlapping), true, true), "child ends with 32, after 20");
     }
 
     private static Node<Integer, String> leaf(int first, int width) {

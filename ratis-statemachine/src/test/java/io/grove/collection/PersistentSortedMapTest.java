@@ -79,7 +79,7 @@ class PersistentSortedMapTest {
         PersistentSortedMap<Integer, Integer> map = ascending(100, 1);
         for (int i = 99; i >= 0; i--) {
             map = map.minus(i);
-            map.checkStructure();
+            TreeShape.check(map);
         }
 
         assertThat(map).isSameAs(PersistentSortedMap.empty());
@@ -89,8 +89,8 @@ class PersistentSortedMapTest {
     void ascendingKeysPackNodesFull() {
         PersistentSortedMap<Integer, Integer> map = ascending(Node.WIDTH_MAX * Node.WIDTH_MAX, 1);
 
-        map.checkStructure();
-        assertThat(map.depth()).isEqualTo(2);
+        TreeShape.check(map);
+        assertThat(TreeShape.depth(map)).isEqualTo(2);
     }
 
     @ParameterizedTest
@@ -101,14 +101,14 @@ class PersistentSortedMapTest {
             for (int i = 0; i < size; i++) {
                 map = map.plus(Math.floorMod(i * stride, size), i);
             }
-            map.checkStructure();
+            TreeShape.check(map);
             assertThat(map.size()).isEqualTo(size);
             assertThat(map.firstKey()).isZero();
             assertThat(map.lastKey()).isEqualTo(size - 1);
             for (int i = 0; i < size - 1; i++) {
                 map = map.minus(Math.floorMod(i * -stride, size));
                 if (i % 97 == 0) {
-                    map.checkStructure();
+                    TreeShape.check(map);
                 }
             }
             assertThat(map.size()).isEqualTo(1);
@@ -122,8 +122,8 @@ class PersistentSortedMapTest {
             map = map.plus(i, i).minus(i - 100);
         }
 
-        map.checkStructure();
-        assertThat(map.depth()).isLessThanOrEqualTo(2);
+        TreeShape.check(map);
+        assertThat(TreeShape.depth(map)).isLessThanOrEqualTo(2);
     }
 
     @ParameterizedTest
@@ -146,7 +146,7 @@ class PersistentSortedMapTest {
             assertThat(map.size()).isEqualTo(expected.size());
             assertThat(map.get(key)).isEqualTo(expected.get(key));
             if (step % 500 == 0) {
-                map.checkStructure();
+                TreeShape.check(map);
                 assertSameEntries(map, expected, random.nextInt(keys));
             }
         }
