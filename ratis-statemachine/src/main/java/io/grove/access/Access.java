@@ -75,12 +75,6 @@ public final class Access {
         }
     }
 
-    /** The rights of this caller under a policy; this object if that is its own. */
-    @SuppressWarnings("ReferenceEquality")
-    public Access under(AccessTable other) {
-        return other == table ? this : of(other, caller);
-    }
-
     /** The rights that the caller would have if the paths in the mode REPORT were closed. */
     public Access ifReportedWereClosed() {
         return new Access(table, caller, true);

@@ -155,11 +155,6 @@ public final class LogCodec {
         return Strict.bytes(bytes(size(envelope, message), out -> write(out, envelope, message)));
     }
 
-    /** Reads one envelope. */
-    public static CommandEnvelope decodeEnvelope(ByteString bytes) throws FormatException {
-        return decodeEnvelopes(List.of(bytes)).get(0);
-    }
-
     /** Reads several. */
     public static List<CommandEnvelope> decodeEnvelopes(List<ByteString> encoded) throws FormatException {
         List<CommandEnvelope> envelopes = new ArrayList<>(encoded.size());

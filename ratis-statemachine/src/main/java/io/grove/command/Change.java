@@ -29,12 +29,7 @@ public sealed interface Change {
      * @param acl its list
      * @param parentAcl its parent's
      */
-    record NodeCreated(ZnodePath path, Acl acl, Acl parentAcl) implements OfChildren {
-        /** A znode that is open to everyone, as is its parent. */
-        public NodeCreated(ZnodePath path) {
-            this(path, Acl.OPEN, Acl.OPEN);
-        }
-    }
+    record NodeCreated(ZnodePath path, Acl acl, Acl parentAcl) implements OfChildren {}
 
     /**
      * A znode was deleted.
@@ -43,12 +38,7 @@ public sealed interface Change {
      * @param acl the list that it had
      * @param parentAcl its parent's
      */
-    record NodeDeleted(ZnodePath path, Acl acl, Acl parentAcl) implements OfChildren {
-        /** A znode that was open to everyone, as is its parent. */
-        public NodeDeleted(ZnodePath path) {
-            this(path, Acl.OPEN, Acl.OPEN);
-        }
-    }
+    record NodeDeleted(ZnodePath path, Acl acl, Acl parentAcl) implements OfChildren {}
 
     /**
      * The data of a znode was set.
@@ -56,10 +46,5 @@ public sealed interface Change {
      * @param path the znode
      * @param acl its list
      */
-    record DataChanged(ZnodePath path, Acl acl) implements Change {
-        /** A znode that is open to everyone. */
-        public DataChanged(ZnodePath path) {
-            this(path, Acl.OPEN);
-        }
-    }
+    record DataChanged(ZnodePath path, Acl acl) implements Change {}
 }

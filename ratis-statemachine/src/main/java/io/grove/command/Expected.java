@@ -24,11 +24,6 @@ public record Expected(OptionalLong version, OptionalLong mzxid) {
         return version(OptionalLong.of(version));
     }
 
-    /** This mzxid. */
-    public static Expected mzxid(long mzxid) {
-        return new Expected(OptionalLong.empty(), OptionalLong.of(mzxid));
-    }
-
     /** Whether a znode meets the condition. */
     public boolean isMetBy(Znode znode) {
         return version.orElse(znode.version()) == znode.version() && mzxid.orElse(znode.mzxid()) == znode.mzxid();

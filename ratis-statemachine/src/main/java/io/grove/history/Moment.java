@@ -12,11 +12,6 @@ public record Moment(long zxid, long timeMs) {
         return new Moment(zxid, Long.MAX_VALUE);
     }
 
-    /** The state at this time of the log's clock, in milliseconds since 1970. */
-    public static Moment ofTime(long timeMs) {
-        return new Moment(Long.MAX_VALUE, timeMs);
-    }
-
     /** Whether a command with this zxid and time had been applied at this moment. */
     public boolean includes(long commandZxid, long commandTimeMs) {
         return commandZxid <= zxid && commandTimeMs <= timeMs;

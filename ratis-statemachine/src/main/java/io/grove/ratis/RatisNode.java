@@ -1,7 +1,6 @@
 package io.grove.ratis;
 
 import io.grove.command.Batch;
-import io.grove.command.FeatureLevel;
 import io.grove.history.KeptHistory;
 import io.grove.ratis.folder.Introduction;
 import io.grove.ratis.folder.MemberFolder;
@@ -73,20 +72,7 @@ public final class RatisNode implements ReplicatedLog, MembershipLog, Succession
      * @param meters gets this member's {@code grove.raft.*} meters, until the member is closed
      * @param failStop called at most once, on its own thread, with a human-readable line, when this member cannot
      *     continue: the process has to exit
-     */
-    public RatisNode(
-            RatisSettings settings,
-            AppliedListener applied,
-            LeadershipListener leadershipListener,
-            MeterRegistry meters,
-            Consumer<String> failStop) {
-        this(settings, applied, leadershipListener, meters, failStop, FeatureLevel.KNOWN);
-    }
-
-    /**
-     * The same for a program that knows feature levels up to the given one, to act like a member of another version.
-     *
-     * @param knownFeatureLevel the highest level with which it continues
+     * @param knownFeatureLevel the highest feature level with which it continues
      */
     public RatisNode(
             RatisSettings settings,

@@ -5,12 +5,13 @@ import static org.apache.ratis.util.TimeDuration.ONE_SECOND;
 
 import io.grove.ratis.folder.BadRecord;
 import io.grove.ratis.folder.RatisSettings;
-import io.grove.ratis.transport.SocketRpcType;
+import io.grove.ratis.transport.Majority;
 import io.grove.ratis.transport.TransportSettings;
 import io.grove.replication.Recognition;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.rpc.RpcType;
@@ -25,11 +26,6 @@ final class RatisProperties {
 
     private RatisProperties() {}
 
-    static RaftProperties of(RatisSettings settings, Path raftFolder) {
-        return of(settings, raftFolder, new SocketRpcType());
-    }
-
-    /** With a transport other than Grove's. */
     static RaftProperties of(RatisSettings settings, Path raftFolder, RpcType transport) {
         RaftProperties properties = new RaftProperties();
         RaftConfigKeys.Rpc.setType(properties, transport);
@@ -41,7 +37,7 @@ final class RatisProperties {
     }
 
     /** The settings of the transport. */
-    static TransportSettings transport(RatisSettings settings, Runnable appendReceived, Recognition recognition) {
+    static TransportSettings transport(RatisSettings settings, Runnable appendReceived, LongSupplier admission, Recognition recognition, Majority majority) {
         return new TransportSettings(
                 settings.listenHost(),
                 settings.selfMember().raftPort(),
@@ -49,7 +45,9 @@ final class RatisProperties {
                 2 * entryBytesMax(settings.storage().log()) + (8 << 20),
                 appendReceived,
                 settings.security(),
+                admission,
                 recognition,
+                majority,
                 settings.route());
     }
 

@@ -21,11 +21,7 @@ public final class ChunkOutputStream extends OutputStream {
     private int place;
     private boolean isClosed;
 
-    ChunkOutputStream(OutputStream out) {
-        this(out, Optional.empty());
-    }
-
-    /** The same with an {@link EnsembleLabel}, if there is an id. */
+    /** Writes an {@link EnsembleLabel}, if there is an id. */
     public ChunkOutputStream(OutputStream out, Optional<UUID> ensemble) {
         this.out = out;
         this.ensemble = ensemble;

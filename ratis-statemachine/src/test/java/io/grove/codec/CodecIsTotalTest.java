@@ -34,7 +34,7 @@ final class CodecIsTotalTest {
     @Test
     void everyCommandComesBackAsItWas() throws FormatException {
         for (CommandEnvelope envelope : Samples.envelopes()) {
-            CommandEnvelope back = LogCodec.decodeEnvelope(LogCodec.encodeEnvelope(envelope));
+            CommandEnvelope back = LogCodec.decodeEnvelopes(List.of(LogCodec.encodeEnvelope(envelope))).get(0);
 
             assertThat(back).usingRecursiveComparison().isEqualTo(envelope);
         }

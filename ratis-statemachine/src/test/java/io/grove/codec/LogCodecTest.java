@@ -30,6 +30,7 @@ import io.grove.tree.Acl;
 import io.grove.tree.SessionId;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -180,8 +181,7 @@ final class LogCodecTest {
                 .isInstanceOf(FormatException.class)
                 .hasMessageContaining("bytes of content");
         assertThatThrownBy(() -> LogCodec.decode(concat(good, new byte[1]))).isInstanceOf(FormatException.class);
-        assertThatThrownBy(() -> LogCodec.decodeEnvelope(
-                        LogCodec.encodeEnvelope(barrier()).concat(LogCodec.encodeEnvelope(barrier()))))
+        assertThatThrownBy(() -> LogCodec.decodeEnvelopes(List.of(LogCodec.encodeEnvelope(barrier()).concat(LogCodec.encodeEnvelope(barrier())))).get(0))
                 .isInstanceOf(FormatException.class);
     }
 
@@ -248,7 +248,7 @@ final class LogCodecTest {
     private static void decodeOrRefuse(byte[] bytes) {
         try {
             LogCodec.decode(bytes);
-            LogCodec.decodeEnvelope(ByteString.copyFrom(bytes));
+            LogCodec.decodeEnvelopes(List.of(ByteString.copyFrom(bytes))).get(0);
         } catch (FormatException expected) {
             assertThat(expected.getMessage()).isNotBlank();
         }

@@ -37,7 +37,7 @@ final class UnknownFieldsTest {
         for (CommandEnvelope envelope : Samples.envelopes()) {
             EnvelopeEntry entry = EnvelopeEntry.parseFrom(LogCodec.encodeEnvelope(envelope));
             for (Message newer : newer(entry, seen)) {
-                assertThatThrownBy(() -> LogCodec.decodeEnvelope(newer.toByteString()))
+                assertThatThrownBy(() -> LogCodec.decodeEnvelopes(List.of(newer.toByteString())).get(0))
                         .as("%s", newer)
                         .isInstanceOf(FormatException.class)
                         .hasMessageContaining("unknown field 3999");

@@ -220,8 +220,8 @@ class InvariantsTest {
                 1,
                 applied.result(),
                 List.of(
-                        new Change.NodeCreated(A),
-                        new Change.NodeCreated(A.parent().child("b"))));
+                        new Change.NodeCreated(A, Acl.OPEN, Acl.OPEN),
+                        new Change.NodeCreated(A.parent().child("b"), Acl.OPEN, Acl.OPEN)));
 
         assertBroken("SEQUENCE_NEVER_REUSED", before, silent);
         assertBroken("SEQUENCE_NEVER_REUSED", before, twice);

@@ -8,6 +8,7 @@ import io.grove.command.Change;
 import io.grove.command.Command;
 import io.grove.command.ErrorCode;
 import io.grove.command.Result;
+import io.grove.tree.Acl;
 import io.grove.tree.CreateMode;
 import io.grove.tree.SessionId;
 import io.grove.tree.ZnodePath;
@@ -60,7 +61,7 @@ class SessionHandlersTest {
         assertThat(applied.result()).isEqualTo(new Result.Done());
         assertThat(applied.changes())
                 .containsExactly(
-                        new Change.NodeDeleted(new ZnodePath("/p/a")), new Change.NodeDeleted(new ZnodePath("/p/b")));
+                        new Change.NodeDeleted(new ZnodePath("/p/a"), Acl.OPEN, Acl.OPEN), new Change.NodeDeleted(new ZnodePath("/p/b"), Acl.OPEN, Acl.OPEN));
         assertThat(run.stat("/p").cversion()).isEqualTo(5);
         assertThat(run.stat("/p").numChildren()).isEqualTo(1);
         assertThat(run.stat("/p").pzxid()).isEqualTo(applied.next().zxid());

@@ -13,6 +13,7 @@ import io.grove.command.Change;
 import io.grove.command.Command;
 import io.grove.command.ErrorCode;
 import io.grove.command.Result;
+import io.grove.tree.Acl;
 import io.grove.tree.CreateMode;
 import io.grove.tree.NodeKind;
 import io.grove.tree.SessionId;
@@ -36,7 +37,7 @@ class TreeHandlersTest {
 
         Stat stat = new Stat(1, 1, 1, 1000, 1000, 0, 0, 0, SessionId.NONE, 2, 0, NodeKind.PERSISTENT, 0);
         assertThat(applied.result()).isEqualTo(new Result.Created("/a", stat, Result.CreateOutcome.CREATED));
-        assertThat(applied.changes()).containsExactly(new Change.NodeCreated(new ZnodePath("/a")));
+        assertThat(applied.changes()).containsExactly(new Change.NodeCreated(new ZnodePath("/a"), Acl.OPEN, Acl.OPEN));
         assertThat(applied.writeZxid()).isEqualTo(1);
         assertThat(run.stat("/a")).isEqualTo(stat);
     }
@@ -187,7 +188,7 @@ class TreeHandlersTest {
         Applied applied = run.apply(deleted("/a/b", 0));
 
         assertThat(applied.result()).isEqualTo(new Result.Deleted());
-        assertThat(applied.changes()).containsExactly(new Change.NodeDeleted(new ZnodePath("/a/b")));
+        assertThat(applied.changes()).containsExactly(new Change.NodeDeleted(new ZnodePath("/a/b"), Acl.OPEN, Acl.OPEN));
         assertThat(run.stat("/a").pzxid()).isEqualTo(3);
         assertThat(run.stat("/a").cversion()).isEqualTo(2);
         assertThat(run.stat("/a").mzxid()).isEqualTo(1);
@@ -226,7 +227,7 @@ class TreeHandlersTest {
 
         Stat stat = new Stat(1, 2, 1, 1000, 2000, 1, 0, 0, SessionId.NONE, 3, 0, NodeKind.PERSISTENT, 0);
         assertThat(applied.result()).isEqualTo(new Result.DataSet(stat));
-        assertThat(applied.changes()).containsExactly(new Change.DataChanged(new ZnodePath("/a")));
+        assertThat(applied.changes()).containsExactly(new Change.DataChanged(new ZnodePath("/a"), Acl.OPEN));
         run.apply(set("/a", "one"));
         assertThat(run.stat("/a").version()).isEqualTo(2);
         assertThat(run.stat("/").pzxid()).isEqualTo(1);
@@ -276,7 +277,7 @@ class TreeHandlersTest {
         Applied applied = run.apply(multi(created("/x"), set("/x", "1"), deleted("/x")));
 
         assertThat(applied.changes())
-                .containsExactly(new Change.NodeCreated(x), new Change.DataChanged(x), new Change.NodeDeleted(x));
+                .containsExactly(new Change.NodeCreated(x, Acl.OPEN, Acl.OPEN), new Change.DataChanged(x, Acl.OPEN), new Change.NodeDeleted(x, Acl.OPEN, Acl.OPEN));
         assertThat(run.znode("/x")).isNull();
         assertThat(run.stat("/").cversion()).isEqualTo(1);
     }
@@ -319,7 +320,7 @@ class TreeHandlersTest {
         Applied applied = run.apply(reap("/c", 3));
 
         assertThat(applied.result()).isEqualTo(new Result.Done());
-        assertThat(applied.changes()).containsExactly(new Change.NodeDeleted(new ZnodePath("/c")));
+        assertThat(applied.changes()).containsExactly(new Change.NodeDeleted(new ZnodePath("/c"), Acl.OPEN, Acl.OPEN));
         assertThat(run.stat("/").pzxid()).isEqualTo(4);
     }
 

@@ -3,9 +3,14 @@ package io.grove.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.ratis.folder.RatisSettings;
+import io.grove.ratis.transport.Admissions;
+import io.grove.ratis.transport.Majority;
+import io.grove.ratis.transport.SocketRpcType;
 import io.grove.replication.FixedSelf;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
+import io.grove.replication.PeerRoute;
+import io.grove.replication.PeerTls;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -121,22 +126,21 @@ class FollowerAppendTest {
                 RatisSettings.Disk.DEFAULT,
                 new RatisSettings.Log(1 << 20, 8 << 20, 64 << 10, 0, Long.MAX_VALUE),
                 TestGroup.ON_DEMAND);
-        RatisSettings settings = new RatisSettings(
-                "test", new MemberId("n1"), members, "127.0.0.1", storage, RatisSettings.Timing.DEFAULT);
+        RatisSettings settings = new RatisSettings("test", new MemberId("n1"), members, "127.0.0.1", storage, RatisSettings.Timing.DEFAULT, PeerTls.OFF, PeerRoute.NONE);
         List<RaftPeer> peers = members.stream()
                 .map(member -> RaftPeer.newBuilder()
                         .setId(member.id().value())
                         .setAddress(member.raftAddress())
                         .build())
                 .toList();
-        RaftProperties properties = RatisProperties.of(settings, folder);
+        RaftProperties properties = RatisProperties.of(settings, folder, new SocketRpcType());
         change.accept(properties);
         RaftServer server = RaftServer.newBuilder()
                 .setServerId(FOLLOWER)
                 .setGroup(RaftGroup.valueOf(groupId, peers))
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setProperties(properties)
-                .setParameters(RatisProperties.transport(settings, () -> {}, FixedSelf.anyOf("n1"))
+                .setParameters(RatisProperties.transport(settings, () -> {}, () -> Admissions.UNKNOWN, FixedSelf.anyOf("n1"), new Majority())
                         .toParameters())
                 .setStateMachine(new AppendWitness())
                 .build();

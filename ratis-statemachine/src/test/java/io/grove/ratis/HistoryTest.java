@@ -105,7 +105,7 @@ class HistoryTest {
     }
 
     private static long zxidAt(History history, long timeMs) throws IOException {
-        return history.stateAt(Moment.ofTime(timeMs), Replay.Progress.NONE)
+        return history.stateAt(new Moment(Long.MAX_VALUE, timeMs), Replay.Progress.NONE)
                 .state()
                 .zxid();
     }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grove.ratis.folder.RatisSettings;
 import io.grove.ratis.folder.StartRefusedException;
 import io.grove.replication.Member;
+import io.grove.replication.PeerRoute;
+import io.grove.replication.PeerTls;
 import java.io.File;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -50,8 +52,7 @@ class OtherRatisTest {
         public String apply(Path data) {
             Member self = TestPeers.next("n1");
             RatisSettings.Storage storage = RatisSettings.Storage.of(data, true);
-            TestMember member = new TestMember(new RatisSettings(
-                    "test", self.id(), List.of(self), "127.0.0.1", storage, RatisSettings.Timing.DEFAULT));
+            TestMember member = new TestMember(new RatisSettings("test", self.id(), List.of(self), "127.0.0.1", storage, RatisSettings.Timing.DEFAULT, PeerTls.OFF, PeerRoute.NONE));
             try {
                 member.node.start();
                 return "started";

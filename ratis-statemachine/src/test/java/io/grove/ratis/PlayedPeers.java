@@ -12,6 +12,8 @@ import io.grove.replication.AppliedListener;
 import io.grove.replication.FixedSelf;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
+import io.grove.replication.PeerRoute;
+import io.grove.replication.PeerTls;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -92,13 +94,7 @@ final class PlayedPeers implements AppliedListener, AutoCloseable {
                 RatisSettings.Disk.DEFAULT,
                 new RatisSettings.Log(1 << 20, 8 << 20, 64 << 10, 0, Long.MAX_VALUE),
                 TestGroup.ON_DEMAND);
-        RatisSettings settings = new RatisSettings(
-                "test",
-                new MemberId("n1"),
-                members,
-                "127.0.0.1",
-                storage,
-                new RatisSettings.Timing(200, 1_000, 2_000, 10_000, 0));
+        RatisSettings settings = new RatisSettings("test", new MemberId("n1"), members, "127.0.0.1", storage, new RatisSettings.Timing(200, 1_000, 2_000, 10_000, 0), PeerTls.OFF, PeerRoute.NONE);
         peers = members.stream()
                 .map(member -> {
                     RaftPeer.Builder peer = RaftPeer.newBuilder()
@@ -114,8 +110,7 @@ final class PlayedPeers implements AppliedListener, AutoCloseable {
                 .setGroup(RaftGroup.valueOf(groupId, peers))
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setProperties(RatisProperties.of(settings, folder, transport))
-                .setParameters(RatisProperties.transport(settings, appendsHeard::incrementAndGet, FixedSelf.anyOf("n1"))
-                        .with(() -> admission, new Majority())
+                .setParameters(RatisProperties.transport(settings, appendsHeard::incrementAndGet, () -> admission, FixedSelf.anyOf("n1"), new Majority())
                         .toParameters())
                 .setStateMachine(new RatisStateMachine(
                         new RatisSnapshots(

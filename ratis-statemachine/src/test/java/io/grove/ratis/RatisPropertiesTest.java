@@ -3,7 +3,10 @@ package io.grove.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.ratis.folder.RatisSettings;
+import io.grove.ratis.transport.SocketRpcType;
 import io.grove.replication.Member;
+import io.grove.replication.PeerRoute;
+import io.grove.replication.PeerTls;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -30,13 +33,7 @@ class RatisPropertiesTest {
         List<Member> members = IntStream.rangeClosed(1, size)
                 .mapToObj(i -> TestPeers.next("n" + i))
                 .toList();
-        RatisSettings settings = new RatisSettings(
-                "test",
-                members.get(0).id(),
-                members,
-                "127.0.0.1",
-                RatisSettings.Storage.of(folder, true),
-                RatisSettings.Timing.DEFAULT);
-        return RaftServerConfigKeys.Rpc.firstElectionTimeoutMax(RatisProperties.of(settings, folder));
+        RatisSettings settings = new RatisSettings("test", members.get(0).id(), members, "127.0.0.1", RatisSettings.Storage.of(folder, true), RatisSettings.Timing.DEFAULT, PeerTls.OFF, PeerRoute.NONE);
+        return RaftServerConfigKeys.Rpc.firstElectionTimeoutMax(RatisProperties.of(settings, folder, new SocketRpcType()));
     }
 }

@@ -7,6 +7,8 @@ import io.grove.command.FeatureLevel;
 import io.grove.ratis.folder.RatisSettings;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
+import io.grove.replication.PeerRoute;
+import io.grove.replication.PeerTls;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -75,13 +77,7 @@ class StartPatienceTest {
                                     member.id().value(),
                                     "127.0.0.1:" + relays.get(i).port()));
         }
-        return new RatisSettings(
-                "late-" + folder.getFileName().toString().replaceAll("[^A-Za-z0-9]", "-"),
-                self,
-                seen,
-                "127.0.0.1",
-                RatisSettings.Storage.of(folder.resolve(self.value()), true),
-                new RatisSettings.Timing(ELECTION_MAX_MS / 2, ELECTION_MAX_MS, 2_000, 10_000, 0));
+        return new RatisSettings("late-" + folder.getFileName().toString().replaceAll("[^A-Za-z0-9]", "-"), self, seen, "127.0.0.1", RatisSettings.Storage.of(folder.resolve(self.value()), true), new RatisSettings.Timing(ELECTION_MAX_MS / 2, ELECTION_MAX_MS, 2_000, 10_000, 0), PeerTls.OFF, PeerRoute.NONE);
     }
 
     @Test

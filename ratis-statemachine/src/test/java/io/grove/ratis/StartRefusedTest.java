@@ -8,6 +8,8 @@ import io.grove.ratis.folder.RatisSettings;
 import io.grove.ratis.folder.StartRefusedException;
 import io.grove.ratis.folder.StartRefusedException.Reason;
 import io.grove.replication.Member;
+import io.grove.replication.PeerRoute;
+import io.grove.replication.PeerTls;
 import io.grove.replication.ProposalException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -146,7 +148,7 @@ class StartRefusedTest {
                 RatisSettings.Log.DEFAULT,
                 RatisSettings.Snapshots.DEFAULT);
 
-        assertThat(refusal(new RatisSettings("c1", self.id(), List.of(self), "127.0.0.1", storage, TIMING)))
+        assertThat(refusal(new RatisSettings("c1", self.id(), List.of(self), "127.0.0.1", storage, TIMING, PeerTls.OFF, PeerRoute.NONE)))
                 .startsWith("DISK_FULL")
                 .contains("MiB free");
         assertThat(unfinished).doesNotExist();
@@ -225,7 +227,7 @@ class StartRefusedTest {
                 new RatisSettings.Disk(0, 10_000),
                 RatisSettings.Log.DEFAULT,
                 RatisSettings.Snapshots.DEFAULT);
-        return new RatisSettings(cluster, member.id(), List.of(member), "127.0.0.1", storage, TIMING);
+        return new RatisSettings(cluster, member.id(), List.of(member), "127.0.0.1", storage, TIMING, PeerTls.OFF, PeerRoute.NONE);
     }
 
     /**

@@ -13,6 +13,8 @@ import io.grove.ratis.folder.RatisSettings;
 import io.grove.ratis.folder.SnapshotFiles;
 import io.grove.replication.EnsembleId;
 import io.grove.replication.Member;
+import io.grove.replication.PeerRoute;
+import io.grove.replication.PeerTls;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,13 +49,7 @@ class StoppedMemberTest {
                 // As by default, the log reaches back to the snapshot before the newest.
                 new RatisSettings.Log(1 << 20, 1 << 20, 64 << 10, 100, Long.MAX_VALUE),
                 TestGroup.ON_DEMAND);
-        member = new TestMember(new RatisSettings(
-                "lost",
-                self.id(),
-                List.of(self),
-                "127.0.0.1",
-                storage,
-                new RatisSettings.Timing(60, 600, 2_000, 10_000, 1_500)));
+        member = new TestMember(new RatisSettings("lost", self.id(), List.of(self), "127.0.0.1", storage, new RatisSettings.Timing(60, 600, 2_000, 10_000, 1_500), PeerTls.OFF, PeerRoute.NONE));
         member.node.start();
         await().atMost(TestGroup.LIMIT).until(member::leads);
         for (int i = 0; i < 6; i++) {

@@ -12,6 +12,8 @@ import io.grove.ratis.transport.SocketRpcType;
 import io.grove.replication.Leadership;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
+import io.grove.replication.PeerRoute;
+import io.grove.replication.PeerTls;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -75,7 +77,7 @@ public final class TestGroup implements AutoCloseable {
         MemberId self = new MemberId(id);
         RatisSettings.Storage storage =
                 new RatisSettings.Storage(folder(id), bootstrap, disk, log, snapshots, restoreFrom, START_MS, history);
-        return new RatisSettings(cluster, self, view.apply(self, members), "127.0.0.1", storage, timing);
+        return new RatisSettings(cluster, self, view.apply(self, members), "127.0.0.1", storage, timing, PeerTls.OFF, PeerRoute.NONE);
     }
 
     /** Starts all members, new. */
@@ -136,7 +138,7 @@ public final class TestGroup implements AutoCloseable {
         List<Member> known = Stream.concat(members.stream(), Stream.of(joiner)).toList();
         RatisSettings.Storage storage = new RatisSettings.Storage(
                 folder(joiner.id().value()), false, disk, log, snapshots, restoreFrom, START_MS, history);
-        return new RatisSettings(cluster, joiner.id(), known, "127.0.0.1", storage, timing);
+        return new RatisSettings(cluster, joiner.id(), known, "127.0.0.1", storage, timing, PeerTls.OFF, PeerRoute.NONE);
     }
 
     /** From now on all members are started at other addresses, and the settings name those that have joined, too. */

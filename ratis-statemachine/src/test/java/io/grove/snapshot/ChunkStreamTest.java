@@ -12,6 +12,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.Random;
 import java.util.zip.Deflater;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,7 @@ final class ChunkStreamTest {
     @Test
     void singleBytesOfEveryValueComeBack() throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        try (ChunkOutputStream chunks = new ChunkOutputStream(out)) {
+        try (ChunkOutputStream chunks = new ChunkOutputStream(out, Optional.empty())) {
             for (int value = 0; value < 256; value++) {
                 chunks.write(value);
             }
@@ -60,7 +61,7 @@ final class ChunkStreamTest {
     @Test
     void closingTwiceWritesTheLastChunkOnce() throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        ChunkOutputStream chunks = new ChunkOutputStream(out);
+        ChunkOutputStream chunks = new ChunkOutputStream(out, Optional.empty());
         chunks.write(new byte[10]);
         chunks.close();
         int once = out.size();
@@ -122,7 +123,7 @@ final class ChunkStreamTest {
 
     private static byte[] written(byte[] bytes) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        try (ChunkOutputStream chunks = new ChunkOutputStream(out)) {
+        try (ChunkOutputStream chunks = new ChunkOutputStream(out, Optional.empty())) {
             chunks.write(bytes);
         }
         return out.toByteArray();

@@ -28,6 +28,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -297,7 +298,7 @@ final class SnapshotDamageTest {
     private static byte[] snapshotOf(byte[] items) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         out.write(SnapshotFormat.preamble());
-        try (ChunkOutputStream chunks = new ChunkOutputStream(out)) {
+        try (ChunkOutputStream chunks = new ChunkOutputStream(out, Optional.empty())) {
             chunks.write(items);
         }
         return out.toByteArray();

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Snapshots taken apart into their items, and put together from items that no writer would write. */
 public final class SnapshotSamples {
@@ -25,7 +26,7 @@ public final class SnapshotSamples {
     public static byte[] bytes(List<SnapshotItemRecord> items) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         out.write(SnapshotFormat.preamble());
-        try (ChunkOutputStream chunks = new ChunkOutputStream(out)) {
+        try (ChunkOutputStream chunks = new ChunkOutputStream(out, Optional.empty())) {
             for (SnapshotItemRecord item : items) {
                 byte[] encoded = item.toByteArray();
                 chunks.write(ByteBuffer.allocate(4).putInt(encoded.length).array());

@@ -69,7 +69,7 @@ public final class Samples {
     private static final List<Expected> EXPECTATIONS = List.of(
             Expected.ANY,
             Expected.version(0),
-            Expected.mzxid(Long.MAX_VALUE),
+            new Expected(OptionalLong.empty(), OptionalLong.of(Long.MAX_VALUE)),
             new Expected(OptionalLong.of(Long.MAX_VALUE), OptionalLong.of(7)));
 
     private Samples() {}

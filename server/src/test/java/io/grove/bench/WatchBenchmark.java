@@ -9,6 +9,7 @@ import io.grove.server.watch.WatchMatcher;
 import io.grove.server.watch.WatchMode;
 import io.grove.server.watch.WatchSink;
 import io.grove.server.watch.WatchTable;
+import io.grove.tree.Acl;
 import io.grove.tree.Caller;
 import io.grove.tree.ZnodePath;
 import java.util.List;
@@ -22,8 +23,8 @@ import org.openjdk.jmh.annotations.State;
 /** Matching one change with the watches of many clients, who have one each. */
 @State(Scope.Benchmark)
 public class WatchBenchmark extends CoreBenchmark {
-    private static final List<Change> HERE = List.of(new Change.DataChanged(new ZnodePath("/app/config/w0")));
-    private static final List<Change> ELSEWHERE = List.of(new Change.DataChanged(new ZnodePath("/app/config/other")));
+    private static final List<Change> HERE = List.of(new Change.DataChanged(new ZnodePath("/app/config/w0"), Acl.OPEN));
+    private static final List<Change> ELSEWHERE = List.of(new Change.DataChanged(new ZnodePath("/app/config/other"), Acl.OPEN));
 
     /** How many watches there are. */
     @Param({"1", "1000", "100000"})

@@ -11,6 +11,7 @@ import io.grove.command.Batch;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
 import io.grove.command.Expected;
+import io.grove.command.FeatureLevel;
 import io.grove.ensemble.Deadline;
 import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
@@ -19,6 +20,8 @@ import io.grove.ratis.folder.RatisSettings;
 import io.grove.replication.AppliedListener;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
+import io.grove.replication.PeerRoute;
+import io.grove.replication.PeerTls;
 import io.grove.tree.ZnodePath;
 import io.grpc.MethodDescriptor;
 import io.grpc.Server;
@@ -227,14 +230,8 @@ final class MachineLimits implements Measurement {
     }
 
     private static RatisNode node(Path folder, MemberId self, List<Member> members) {
-        RatisSettings settings = new RatisSettings(
-                "limits",
-                self,
-                members,
-                "127.0.0.1",
-                RatisSettings.Storage.of(folder.resolve("raft-" + self), true),
-                RatisSettings.Timing.DEFAULT);
-        return new RatisNode(settings, new Nobody(), leadership -> {}, new SimpleMeterRegistry(), failure -> {});
+        RatisSettings settings = new RatisSettings("limits", self, members, "127.0.0.1", RatisSettings.Storage.of(folder.resolve("raft-" + self), true), RatisSettings.Timing.DEFAULT, PeerTls.OFF, PeerRoute.NONE);
+        return new RatisNode(settings, new Nobody(), leadership -> {}, new SimpleMeterRegistry(), failure -> {}, FeatureLevel.KNOWN);
     }
 
     private static Optional<RatisNode> leader(List<RatisNode> nodes) {

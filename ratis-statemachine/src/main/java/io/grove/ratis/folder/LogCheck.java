@@ -56,13 +56,9 @@ public final class LogCheck {
      *
      * @param snapshotIndex index of the last entry in the newest snapshot; -1 when there is none
      * @param committedIndex the member once had every entry up to this index and knew it as committed; -1 when unknown
+     * @param entryBytes receives the size of each entry
      * @return index of the last entry in log and snapshot; -1 when there is none
      */
-    static long run(Path logFolder, long snapshotIndex, long committedIndex) throws IOException, StartRefusedException {
-        return run(logFolder, snapshotIndex, committedIndex, bytes -> {});
-    }
-
-    /** The same, and reports the size of each entry. */
     static long run(Path logFolder, long snapshotIndex, long committedIndex, IntConsumer entryBytes)
             throws IOException, StartRefusedException {
         return new LogCheck(logFolder, snapshotIndex, committedIndex).run(entryBytes);

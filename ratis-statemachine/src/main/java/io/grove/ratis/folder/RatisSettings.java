@@ -38,12 +38,6 @@ public record RatisSettings(
 
     private static final Set<Integer> GROUP_SIZES = Set.of(1, 3, 5);
 
-    /** In plain text, and without a route. */
-    public RatisSettings(
-            String cluster, MemberId self, List<Member> members, String listenHost, Storage storage, Timing timing) {
-        this(cluster, self, members, listenHost, storage, timing, PeerTls.OFF, PeerRoute.NONE);
-    }
-
     /** Checks that the parts fit together. */
     public RatisSettings {
         members = List.copyOf(members);

@@ -43,13 +43,9 @@ public final class StorageCheck {
     /**
      * Forces the folder of Ratis's group to disk, and checks it. It need not exist.
      *
+     * @param entryBytes receives the size of each entry
      * @return index of the last entry in log and snapshot; -1 when there is none
      */
-    public static long run(Path groupFolder, MemberMemory memory) throws IOException, StartRefusedException {
-        return run(groupFolder, memory, bytes -> {});
-    }
-
-    /** The same, and reports the size of each entry. */
     public static long run(Path groupFolder, MemberMemory memory, IntConsumer entryBytes)
             throws IOException, StartRefusedException {
         CachedFiles.force(groupFolder);

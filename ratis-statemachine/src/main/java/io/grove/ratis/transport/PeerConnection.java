@@ -4,7 +4,6 @@ import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 
 /**
@@ -23,11 +22,6 @@ final class PeerConnection implements Closeable {
         this.link = link;
         this.in = new DataInputStream(new BufferedInputStream(link.in(), BUFFER_BYTES));
         this.answerBytesMax = answerBytesMax;
-    }
-
-    /** Connects in plain text within a time limit, and identifies this process as a member. */
-    static Link open(InetSocketAddress address, int timeoutMs) throws IOException {
-        return Dialer.plain(address, timeoutMs);
     }
 
     /** Sends a request and waits for the answer; throws an exception if the answer reports a failure. */

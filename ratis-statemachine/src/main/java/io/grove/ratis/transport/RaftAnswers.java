@@ -33,10 +33,6 @@ final class RaftAnswers implements CallServer.Answers {
         AppendEntriesReplyProto confirm(AppendEntriesRequestProto request, AppendEntriesReplyProto reply);
     }
 
-    RaftAnswers(RaftServerProtocol server, RaftServerAsynchronousProtocol asynchronous, Runnable appendReceived) {
-        this(server, asynchronous, appendReceived, (request, reply) -> reply);
-    }
-
     RaftAnswers(
             RaftServerProtocol server,
             RaftServerAsynchronousProtocol asynchronous,

@@ -33,44 +33,6 @@ public record TransportSettings(
         PeerRoute route) {
     private static final String KEY = "grove.transport";
 
-    /** For a member without an admission number. */
-    public TransportSettings(
-            String host,
-            int port,
-            int requestTimeoutMs,
-            int messageBytesMax,
-            Runnable appendReceived,
-            PeerTls security,
-            Recognition recognition,
-            PeerRoute route) {
-        this(
-                host,
-                port,
-                requestTimeoutMs,
-                messageBytesMax,
-                appendReceived,
-                security,
-                () -> Admissions.UNKNOWN,
-                recognition,
-                new Majority(),
-                route);
-    }
-
-    /** These settings with an admission number, and another receiver of the followers' answers. */
-    public TransportSettings with(LongSupplier newAdmission, Majority newMajority) {
-        return new TransportSettings(
-                host,
-                port,
-                requestTimeoutMs,
-                messageBytesMax,
-                appendReceived,
-                security,
-                newAdmission,
-                recognition,
-                newMajority,
-                route);
-    }
-
     /** The parameters for {@link SocketRpcType}. */
     public Parameters toParameters() {
         Parameters parameters = new Parameters();

@@ -43,7 +43,7 @@ class CachedFilesTest {
         try (Recording recording = new Recording()) {
             recording.enable("jdk.FileForce").withoutThreshold();
             recording.start();
-            StorageCheck.run(group, MemberMemory.NOTHING);
+            StorageCheck.run(group, MemberMemory.NOTHING, bytes -> {});
             recording.dump(events);
         }
 

@@ -14,6 +14,8 @@ import io.grove.ratis.TestGroup;
 import io.grove.ratis.TestMember;
 import io.grove.ratis.TestPeers;
 import io.grove.replication.Member;
+import io.grove.replication.PeerRoute;
+import io.grove.replication.PeerTls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -67,13 +69,7 @@ class DamagedFolderTest {
                 new RatisSettings.Disk(0, 10_000),
                 new RatisSettings.Log(1 << 20, 1 << 20, 64 << 10, 0, Long.MAX_VALUE),
                 TestGroup.ON_DEMAND);
-        settings = new RatisSettings(
-                "damaged",
-                self.id(),
-                List.of(self),
-                "127.0.0.1",
-                storage,
-                new RatisSettings.Timing(60, 600, 2_000, 10_000, 1_500));
+        settings = new RatisSettings("damaged", self.id(), List.of(self), "127.0.0.1", storage, new RatisSettings.Timing(60, 600, 2_000, 10_000, 1_500), PeerTls.OFF, PeerRoute.NONE);
         TestMember member = new TestMember(settings);
         member.node.start();
         await().atMost(TestGroup.LIMIT).until(member::leads);
@@ -186,7 +182,7 @@ class DamagedFolderTest {
     /** As a start does, up to where Ratis begins. */
     private String start() {
         try (StorageGuard guard = StorageGuard.enter(settings, FeatureLevel.KNOWN)) {
-            StorageCheck.run(guard.groupFolder(), guard.memory());
+            StorageCheck.run(guard.groupFolder(), guard.memory(), bytes -> {});
             return "started";
         } catch (StartRefusedException e) {
             assertThat(e.getMessage()).doesNotContain("\n").isNotBlank();

@@ -96,7 +96,7 @@ class LogCheckTest {
         }) {
             assertThat(repaired(content)).isEqualTo(content);
         }
-        assertThatCode(() -> LogCheck.run(folder.resolve("missing"), NO_SNAPSHOT, -1))
+        assertThatCode(() -> LogCheck.run(folder.resolve("missing"), NO_SNAPSHOT, -1, bytes -> {}))
                 .doesNotThrowAnyException();
     }
 
@@ -165,7 +165,7 @@ class LogCheckTest {
         Files.write(open, new LogFileText(3).entries(1, 10).withZeros(0));
 
         Files.write(closed, text.withZeros(ZEROS));
-        LogCheck.run(folder, NO_SNAPSHOT, -1);
+        LogCheck.run(folder, NO_SNAPSHOT, -1, bytes -> {});
 
         for (int length : new int[] {0, 5, 8, text.start(2), text.start(3) - 1}) {
             Files.write(closed, Arrays.copyOf(log, length));
@@ -184,7 +184,7 @@ class LogCheckTest {
         assertThat(refusal()).isEqualTo(Reason.LOG_GAP);
 
         Files.write(folder.resolve("log_3-5"), new LogFileText(3).entries(3, 10).withZeros(0));
-        LogCheck.run(folder, NO_SNAPSHOT, -1);
+        LogCheck.run(folder, NO_SNAPSHOT, -1, bytes -> {});
 
         Files.write(
                 folder.resolve("log_inprogress_3"),
@@ -194,7 +194,7 @@ class LogCheckTest {
 
         Files.delete(folder.resolve("log_0-2"));
         assertThat(refusal()).isEqualTo(Reason.LOG_GAP);
-        LogCheck.run(folder, 2, -1);
+        LogCheck.run(folder, 2, -1, bytes -> {});
     }
 
     /** Ratis purges the newest file of those first. */
@@ -204,7 +204,7 @@ class LogCheckTest {
         Path kept = Files.write(
                 folder.resolve("log_6-8"), new LogFileText(6).entries(3, 10).withZeros(0));
 
-        LogCheck.run(folder, 7, -1);
+        LogCheck.run(folder, 7, -1, bytes -> {});
 
         assertThat(left).doesNotExist();
         assertThat(kept).exists();
@@ -214,9 +214,9 @@ class LogCheckTest {
     void logThatEndsBeforeWhatWasCommittedIsRefused() throws Exception {
         Files.write(folder.resolve("log_inprogress_0"), log);
 
-        LogCheck.run(folder, NO_SNAPSHOT, 2);
+        LogCheck.run(folder, NO_SNAPSHOT, 2, bytes -> {});
         assertThat(refusal(3)).isEqualTo(Reason.LOG_SHORT);
-        LogCheck.run(folder, 3, 3);
+        LogCheck.run(folder, 3, 3, bytes -> {});
 
         byte[] torn = Arrays.copyOf(log, text.start(2) + 300);
         Files.write(folder.resolve("log_inprogress_0"), torn);
@@ -228,7 +228,7 @@ class LogCheckTest {
 
     private byte[] repaired(byte[] content) throws Exception {
         Path file = Files.write(folder.resolve("log_inprogress_0"), content);
-        LogCheck.run(folder, NO_SNAPSHOT, -1);
+        LogCheck.run(folder, NO_SNAPSHOT, -1, bytes -> {});
         return Files.readAllBytes(file);
     }
 
@@ -245,7 +245,7 @@ class LogCheckTest {
 
     private Reason refusal(long committed) {
         StartRefusedException refused =
-                catchThrowableOfType(StartRefusedException.class, () -> LogCheck.run(folder, NO_SNAPSHOT, committed));
+                catchThrowableOfType(StartRefusedException.class, () -> LogCheck.run(folder, NO_SNAPSHOT, committed, bytes -> {}));
         assertThat(refused).as("not refused").isNotNull();
         return refused.reason();
     }

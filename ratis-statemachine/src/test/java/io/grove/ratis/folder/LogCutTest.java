@@ -63,14 +63,14 @@ class LogCutTest {
             noteACut();
             stopAfter(steps);
 
-            LogCheck.run(folder, -1, 3);
+            LogCheck.run(folder, -1, 3, bytes -> {});
 
             assertThat(LogFiles.list(folder))
                     .as("after %s steps", steps)
                     .extracting(LogFile::first, LogFile::last)
                     .containsExactly(tuple(0L, Optional.of(2L)), tuple(3L, Optional.of(3L)));
             assertThat(folder.resolve("grove.cut")).doesNotExist();
-            LogCheck.run(folder, -1, 3);
+            LogCheck.run(folder, -1, 3, bytes -> {});
             Files.delete(folder.resolve("log_3-3"));
         }
     }
@@ -78,7 +78,7 @@ class LogCutTest {
     /** What was committed is never cut off: then it is damage that looks like a cut. */
     @Test
     void committedEntriesThatAreGoneAreMissed() {
-        assertThatThrownBy(() -> LogCheck.run(folder, -1, 5)).hasMessageContaining("ends at entry 3");
+        assertThatThrownBy(() -> LogCheck.run(folder, -1, 5, bytes -> {})).hasMessageContaining("ends at entry 3");
     }
 
     /** A half written note is of a cut that had not begun. */
@@ -86,7 +86,7 @@ class LogCutTest {
     void aHalfWrittenNoteMeansNothing() throws Exception {
         Files.writeString(folder.resolve("grove.cut"), "4");
 
-        LogCheck.run(folder, -1, 10);
+        LogCheck.run(folder, -1, 10, bytes -> {});
 
         assertThat(LogFiles.list(folder)).hasSize(4);
     }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.grove.ratis.TestPeers;
 import io.grove.replication.Member;
 import io.grove.replication.MemberId;
+import io.grove.replication.PeerRoute;
+import io.grove.replication.PeerTls;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -68,8 +70,7 @@ class RatisSettingsTest {
     }
 
     private static RatisSettings settings(String cluster, String self, List<Member> members) {
-        return new RatisSettings(
-                cluster, new MemberId(self), members, "127.0.0.1", STORAGE, RatisSettings.Timing.DEFAULT);
+        return new RatisSettings(cluster, new MemberId(self), members, "127.0.0.1", STORAGE, RatisSettings.Timing.DEFAULT, PeerTls.OFF, PeerRoute.NONE);
     }
 
     private static List<Member> members(int size) {

@@ -23,7 +23,7 @@ public final class PeerLine implements AutoCloseable {
     }
 
     public PeerLine(InetSocketAddress address) throws IOException {
-        connection = new PeerConnection(PeerConnection.open(address, TIMEOUT_MS), 64 << 20);
+        connection = new PeerConnection(Dialer.plain(address, TIMEOUT_MS), 64 << 20);
     }
 
     /** Greets as the member with this recognition does. Without it, the test plays a member of an earlier version. */

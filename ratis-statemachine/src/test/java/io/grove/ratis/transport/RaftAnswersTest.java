@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 /** The order of answers, with a simulated Ratis. */
 class RaftAnswersTest {
     private final FakeRatis ratis = new FakeRatis();
-    private final RaftAnswers answers = new RaftAnswers(ratis, ratis, () -> {});
+    private final RaftAnswers answers = new RaftAnswers(ratis, ratis, () -> {}, (request, reply) -> reply);
 
     private static final class FakeRatis implements RaftServerProtocol, RaftServerAsynchronousProtocol {
         final Queue<CompletableFuture<AppendEntriesReplyProto>> appends = new ArrayDeque<>();

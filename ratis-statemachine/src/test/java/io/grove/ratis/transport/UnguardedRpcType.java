@@ -33,7 +33,7 @@ public final class UnguardedRpcType implements RpcType {
             return new SocketTransport(
                     rpcType,
                     new GuardedServer(server, new Admissions(settings.admission())),
-                    new RaftAnswers(server, server, settings.appendReceived()),
+                    new RaftAnswers(server, server, settings.appendReceived(), (request, reply) -> reply),
                     settings);
         }
 

@@ -90,12 +90,7 @@ public final class AdminHttp implements HttpService, AutoCloseable {
         return new AdminHttp(address, pages, guard, REQUEST_MS);
     }
 
-    /** The same for everybody. */
-    static AdminHttp start(InetSocketAddress address, AdminPages pages) throws IOException {
-        return start(address, pages, REQUEST_MS);
-    }
-
-    /** The same with another time limit for a request, from the opening of its connection to its close. */
+    /** The same for everybody, with another time limit from the opening of a connection to its close. */
     static AdminHttp start(InetSocketAddress address, AdminPages pages, long requestMs) throws IOException {
         return new AdminHttp(address, pages, AdminGuard.OPEN, requestMs);
     }

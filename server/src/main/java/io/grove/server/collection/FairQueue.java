@@ -1,9 +1,7 @@
 package io.grove.server.collection;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -95,15 +93,6 @@ public final class FairQueue<K, T> {
             lines.remove(line.key);
             turns.remove(line);
         }
-    }
-
-    /** Removes all items, in the order of their turns. */
-    public List<T> drain() {
-        List<T> all = new ArrayList<>(size);
-        for (T item = poll(); item != null; item = poll()) {
-            all.add(item);
-        }
-        return all;
     }
 
     /** Removes all items. */

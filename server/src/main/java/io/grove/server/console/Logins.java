@@ -39,12 +39,7 @@ final class Logins {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(SessionSecret.create());
     }
 
-    /** Logs in a user who comes from an address. */
-    Login begin(String address, String user, String authorization, Proof proof) {
-        return begin("", address, user, authorization, proof);
-    }
-
-    /** The same for a user of a tenant, unless that name is empty. */
+    /** Logs in a user who comes from an address. The tenant is empty for a user who has none. */
     synchronized Login begin(String tenant, String address, String user, String authorization, Proof proof) {
         Login login = new Login(secret(), user, authorization, proof, secret());
         byId.put(login.id(), new Used(login, ticker.nanos(), false));

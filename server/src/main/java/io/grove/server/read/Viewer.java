@@ -1,14 +1,11 @@
 package io.grove.server.read;
 
-import io.grove.access.Denial;
 import io.grove.access.Duty;
 import io.grove.machine.MachineState;
-import io.grove.server.request.Reply;
 import io.grove.tree.Caller;
 import io.grove.tree.Permission;
 import io.grove.tree.SessionId;
 import io.grove.tree.SystemPaths;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The caller of a read.
@@ -25,11 +22,5 @@ public record Viewer(SessionId session, Caller caller) {
     /** Whether the caller has a duty. */
     public boolean has(Duty duty, MachineState state) {
         return state.accessOf(caller).has(duty, state.tree());
-    }
-
-    /** Why the caller lacks a duty; null if the caller has it. */
-    public Reply.@Nullable Refusal lacking(Duty duty, MachineState state) {
-        Denial denial = state.accessOf(caller).lacking(duty, state.tree());
-        return denial == null ? null : Reply.Refusal.of(denial, SystemPaths.ZOOKEEPER);
     }
 }

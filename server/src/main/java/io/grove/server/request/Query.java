@@ -70,12 +70,7 @@ public sealed interface Query {
     record CountDescendants(ZnodePath path) implements OfPath {}
 
     /** Returns the names of the children of some kinds at once, for clients without paging. */
-    record ChildNames(ZnodePath path, ChildFilter filter) implements OfPath {
-        /** Of all kinds. */
-        public ChildNames(ZnodePath path) {
-            this(path, ChildFilter.ALL);
-        }
-    }
+    record ChildNames(ZnodePath path, ChildFilter filter) implements OfPath {}
 
     /**
      * Returns the paths of all ephemerals of the caller's session at once, for clients without paging.
@@ -124,11 +119,6 @@ public sealed interface Query {
      * @param tenant only those of this tenant; empty for all
      */
     record ListSessions(Page page, String tenant) implements Paged {
-        /** Those of any tenant or none. */
-        public ListSessions(Page page) {
-            this(page, "");
-        }
-
         /** Page tokens depend on this text, and have to fit those of earlier versions. */
         @Override
         public String toString() {

@@ -397,9 +397,4 @@ public sealed interface Reply {
                         applied.envelope().command().target())
                 : new Written(applied.result());
     }
-
-    /** The reply to a write with this result. */
-    static Reply of(Result result) {
-        return result instanceof Result.Failure failure ? Refusal.of(failure) : new Written(result);
-    }
 }

@@ -20,14 +20,6 @@ import org.jspecify.annotations.Nullable;
 public record TlsFiles(
         Path certificate,
         Path key,
-        @Nullable Path trust,
-        @Nullable Path keyPassword,
-        @Nullable Path trustPassword) {
-    /** Files without passwords. */
-    public TlsFiles(Path certificate, Path key, @Nullable Path trust) {
-        this(certificate, key, trust, null, null);
-    }
-
     /**
      * Reads them all. The key is known to be that of the certificate; {@link CertificateCheck} judges the certificate.
      *

@@ -110,18 +110,12 @@ public final class ProposalBatcher {
     }
 
     /**
-     * A batcher that does not lead, lets no command wait for a second one, and refuses none for its size.
+     * A batcher that does not lead yet.
      *
      * @param clock stamps the entries
      * @param executor one thread, in order
-     * @param commandsMax commands of one batch
-     * @param queueMax commands that may wait
+     * @param scheduler ends the wait of a command for a second one; null if none may wait
      */
-    public ProposalBatcher(LogClock clock, Executor executor, int commandsMax, int queueMax) {
-        this(clock, StateGate.open(), executor, null, new Limits(commandsMax, queueMax, Integer.MAX_VALUE));
-    }
-
-    /** The same with a gate, and with a timer, so that commands may wait for a second one. */
     public ProposalBatcher(
             LogClock clock, StateGate gate, Executor executor, @Nullable Scheduler scheduler, Limits limits) {
         this.clock = clock;

@@ -56,11 +56,6 @@ public final class StateGate {
         this.limit = limit;
     }
 
-    /** A gate without a limit. */
-    static StateGate open() {
-        return new StateGate(() -> MachineState.EMPTY, new StateLimit(Long.MAX_VALUE));
-    }
-
     /** The tenant of a session in the current state; empty if it has none. */
     String tenantOf(SessionId id) {
         return current.get().sessions().tenantOf(id);

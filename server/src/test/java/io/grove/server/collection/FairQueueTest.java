@@ -2,6 +2,8 @@ package io.grove.server.collection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class FairQueueTest {
@@ -18,7 +20,7 @@ class FairQueueTest {
 
         assertThat(queue.size()).isEqualTo(7);
         assertThat(queue.peek()).isEqualTo(1);
-        assertThat(queue.drain()).containsExactly(1, 10, 20, 2, 21, 3, 4);
+        assertThat(drain()).containsExactly(1, 10, 20, 2, 21, 3, 4);
         assertThat(queue.isEmpty()).isTrue();
         assertThat(queue.poll()).isNull();
     }
@@ -32,7 +34,7 @@ class FairQueueTest {
 
         queue.add("b", 10);
 
-        assertThat(queue.drain()).containsExactly(2, 10, 3);
+        assertThat(drain()).containsExactly(2, 10, 3);
     }
 
     @Test
@@ -47,6 +49,15 @@ class FairQueueTest {
         assertThat(queue.remove("b", 11)).isTrue();
 
         assertThat(queue.size()).isEqualTo(1);
-        assertThat(queue.drain()).containsExactly(10);
+        assertThat(drain()).containsExactly(10);
+    }
+
+    /** Removes all items, in the order of their turns. */
+    private List<Integer> drain() {
+        List<Integer> all = new ArrayList<>();
+        for (Integer item = queue.poll(); item != null; item = queue.poll()) {
+            all.add(item);
+        }
+        return all;
     }
 }

@@ -257,7 +257,7 @@ class ConfigLoaderTest {
 
         assertThat(tls)
                 .isEqualTo(new GroveConfig.Tls(
-                        new TlsFiles(Path.of("crt"), Path.of("key"), Path.of("ca")), ClientAuth.REQUIRED, 10_000));
+                        new TlsFiles(Path.of("crt"), Path.of("key"), Path.of("ca"), null, null), ClientAuth.REQUIRED, 10_000));
         assertThat(load(with(), Map.of()).clientTls()).isNull();
     }
 
@@ -271,13 +271,13 @@ class ConfigLoaderTest {
                 "--peer.tls.mode=accept");
         assertThat(load(clients, Map.of()).peerPorts())
                 .isEqualTo(new GroveConfig.PeerPorts(
-                        PeerTls.Mode.ACCEPT, new TlsFiles(Path.of("crt"), Path.of("key"), Path.of("ca")), 10_000));
+                        PeerTls.Mode.ACCEPT, new TlsFiles(Path.of("crt"), Path.of("key"), Path.of("ca"), null, null), 10_000));
 
         List<String> own = new ArrayList<>(clients);
         own.addAll(
                 List.of("--peer.tls.certificate.file=crt2", "--peer.tls.key.file=key2", "--peer.tls.trust.file=ca2"));
         assertThat(load(own, Map.of()).peerPorts().files())
-                .isEqualTo(new TlsFiles(Path.of("crt2"), Path.of("key2"), Path.of("ca2")));
+                .isEqualTo(new TlsFiles(Path.of("crt2"), Path.of("key2"), Path.of("ca2"), null, null));
     }
 
     @Test

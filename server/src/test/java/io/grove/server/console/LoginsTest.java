@@ -13,11 +13,11 @@ class LoginsTest {
 
     @Test
     void manyLoginsOfOneUserEndOnlyItsOwn() {
-        Login ann = logins.begin("a", "ann", "", Proof.NONE);
-        Login first = logins.begin("a", "ben", "", Proof.NONE);
+        Login ann = logins.begin("", "a", "ann", "", Proof.NONE);
+        Login first = logins.begin("", "a", "ben", "", Proof.NONE);
 
         for (int i = 0; i < Logins.MAX; i++) {
-            logins.begin("a", "ben", "", Proof.NONE);
+            logins.begin("", "a", "ben", "", Proof.NONE);
         }
 
         assertThat(logins.find(ann.id(), ann.token())).isEqualTo(ann);
@@ -26,12 +26,12 @@ class LoginsTest {
 
     @Test
     void inventedUsersEndNeitherLoginsFromElsewhereNorVerifiedOnes() {
-        Login elsewhere = logins.begin("b", "ann", "", Proof.NONE);
-        Login root = logins.begin("a", "root", "", Proof.of(Caller.ENSEMBLE));
-        Login user = logins.begin("a", "user 1", "", Proof.of(Caller.ANONYMOUS.with(new Identity(Identity.USER, "u"))));
+        Login elsewhere = logins.begin("", "b", "ann", "", Proof.NONE);
+        Login root = logins.begin("", "a", "root", "", Proof.of(Caller.ENSEMBLE));
+        Login user = logins.begin("", "a", "user 1", "", Proof.of(Caller.ANONYMOUS.with(new Identity(Identity.USER, "u"))));
 
         for (int i = 0; i < Logins.MAX + 10; i++) {
-            Login invented = logins.begin("a", "user " + i, "", Proof.NONE);
+            Login invented = logins.begin("", "a", "user " + i, "", Proof.NONE);
             assertThat(logins.find(invented.id(), invented.token())).isEqualTo(invented);
         }
 
@@ -42,11 +42,11 @@ class LoginsTest {
 
     @Test
     void aLoginThatIsUsedOutlivesThoseThatNeverWere() {
-        Login ann = logins.begin("a", "ann", "", Proof.NONE);
+        Login ann = logins.begin("", "a", "ann", "", Proof.NONE);
         logins.find(ann.id(), ann.token());
 
         for (int i = 0; i < Logins.MAX + 10; i++) {
-            logins.begin("a", "user " + i, "", Proof.NONE);
+            logins.begin("", "a", "user " + i, "", Proof.NONE);
         }
 
         assertThat(logins.find(ann.id(), ann.token())).isEqualTo(ann);

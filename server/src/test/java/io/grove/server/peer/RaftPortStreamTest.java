@@ -3,6 +3,7 @@ package io.grove.server.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.grove.command.FeatureLevel;
 import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
 import io.grove.peer.v1.Hello;
@@ -90,7 +91,7 @@ class RaftPortStreamTest extends PeerStreamTest {
                 RatisSettings.Storage.of(folder.resolve(ensemble.cluster() + ensemble.self()), true),
                 // Only the ports are needed, so no election begins.
                 RatisSettings.Timing.ofElections(50_000, 60_000));
-        RatisNode node = new RatisNode(settings, new Unused(), leadership -> {}, new SimpleMeterRegistry(), why -> {});
+        RatisNode node = new RatisNode(settings, new Unused(), leadership -> {}, new SimpleMeterRegistry(), why -> {}, FeatureLevel.KNOWN);
         node.start();
         return node;
     }

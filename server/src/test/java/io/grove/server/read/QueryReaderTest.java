@@ -12,6 +12,7 @@ import io.grove.server.request.RefusalReason;
 import io.grove.server.request.Reply;
 import io.grove.testing.States;
 import io.grove.tree.Caller;
+import io.grove.tree.ChildFilter;
 import io.grove.tree.CreateMode;
 import io.grove.tree.Permission;
 import io.grove.tree.SessionId;
@@ -142,13 +143,13 @@ class QueryReaderTest {
                 ChildrenReaderTest.all("/a"),
                 ScanReaderTest.scan("/a", OptionalInt.empty(), 0),
                 new Query.CountDescendants(path),
-                new Query.ChildNames(path),
+                new Query.ChildNames(path, ChildFilter.ALL),
                 new Query.EphemeralPaths("/"),
                 new Query.GetAcl(path),
                 new Query.GetQuota(path),
                 new Query.ListQuotas(path, Page.FIRST),
                 new Query.ListEphemerals(OWNER, path, Page.FIRST),
-                new Query.ListSessions(Page.FIRST),
+                new Query.ListSessions(Page.FIRST, ""),
                 new Query.GetAccess(),
                 new Query.CheckPermission(Permission.READ, path, null),
                 new Query.CheckDuty(Duty.OBSERVE, null),

@@ -105,11 +105,11 @@ class SessionsReaderTest {
                 VIEWER);
         Page foreign = new Page(0, PageToken.parse(children.nextPageToken()));
 
-        assertThat(QueryReader.read(state, new Query.ListSessions(foreign), VIEWER))
+        assertThat(QueryReader.read(state, new Query.ListSessions(foreign, ""), VIEWER))
                 .isInstanceOf(Reply.Refusal.class);
     }
 
     private static Reply.Sessions read(MachineState state, Page page) {
-        return (Reply.Sessions) QueryReader.read(state, new Query.ListSessions(page), VIEWER);
+        return (Reply.Sessions) QueryReader.read(state, new Query.ListSessions(page, ""), VIEWER);
     }
 }

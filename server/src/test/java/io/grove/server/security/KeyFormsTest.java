@@ -55,7 +55,7 @@ class KeyFormsTest {
 
         assertThat(read.chain()).first().isEqualTo(issued.getCertificate());
         assertThat(read.trusted()).isEqualTo(pem.read().trusted());
-        assertRefused(new TlsFiles(keys, keys, null), "needs a password: set client.tls.key.password.file");
+        assertRefused(new TlsFiles(keys, keys, null, null, null), "needs a password: set client.tls.key.password.file");
         assertRefused(new TlsFiles(keys, keys, null, wrong, null), "the password in " + wrong + " is wrong");
         assertRefused(new TlsFiles(trust, trust, null, password, null), "is it the trust store?");
         assertRefused(new TlsFiles(cut, cut, null, password, null), "cut off");
@@ -66,7 +66,7 @@ class KeyFormsTest {
         Path keys = file(KeyForms.keyStore("PKCS12", "", Map.of("m1", issued)));
         Path trust = file(KeyForms.trustStore("JKS", SECRET, issued.getCertificate()));
 
-        assertThat(new TlsFiles(keys, keys, trust).read().trusted()).containsExactly(issued.getCertificate());
+        assertThat(new TlsFiles(keys, keys, trust, null, null).read().trusted()).containsExactly(issued.getCertificate());
     }
 
     @Test
@@ -87,7 +87,7 @@ class KeyFormsTest {
 
         assertThat(new TlsFiles(pem.certificate(), key, pem.trust(), password, null).read())
                 .isEqualTo(pem.read());
-        assertRefused(new TlsFiles(pem.certificate(), key, null), "holds an encrypted key, which needs a password");
+        assertRefused(new TlsFiles(pem.certificate(), key, null, null, null), "holds an encrypted key, which needs a password");
         assertRefused(new TlsFiles(pem.certificate(), key, null, wrong, null), "is wrong");
     }
 
@@ -99,7 +99,7 @@ class KeyFormsTest {
                 + issued.getCertificatePathPEM();
         Path bundle = file(text.getBytes(StandardCharsets.UTF_16LE));
 
-        assertThat(new TlsFiles(bundle, bundle, null).read().chain())
+        assertThat(new TlsFiles(bundle, bundle, null, null, null).read().chain())
                 .containsExactly(issued.getCertificate(), pem.read().trusted().get(0));
     }
 

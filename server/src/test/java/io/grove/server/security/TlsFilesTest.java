@@ -74,7 +74,7 @@ class TlsFilesTest {
 
     @Test
     void needsNoAuthority() throws Exception {
-        assertThat(new TlsFiles(files.certificate(), files.key(), null).read().trusted())
+        assertThat(new TlsFiles(files.certificate(), files.key(), null, null, null).read().trusted())
                 .isEmpty();
     }
 
@@ -147,7 +147,7 @@ class TlsFilesTest {
 
     @Test
     void saysThatFilesAreSwapped() {
-        files = new TlsFiles(files.key(), files.certificate(), null);
+        files = new TlsFiles(files.key(), files.certificate(), null, null, null);
 
         problem().startsWith(files.certificate().toString()).contains("swapped");
     }

@@ -191,7 +191,7 @@ class EnsembleDutiesTest {
 
     private Answer list(Caller caller) {
         Request list =
-                new Request.Read(new Query.ListSessions(Page.FIRST), new ReadOptions(Consistency.LINEARIZABLE, 0));
+                new Request.Read(new Query.ListSessions(Page.FIRST, ""), new ReadOptions(Consistency.LINEARIZABLE, 0));
         return done(ensemble.cores.get(0).pipeline().submitUnary(list, caller, WAIT_MS));
     }
 

@@ -26,6 +26,7 @@ import io.grove.server.time.SystemTicker;
 import io.grove.tree.Acl;
 import io.grove.tree.AclEntry;
 import io.grove.tree.Caller;
+import io.grove.tree.ChildFilter;
 import io.grove.tree.CreateMode;
 import io.grove.tree.Identity;
 import io.grove.tree.Permission;
@@ -83,7 +84,7 @@ class PastAccessTest {
                 new Query.Exists(PATH),
                 new Query.GetAcl(PATH),
                 new Query.CountDescendants(PATH),
-                new Query.ChildNames(PATH),
+                new Query.ChildNames(PATH, ChildFilter.ALL),
                 new Query.ListChildren(PARENT, Query.ChildSelection.ALL, Query.Detail.DATA, Page.FIRST),
                 scan(PATH, Page.FIRST))) {
             assertThat(isRefused(read(zxid, query, STRANGER))).as("%s", query).isEqualTo(!isReadable);
@@ -141,7 +142,7 @@ class PastAccessTest {
         apply(new Command.SetAcl(PARENT, readable, OptionalLong.empty()));
         apply(new Command.SetAcl(SystemPaths.ZOOKEEPER, readable, OptionalLong.empty()));
 
-        assertThat(isRefused(read(zxid, new Query.ListSessions(Page.FIRST), STRANGER)))
+        assertThat(isRefused(read(zxid, new Query.ListSessions(Page.FIRST, ""), STRANGER)))
                 .isTrue();
         assertThat(((Reply.AccessList) read(zxid, new Query.GetAcl(PARENT), STRANGER)).acl())
                 .isEqualTo(shared.masked());

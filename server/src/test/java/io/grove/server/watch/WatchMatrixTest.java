@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grove.command.Change;
 import io.grove.machine.MachineState;
 import io.grove.session.SessionTable;
+import io.grove.tree.Acl;
 import io.grove.tree.QuotaTable;
 import io.grove.tree.ZnodePath;
 import io.grove.tree.ZnodeTree;
@@ -264,9 +265,9 @@ class WatchMatrixTest {
         ZnodePath path = new ZnodePath(text.substring(space + 1));
         return List.of(
                 switch (text.substring(0, space)) {
-                    case "create" -> new Change.NodeCreated(path);
-                    case "delete" -> new Change.NodeDeleted(path);
-                    default -> new Change.DataChanged(path);
+                    case "create" -> new Change.NodeCreated(path, Acl.OPEN, Acl.OPEN);
+                    case "delete" -> new Change.NodeDeleted(path, Acl.OPEN, Acl.OPEN);
+                    default -> new Change.DataChanged(path, Acl.OPEN);
                 });
     }
 

@@ -6,6 +6,7 @@ import io.grove.command.Batch;
 import io.grove.command.Command;
 import io.grove.command.CommandEnvelope;
 import io.grove.command.Expected;
+import io.grove.machine.MachineState;
 import io.grove.replication.Leadership;
 import io.grove.replication.ProposalException;
 import io.grove.replication.ReplicatedLog;
@@ -34,7 +35,7 @@ class ProposalBatcherTest {
     private final HeldLog log = new HeldLog();
     private final ProposalBatcher batcher = new ProposalBatcher(
             new LogClock(time),
-            StateGate.open(),
+            new StateGate(() -> MachineState.EMPTY, new StateLimit(Long.MAX_VALUE)),
             time,
             time,
             new ProposalBatcher.Limits(COMMANDS_MAX, QUEUE_MAX, BYTES_MAX));

@@ -54,13 +54,8 @@ public record Writing(
         void require() throws InterruptedException;
     }
 
-    /** Commits operations, and returns the zxid. Parents continue after the sequence numbers of their new children. */
-    public long run(List<Operation> operations) throws InterruptedException {
-        return run(operations, Counters.afterNames(operations), Optional.empty(), () -> {});
-    }
-
     /**
-     * The same with given counters.
+     * Commits operations, and returns the zxid. Parents continue at the given counters.
      *
      * @param top a new znode that has the mark of an interim list until all steps are done
      * @param afterSkips is required after skips in commits of their own, which may take minutes

@@ -44,10 +44,6 @@ public final class PendingRequest<T> {
         STREAM
     }
 
-    public PendingRequest(Request template, Function<Response, T> mapping, WatchRegistry.@Nullable Entry watch) {
-        this(template, mapping, watch, Lifetime.REQUEST_TIMEOUT);
-    }
-
     public PendingRequest(
             Request template, Function<Response, T> mapping, WatchRegistry.@Nullable Entry watch, Lifetime lifetime) {
         this(template, mapping, watch, lifetime, new Promise<>(new CompletableFuture<>()));

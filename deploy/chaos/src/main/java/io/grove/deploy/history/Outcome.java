@@ -74,8 +74,4 @@ public record Outcome(
     boolean isRefusal() {
         return failure != null && !isUnknown() && zxid > 0;
     }
-
-    Outcome withZxid(long other) {
-        return new Outcome(failure, other, path, node, data, names, parts);
-    }
 }

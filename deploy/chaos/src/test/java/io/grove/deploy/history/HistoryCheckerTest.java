@@ -133,19 +133,19 @@ class HistoryCheckerTest {
     @Test
     void twoWritesWithOneZxid() {
         long taken = call(data("x1")).outcome().zxid();
-        outcome(call(data("e0")), outcome -> outcome.withZxid(taken));
+        outcome(call(data("e0")), outcome -> withZxid(outcome, taken));
         expect(Invariant.ZXID_MONOTONIC);
     }
 
     @Test
     void aWriteThatComesBeforeWhatWasSeen() {
-        outcome(call(data("e0")), outcome -> outcome.withZxid(5));
+        outcome(call(data("e0")), outcome -> withZxid(outcome, 5));
         expect(Invariant.LINEARIZABLE_WRITES);
     }
 
     @Test
     void aLinearizableReadThatIsStale() {
-        outcome(call(read("/r/x", "LINEARIZABLE")), outcome -> outcome.withZxid(outcome.zxid() - 2));
+        outcome(call(read("/r/x", "LINEARIZABLE")), outcome -> withZxid(outcome, outcome.zxid() - 2));
         expect(Invariant.LINEARIZABLE_READS);
     }
 
@@ -161,19 +161,19 @@ class HistoryCheckerTest {
     void writesOfASessionInTheWrongOrder() {
         outcome(
                 call(data("y0")),
-                outcome -> outcome.withZxid(call(data("x0")).outcome().zxid() - 1));
+                outcome -> withZxid(outcome, call(data("x0")).outcome().zxid() - 1));
         expect(Invariant.SESSION_FIFO);
     }
 
     @Test
     void aReadBehindAWriteOfItsSession() {
-        outcome(call(read("/r/x", "LINEARIZABLE")), outcome -> outcome.withZxid(outcome.zxid() - 1));
+        outcome(call(read("/r/x", "LINEARIZABLE")), outcome -> withZxid(outcome, outcome.zxid() - 1));
         expect(Invariant.READ_YOUR_WRITES);
     }
 
     @Test
     void aReadBehindWhatItsSessionHadSeen() {
-        outcome(call(read("/r/y", "SESSION")), outcome -> outcome.withZxid(outcome.zxid() - 3));
+        outcome(call(read("/r/y", "SESSION")), outcome -> withZxid(outcome, outcome.zxid() - 3));
         expect(Invariant.MONOTONIC_READS);
     }
 
@@ -183,7 +183,7 @@ class HistoryCheckerTest {
         history.add(
                 new Told(last.step(), last.at(), "o", 1, "DATA_CHANGED", "/r/x", last.zxid() + 100, last.node(), "x2"));
         Call sync = call(request -> request.kind() == Request.Kind.SYNC);
-        outcome(sync, outcome -> outcome.withZxid(last.zxid() + 200));
+        outcome(sync, outcome -> withZxid(outcome, last.zxid() + 200));
         expect(Invariant.APPLIED_ONCE);
     }
 
@@ -302,5 +302,10 @@ class HistoryCheckerTest {
         history.add(new Entry.Trouble(2, Invariant.MEMBERS_CATCH_UP, "m1 stays behind"));
         expect(Invariant.FAIL_STOP);
         expect(Invariant.MEMBERS_CATCH_UP);
+    }
+
+    private static Outcome withZxid(Outcome outcome, long zxid) {
+        return new Outcome(
+                outcome.failure(), zxid, outcome.path(), outcome.node(), outcome.data(), outcome.names(), outcome.parts());
     }
 }
