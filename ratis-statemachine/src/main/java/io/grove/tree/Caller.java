@@ -50,6 +50,16 @@ public record Caller(List<Identity> identities) {
         return false;
     }
 
+    /** The network address; empty if it is unknown. */
+    public String address() {
+        for (Identity identity : identities) {
+            if (identity.scheme().equals(Identity.IP)) {
+                return identity.id();
+            }
+        }
+        return "";
+    }
+
     /** Whether a list gives this permission to the caller. Only {@code Access} calls it. */
     public boolean may(Permission permission, Acl acl) {
         if (acl.isOpen()) {

@@ -13,7 +13,6 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Set;
-import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /** TLS and the password of the HTTP port. Probes need no password: what calls them can often send none. */
@@ -46,16 +45,8 @@ public final class AdminGuard {
      */
     public AdminGuard(@Nullable EndpointTls tls, PageGuard pages, @Nullable AdminPassword password) {
         this.pages = pages;
-        this.tls = tls == null ? null : context(tls);
+        this.tls = tls == null ? null : EndpointTls.build(tls.context().clientAuth(ClientAuth.NONE));
         this.password = password;
-    }
-
-    private static SslContext context(EndpointTls tls) {
-        try {
-            return tls.context().clientAuth(ClientAuth.NONE).build();
-        } catch (SSLException e) {
-            throw new IllegalStateException("this Java has no TLS", e);
-        }
     }
 
     /** Secures a connection. One in plain text is served so far that it gets an answer which says what is wrong. */

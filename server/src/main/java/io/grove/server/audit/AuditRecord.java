@@ -90,12 +90,7 @@ public record AuditRecord(
 
         /** The network address, empty if unknown. */
         public String address() {
-            for (Identity identity : caller.identities()) {
-                if (identity.scheme().equals(Identity.IP)) {
-                    return identity.id();
-                }
-            }
-            return "";
+            return caller.address();
         }
 
         /** The proven identities, without groups, and without the hashes from which passwords could be guessed. */

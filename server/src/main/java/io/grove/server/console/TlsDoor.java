@@ -15,7 +15,6 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.grpc.netty.shaded.io.netty.util.ReferenceCountUtil;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /** TLS before the first request. A browser may show a certificate; what one without may do decides {@link Entrance}. */
@@ -28,13 +27,7 @@ final class TlsDoor {
 
     TlsDoor(EndpointTls tls, boolean asksForCertificates, HttpService service) {
         this.service = service;
-        try {
-            context = tls.context()
-                    .clientAuth(asksForCertificates ? ClientAuth.OPTIONAL : ClientAuth.NONE)
-                    .build();
-        } catch (SSLException e) {
-            throw new IllegalStateException("this Java has no TLS", e);
-        }
+        context = EndpointTls.build(tls.context().clientAuth(asksForCertificates ? ClientAuth.OPTIONAL : ClientAuth.NONE));
     }
 
     void addTo(ChannelPipeline pipeline) {

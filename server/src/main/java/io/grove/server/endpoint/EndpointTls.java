@@ -6,6 +6,7 @@ import io.grove.server.security.CertificateMonitor;
 import io.grove.server.security.TlsFilesException;
 import io.grove.server.security.TlsMaterial;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
 import io.grpc.util.AdvancedTlsX509KeyManager;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
 
 /** TLS of the ports for clients. Renewed certificates count for the connections that follow. */
 public final class EndpointTls {
@@ -54,5 +56,14 @@ public final class EndpointTls {
                             case OPTIONAL -> ClientAuth.OPTIONAL;
                             case REQUIRED -> ClientAuth.REQUIRE;
                         });
+    }
+
+    /** Builds a {@link #context()}, after the port has adjusted it. */
+    public static SslContext build(SslContextBuilder context) {
+        try {
+            return context.build();
+        } catch (SSLException e) {
+            throw new IllegalStateException("this Java has no TLS", e);
+        }
     }
 }

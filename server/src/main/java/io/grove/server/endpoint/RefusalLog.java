@@ -1,7 +1,6 @@
 package io.grove.server.endpoint;
 
 import io.grove.api.internal.text.Escapes;
-import io.grove.server.request.ClientAddress;
 import io.grove.server.request.Operation;
 import io.grove.server.request.Reply.Refusal;
 import io.grove.tree.Caller;
@@ -38,7 +37,7 @@ public final class RefusalLog {
         if (isOn()) {
             String named = path.isEmpty() ? refusal.metadata().getOrDefault("path", "") : path;
             log(
-                    new Refused(ClientAddress.of(caller), session, operation.label(), named),
+                    new Refused(caller.address(), session, operation.label(), named),
                     refusal.reason().name(),
                     refusal.message());
         }

@@ -51,15 +51,7 @@ public final class PasswordGuard {
      * @param connection null where a password is given only once
      */
     public record Origin(
-            Caller caller, SessionId session, @Nullable Connection connection) {
-        private String address() {
-            return caller.identities().stream()
-                    .filter(identity -> identity.scheme().equals(Identity.IP))
-                    .map(Identity::id)
-                    .findFirst()
-                    .orElse("");
-        }
-    }
+            Caller caller, SessionId session, @Nullable Connection connection) {}
 
     /** A guard that has seen no attempt yet. */
     public PasswordGuard(Authenticator authenticator, Ticker ticker) {
@@ -94,7 +86,7 @@ public final class PasswordGuard {
         boolean isDigest = scheme.equals(Identity.DIGEST);
         Caller proven = found.orElse(Caller.ANONYMOUS);
         boolean isRight = isDigest ? proven.isSuper() : found.isPresent();
-        Verdict verdict = decide(origin.address(), origin.connection(), isDigest ? "super.digest" : scheme, isRight);
+        Verdict verdict = decide(origin.caller().address(), origin.connection(), isDigest ? "super.digest" : scheme, isRight);
         if (verdict.outcome() == Outcome.WRONG) {
             listener.accept(origin.caller().with(proven), origin.session());
             return found.isPresent() && verdict.waitMs() == 0 ? new Verdict(Outcome.TOLERATED, 0, proven) : verdict;
@@ -118,7 +110,7 @@ public final class PasswordGuard {
      * @param claimed the identities that the attempt gives if it is right
      */
     public Verdict admit(Origin origin, String what, Caller claimed, boolean isRight) {
-        Verdict verdict = decide(origin.address(), null, what, isRight);
+        Verdict verdict = decide(origin.caller().address(), null, what, isRight);
         if (verdict.outcome() == Outcome.WRONG) {
             listener.accept(origin.caller().with(claimed), origin.session());
         }

@@ -15,7 +15,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** What a file has, read once: it may be a pipe, or be replaced meanwhile. */
-final class Content {
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
+record Content(Path file, byte[] bytes) {
     /** Far more than all public authorities together. */
     private static final int BYTES_MAX = 16 << 20;
 
@@ -24,9 +25,6 @@ final class Content {
                     + "(?:\\s*+Proc-Type: *+4,ENCRYPTED\\s++DEK-Info: *+([\\w-]++,\\p{XDigit}++))?"
                     + "([A-Z0-9+/=\\s]*+)-++END",
             Pattern.CASE_INSENSITIVE);
-
-    private final Path file;
-    private final byte[] bytes;
 
     /**
      * A block of PEM.
@@ -38,11 +36,6 @@ final class Content {
         byte[] bytes() {
             return Base64.getMimeDecoder().decode(base64);
         }
-    }
-
-    private Content(Path file, byte[] bytes) {
-        this.file = file;
-        this.bytes = bytes;
     }
 
     static Content read(Path file) throws PemException {
@@ -59,14 +52,6 @@ final class Content {
         } catch (IOException e) {
             throw new PemException(file + " can't be read: " + e.getMessage(), e);
         }
-    }
-
-    Path file() {
-        return file;
-    }
-
-    byte[] bytes() {
-        return bytes;
     }
 
     String text() {

@@ -1,5 +1,6 @@
 package io.grove.server.endpoint.grpc;
 
+import io.grove.server.endpoint.EndpointTls;
 import io.grove.server.endpoint.grpc.json.Http2Calls;
 import io.grove.server.endpoint.grpc.json.JsonCalls;
 import io.grove.server.http.Http1Connection;
@@ -25,7 +26,6 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
 import io.grpc.netty.shaded.io.netty.util.AsciiString;
 import java.nio.charset.StandardCharsets;
-import javax.net.ssl.SSLException;
 
 /** TLS, in which client and member agree on HTTP/2 or HTTP/1.1; with an answer for clients that use plain text. */
 final class ClientPortTls implements InternalProtocolNegotiator.ProtocolNegotiator {
@@ -39,18 +39,13 @@ final class ClientPortTls implements InternalProtocolNegotiator.ProtocolNegotiat
     }
 
     private static SslContext context(SslContextBuilder builder) {
-        try {
-            return GrpcSslContexts.configure(builder, SslProvider.JDK)
+        return EndpointTls.build(GrpcSslContexts.configure(builder, SslProvider.JDK)
                     .applicationProtocolConfig(new ApplicationProtocolConfig(
                             Protocol.ALPN,
                             SelectorFailureBehavior.NO_ADVERTISE,
                             SelectedListenerFailureBehavior.ACCEPT,
                             ApplicationProtocolNames.HTTP_2,
-                            ApplicationProtocolNames.HTTP_1_1))
-                    .build();
-        } catch (SSLException e) {
-            throw new IllegalStateException("this Java has no TLS", e);
-        }
+                            ApplicationProtocolNames.HTTP_1_1)));
     }
 
     @Override

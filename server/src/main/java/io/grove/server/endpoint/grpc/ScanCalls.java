@@ -12,7 +12,6 @@ import io.grove.server.endpoint.grpc.mapping.RefusedException;
 import io.grove.server.metrics.ServerMeters;
 import io.grove.server.pipeline.RequestPipeline;
 import io.grove.server.request.Answer;
-import io.grove.server.request.ClientAddress;
 import io.grove.server.request.Operation;
 import io.grove.server.request.Overload;
 import io.grove.server.request.RefusalReason;
@@ -120,7 +119,7 @@ final class ScanCalls {
             meters.load()
                     .add(
                             Callers.current(),
-                            ClientAddress.of(Callers.current()),
+                            Callers.current().address(),
                             Operation.SCAN,
                             first.target(),
                             RequestWeight.of(first),

@@ -6,7 +6,6 @@ import io.grove.server.endpoint.grpc.mapping.ErrorMapping;
 import io.grove.server.endpoint.grpc.mapping.RefusedException;
 import io.grove.server.metrics.ServerMeters;
 import io.grove.server.request.Answer;
-import io.grove.server.request.ClientAddress;
 import io.grove.server.request.Operation;
 import io.grove.server.request.RefusalReason;
 import io.grove.server.request.Reply.Refusal;
@@ -67,7 +66,7 @@ final class UnaryAnswers {
         meters.load()
                 .add(
                         caller,
-                        ClientAddress.of(caller),
+                        caller.address(),
                         operation,
                         request.target(),
                         RequestWeight.of(request),

@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
-import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -86,12 +85,7 @@ public final class ZooKeeperEndpoint implements AutoCloseable {
         if (tls == null) {
             return;
         }
-        SslContext context;
-        try {
-            context = tls.context().build();
-        } catch (SSLException e) {
-            throw new IllegalStateException("this Java has no TLS", e);
-        }
+        SslContext context = EndpointTls.build(tls.context());
         listen(
                 services.config().get(ZooKeeperSettings.SECURE_PORT),
                 channel ->
