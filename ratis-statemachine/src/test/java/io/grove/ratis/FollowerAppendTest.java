@@ -120,12 +120,7 @@ class FollowerAppendTest {
     }
 
     private RaftServer start(Path folder, Consumer<RaftProperties> change) throws Exception {
-        RatisSettings.Storage storage = new RatisSettings.Storage(
-                folder,
-                true,
-                RatisSettings.Disk.DEFAULT,
-                new RatisSettings.Log(1 << 20, 8 << 20, 64 << 10, 0, Long.MAX_VALUE),
-                TestGroup.ON_DEMAND);
+        RatisSettings.Storage storage = new RatisSettings.Storage(folder, true, RatisSettings.Disk.DEFAULT, new RatisSettings.Log(1 << 20, 8 << 20, 64 << 10, 0, Long.MAX_VALUE), TestGroup.ON_DEMAND, null, 0, RatisSettings.History.OFF);
         RatisSettings settings = new RatisSettings("test", new MemberId("n1"), members, "127.0.0.1", storage, RatisSettings.Timing.DEFAULT, PeerTls.OFF, PeerRoute.NONE);
         List<RaftPeer> peers = members.stream()
                 .map(member -> RaftPeer.newBuilder()

@@ -7,6 +7,7 @@ import io.grove.ratis.folder.StartRefusedException;
 import io.grove.replication.Member;
 import io.grove.replication.PeerRoute;
 import io.grove.replication.PeerTls;
+import io.grove.testing.Storages;
 import java.io.File;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -51,7 +52,7 @@ class OtherRatisTest {
         @Override
         public String apply(Path data) {
             Member self = TestPeers.next("n1");
-            RatisSettings.Storage storage = RatisSettings.Storage.of(data, true);
+            RatisSettings.Storage storage = Storages.in(data);
             TestMember member = new TestMember(new RatisSettings("test", self.id(), List.of(self), "127.0.0.1", storage, RatisSettings.Timing.DEFAULT, PeerTls.OFF, PeerRoute.NONE));
             try {
                 member.node.start();

@@ -7,6 +7,7 @@ import io.grove.ratis.transport.SocketRpcType;
 import io.grove.replication.Member;
 import io.grove.replication.PeerRoute;
 import io.grove.replication.PeerTls;
+import io.grove.testing.Storages;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -33,7 +34,7 @@ class RatisPropertiesTest {
         List<Member> members = IntStream.rangeClosed(1, size)
                 .mapToObj(i -> TestPeers.next("n" + i))
                 .toList();
-        RatisSettings settings = new RatisSettings("test", members.get(0).id(), members, "127.0.0.1", RatisSettings.Storage.of(folder, true), RatisSettings.Timing.DEFAULT, PeerTls.OFF, PeerRoute.NONE);
+        RatisSettings settings = new RatisSettings("test", members.get(0).id(), members, "127.0.0.1", Storages.in(folder), RatisSettings.Timing.DEFAULT, PeerTls.OFF, PeerRoute.NONE);
         return RaftServerConfigKeys.Rpc.firstElectionTimeoutMax(RatisProperties.of(settings, folder, new SocketRpcType()));
     }
 }

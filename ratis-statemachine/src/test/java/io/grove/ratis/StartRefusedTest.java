@@ -141,12 +141,7 @@ class StartRefusedTest {
                         data.resolve("raft").resolve("group").resolve("sm"))
                 .resolve("snapshot.1_1.tmp");
         Files.writeString(unfinished, "half of it");
-        RatisSettings.Storage storage = new RatisSettings.Storage(
-                data,
-                true,
-                new RatisSettings.Disk(Long.MAX_VALUE, 10_000),
-                RatisSettings.Log.DEFAULT,
-                RatisSettings.Snapshots.DEFAULT);
+        RatisSettings.Storage storage = new RatisSettings.Storage(data, true, new RatisSettings.Disk(Long.MAX_VALUE, 10_000), RatisSettings.Log.DEFAULT, RatisSettings.Snapshots.DEFAULT, null, 0, RatisSettings.History.OFF);
 
         assertThat(refusal(new RatisSettings("c1", self.id(), List.of(self), "127.0.0.1", storage, TIMING, PeerTls.OFF, PeerRoute.NONE)))
                 .startsWith("DISK_FULL")
@@ -221,12 +216,7 @@ class StartRefusedTest {
     }
 
     private RatisSettings settings(String cluster, Member member, boolean bootstrap) {
-        RatisSettings.Storage storage = new RatisSettings.Storage(
-                data,
-                bootstrap,
-                new RatisSettings.Disk(0, 10_000),
-                RatisSettings.Log.DEFAULT,
-                RatisSettings.Snapshots.DEFAULT);
+        RatisSettings.Storage storage = new RatisSettings.Storage(data, bootstrap, new RatisSettings.Disk(0, 10_000), RatisSettings.Log.DEFAULT, RatisSettings.Snapshots.DEFAULT, null, 0, RatisSettings.History.OFF);
         return new RatisSettings(cluster, member.id(), List.of(member), "127.0.0.1", storage, TIMING, PeerTls.OFF, PeerRoute.NONE);
     }
 

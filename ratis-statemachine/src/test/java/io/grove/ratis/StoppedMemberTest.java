@@ -48,7 +48,10 @@ class StoppedMemberTest {
                 new RatisSettings.Disk(0, 10_000),
                 // As by default, the log reaches back to the snapshot before the newest.
                 new RatisSettings.Log(1 << 20, 1 << 20, 64 << 10, 100, Long.MAX_VALUE),
-                TestGroup.ON_DEMAND);
+                TestGroup.ON_DEMAND,
+                null,
+                0,
+                RatisSettings.History.OFF);
         member = new TestMember(new RatisSettings("lost", self.id(), List.of(self), "127.0.0.1", storage, new RatisSettings.Timing(60, 600, 2_000, 10_000, 1_500), PeerTls.OFF, PeerRoute.NONE));
         member.node.start();
         await().atMost(TestGroup.LIMIT).until(member::leads);

@@ -22,6 +22,7 @@ import io.grove.replication.Member;
 import io.grove.replication.MemberId;
 import io.grove.replication.PeerRoute;
 import io.grove.replication.PeerTls;
+import io.grove.testing.Storages;
 import io.grove.tree.ZnodePath;
 import io.grpc.MethodDescriptor;
 import io.grpc.Server;
@@ -230,7 +231,7 @@ final class MachineLimits implements Measurement {
     }
 
     private static RatisNode node(Path folder, MemberId self, List<Member> members) {
-        RatisSettings settings = new RatisSettings("limits", self, members, "127.0.0.1", RatisSettings.Storage.of(folder.resolve("raft-" + self), true), RatisSettings.Timing.DEFAULT, PeerTls.OFF, PeerRoute.NONE);
+        RatisSettings settings = new RatisSettings("limits", self, members, "127.0.0.1", Storages.in(folder.resolve("raft-" + self)), RatisSettings.Timing.DEFAULT, PeerTls.OFF, PeerRoute.NONE);
         return new RatisNode(settings, new Nobody(), leadership -> {}, new SimpleMeterRegistry(), failure -> {}, FeatureLevel.KNOWN);
     }
 

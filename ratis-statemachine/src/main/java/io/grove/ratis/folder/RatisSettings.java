@@ -113,17 +113,7 @@ public record RatisSettings(
             Snapshots snapshots,
             @Nullable Path restoreFrom,
             long startMs,
-            History history) {
-        /** Without a backup, a time and a history. */
-        public Storage(Path folder, boolean bootstrap, Disk disk, Log log, Snapshots snapshots) {
-            this(folder, bootstrap, disk, log, snapshots, null, 0, History.OFF);
-        }
-
-        /** The defaults, in this folder. */
-        public static Storage of(Path folder, boolean bootstrap) {
-            return new Storage(folder, bootstrap, Disk.DEFAULT, Log.DEFAULT, Snapshots.DEFAULT);
-        }
-    }
+            History history) {}
 
     /**
      * How much of the past a member keeps.

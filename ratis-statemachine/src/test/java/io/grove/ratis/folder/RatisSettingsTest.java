@@ -8,6 +8,7 @@ import io.grove.replication.Member;
 import io.grove.replication.MemberId;
 import io.grove.replication.PeerRoute;
 import io.grove.replication.PeerTls;
+import io.grove.testing.Storages;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Settings that cannot work are refused when they are made. */
 class RatisSettingsTest {
-    private static final RatisSettings.Storage STORAGE = RatisSettings.Storage.of(Path.of("data"), true);
+    private static final RatisSettings.Storage STORAGE = Storages.in(Path.of("data"));
 
     @Test
     void selfIsFoundAmongTheMembers() {

@@ -75,12 +75,10 @@ public final class SessionExpirer {
         this.proposer = proposer;
     }
 
-    /** This member leads in a term and has applied everything of earlier terms; these are all sessions. */
-    public void promote(long newTerm, Iterable<Session> sessions) {
-        promote(newTerm, sessions, 0);
-    }
-
-    /** The same, and until its first heartbeat each of these sessions has at least the time of the grace. */
+    /**
+     * This member leads in a term and has applied everything of earlier terms; these are all sessions. Until its first
+     * heartbeat, each of them has at least the time of the grace.
+     */
     synchronized void promote(long newTerm, Iterable<Session> sessions, long graceMs) {
         demote();
         term = newTerm;

@@ -4,7 +4,6 @@ import io.grove.tree.Caller;
 import io.grove.tree.Identity;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -72,11 +71,6 @@ public final class Authenticator {
     /** The ways that stand on the class path. */
     public static Authenticator load(String algorithm, String superDigest) {
         return new Authenticator(algorithm, superDigest, ServiceLoader.load(AuthenticationProvider.class));
-    }
-
-    /** Only {@code digest}, and no superuser. */
-    public static Authenticator plain() {
-        return new Authenticator("SHA-1", "", List.of());
     }
 
     /** The schemes that this member was extended with. */

@@ -30,7 +30,7 @@ class SessionExpirerTest {
     @Test
     void expiresAfterItsTimeoutAndNotBefore() {
         SessionId session = open();
-        expirer.promote(TERM, state.sessions());
+        expirer.promote(TERM, state.sessions(), 0);
 
         ticks(10);
         assertThat(proposed).isEmpty();
@@ -42,7 +42,7 @@ class SessionExpirerTest {
     @Test
     void aHeartbeatGivesTheFullTimeoutAgain() {
         SessionId session = open();
-        expirer.promote(TERM, state.sessions());
+        expirer.promote(TERM, state.sessions(), 0);
         ticks(9);
 
         expirer.touched(List.of(session));
@@ -74,7 +74,7 @@ class SessionExpirerTest {
         SessionId session = open();
         SessionId unknown = new SessionId(99);
         assertThat(expirer.touched(List.of(session))).isEmpty();
-        expirer.promote(TERM, state.sessions());
+        expirer.promote(TERM, state.sessions(), 0);
         assertThat(expirer.touched(List.of(session, unknown)))
                 .contains(new SessionExpirer.Renewed(TERM, Set.of(unknown)));
         ticks(11);
@@ -87,7 +87,7 @@ class SessionExpirerTest {
     @Test
     void theTimeoutBeginsWithTheHeartbeatAndNotWithTheTickBefore() {
         SessionId session = open();
-        expirer.promote(TERM, state.sessions());
+        expirer.promote(TERM, state.sessions(), 0);
         time.advance(2 * TICK_MS - 10);
         expirer.touched(List.of(session));
         time.advance(10);
@@ -102,7 +102,7 @@ class SessionExpirerTest {
     @Test
     void timeInWhichTheLeaderStoodStillDoesNotCount() {
         open();
-        expirer.promote(TERM, state.sessions());
+        expirer.promote(TERM, state.sessions(), 0);
         ticks(5);
 
         time.stall(60_000);
@@ -116,12 +116,12 @@ class SessionExpirerTest {
     @Test
     void aNewLeaderGivesEverybodyTheFullTimeout() {
         open();
-        expirer.promote(TERM, state.sessions());
+        expirer.promote(TERM, state.sessions(), 0);
         ticks(9);
 
         expirer.demote();
         ticks(5);
-        expirer.promote(TERM, state.sessions());
+        expirer.promote(TERM, state.sessions(), 0);
 
         ticks(10);
         assertThat(proposed).isEmpty();
@@ -139,7 +139,7 @@ class SessionExpirerTest {
     @Test
     void proposesLessAndLessOftenWhileTheLogIsSlow() {
         open();
-        expirer.promote(TERM, state.sessions());
+        expirer.promote(TERM, state.sessions(), 0);
 
         ticks(11 + 100);
 
@@ -149,7 +149,7 @@ class SessionExpirerTest {
     @Test
     void proposesAgainUntilTheSessionIsGone() {
         SessionId session = open();
-        expirer.promote(TERM, state.sessions());
+        expirer.promote(TERM, state.sessions(), 0);
         ticks(11 + 4);
         assertThat(proposed).hasSize(2);
 
@@ -162,7 +162,7 @@ class SessionExpirerTest {
 
     @Test
     void aSessionThatIsOpenedLaterIsFollowedToo() {
-        expirer.promote(TERM, state.sessions());
+        expirer.promote(TERM, state.sessions(), 0);
         ticks(50);
         open();
 
@@ -175,7 +175,7 @@ class SessionExpirerTest {
     @Test
     void attachingRenewsAndFencesWhatWasProposed() {
         SessionId session = open();
-        expirer.promote(TERM, state.sessions());
+        expirer.promote(TERM, state.sessions(), 0);
         ticks(11);
         apply(new Command.AttachSession(session, HASH));
 
@@ -194,7 +194,7 @@ class SessionExpirerTest {
     @Test
     void aSessionThatIsLeftBehindHasItsLingerInsteadOfItsTimeout() {
         SessionId session = open();
-        expirer.promote(TERM, state.sessions());
+        expirer.promote(TERM, state.sessions(), 0);
         ticks(9);
         apply(new Command.Linger(session, 3 * TIMEOUT_MS, 1));
 
@@ -208,12 +208,12 @@ class SessionExpirerTest {
     @Test
     void aNewLeaderGivesALingerFromItsBeginning() {
         SessionId session = open();
-        expirer.promote(TERM, state.sessions());
+        expirer.promote(TERM, state.sessions(), 0);
         apply(new Command.Linger(session, 3 * TIMEOUT_MS, 1));
         ticks(25);
 
         expirer.demote();
-        expirer.promote(TERM, state.sessions());
+        expirer.promote(TERM, state.sessions(), 0);
 
         ticks(30);
         assertThat(proposed).isEmpty();
@@ -224,7 +224,7 @@ class SessionExpirerTest {
     @Test
     void whoComesBackHasTheTimeoutAgainAndFencesTheEndOfTheLinger() {
         SessionId session = open();
-        expirer.promote(TERM, state.sessions());
+        expirer.promote(TERM, state.sessions(), 0);
         apply(new Command.Linger(session, TIMEOUT_MS / 2, 1));
         ticks(6);
         assertThat(proposed).hasSize(1);
@@ -244,7 +244,7 @@ class SessionExpirerTest {
         List<SessionId> crowd = crowd(ReconnectStorm.SESSIONS_MIN);
         SessionId late = open();
         SessionId ended = open();
-        expirer.promote(TERM, state.sessions());
+        expirer.promote(TERM, state.sessions(), 0);
 
         attach(crowd);
         ticks(49);
@@ -260,7 +260,7 @@ class SessionExpirerTest {
     void aRushThatLastsDelaysAnExpiryOnlyByTheGrace() {
         List<SessionId> crowd = crowd(ReconnectStorm.SESSIONS_MIN);
         SessionId ended = open();
-        expirer.promote(TERM, state.sessions());
+        expirer.promote(TERM, state.sessions(), 0);
 
         for (long ms = 0; ms < TIMEOUT_MS + RUSH_GRACE_MS; ms += 10 * TICK_MS) {
             attach(crowd);
@@ -275,7 +275,7 @@ class SessionExpirerTest {
     @Test
     void neitherNewSessionsNorAFewThatKeepMovingAreARush() {
         SessionId ended = open();
-        expirer.promote(TERM, state.sessions());
+        expirer.promote(TERM, state.sessions(), 0);
         List<SessionId> few = crowd(2 * ReconnectStorm.SESSIONS_MIN).subList(0, ReconnectStorm.SESSIONS_MIN - 1);
 
         attach(few);
@@ -289,7 +289,7 @@ class SessionExpirerTest {
     void aRushDoesNotHoldBackAnExpiryThatWasProposed() {
         List<SessionId> crowd = crowd(ReconnectStorm.SESSIONS_MIN);
         SessionId ended = open();
-        expirer.promote(TERM, state.sessions());
+        expirer.promote(TERM, state.sessions(), 0);
         ticks(11);
 
         attach(crowd);

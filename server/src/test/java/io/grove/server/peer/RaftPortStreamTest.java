@@ -14,6 +14,7 @@ import io.grove.replication.MemberStreams;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.MemberAddress;
 import io.grove.server.testing.TestEnsemble;
+import io.grove.testing.Storages;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
 import java.util.List;
@@ -88,7 +89,7 @@ class RaftPortStreamTest extends PeerStreamTest {
                 ensemble.self(),
                 ensemble.members().stream().map(MemberAddress::member).toList(),
                 "127.0.0.1",
-                RatisSettings.Storage.of(folder.resolve(ensemble.cluster() + ensemble.self()), true),
+                Storages.in(folder.resolve(ensemble.cluster() + ensemble.self())),
                 // Only the ports are needed, so no election begins.
                 RatisSettings.Timing.ofElections(50_000, 60_000));
         RatisNode node = new RatisNode(settings, new Unused(), leadership -> {}, new SimpleMeterRegistry(), why -> {}, FeatureLevel.KNOWN);

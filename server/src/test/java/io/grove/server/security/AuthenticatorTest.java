@@ -68,7 +68,7 @@ class AuthenticatorTest {
                 .isTrue();
         assertThat(authenticate("digest", "super:other").orElseThrow().isSuper())
                 .isFalse();
-        assertThat(Authenticator.plain()
+        assertThat(new Authenticator("SHA-1", "", List.of())
                         .authenticate("digest", bytes("super:admin"))
                         .orElseThrow()
                         .isSuper())

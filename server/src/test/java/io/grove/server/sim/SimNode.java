@@ -37,7 +37,7 @@ public final class SimNode {
                 clock,
                 ensemble.peers.linkFrom(id),
                 SimEnsemble.secrets(ensemble.random),
-                Authenticator.plain());
+                new Authenticator("SHA-1", "", List.of()));
         MemberCore started = new MemberCore(id, () -> SimEnsemble.MEMBERS, config, ports);
         ensemble.peers.add(id, started, clock);
         ensemble.digests.begin(id, started, clock);

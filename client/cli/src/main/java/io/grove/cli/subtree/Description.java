@@ -1,6 +1,5 @@
 package io.grove.cli.subtree;
 
-import io.grove.cli.document.Documents;
 import io.grove.cli.document.Node;
 import io.grove.cli.document.Node.Field;
 import io.grove.cli.document.Node.Mapping;
@@ -81,15 +80,6 @@ public final class Description {
     private Description(long chars) {
         znodesLeft = ADDED_ZNODES_MAX + chars / 4;
         bytesLeft = ADDED_BYTES_MAX + chars * 16;
-    }
-
-    /**
-     * Reads a description; throws {@link IllegalArgumentException} with the line of what is wrong.
-     *
-     * @param isNamedYaml whether the name of the file says that it is YAML
-     */
-    public static Description parse(String text, boolean isNamedYaml) {
-        return of(Documents.parse(text, isNamedYaml), text.length());
     }
 
     /** The same for the documents of a text with this number of characters. */

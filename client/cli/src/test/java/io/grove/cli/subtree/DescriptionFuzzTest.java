@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.grove.cli.document.Documents;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -21,7 +22,8 @@ class DescriptionFuzzTest {
     void isRefusedWithALineOrHasValidPaths(byte[] text) {
         Description description;
         try {
-            description = Description.parse(new String(text, UTF_8), false);
+            String document = new String(text, UTF_8);
+            description = Description.of(Documents.parse(document, false), document.length());
         } catch (IllegalArgumentException refused) {
             assertThat(refused.getMessage()).matches("(?s)line \\d+: .*|it is empty");
             return;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.grove.cli.document.Documents;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -63,7 +64,7 @@ class DescriptionTest {
             "---\n# nothing\n...", "it is empty");
 
     private static String read(String text) {
-        return Description.parse(text, false).znodes().entrySet().stream()
+        return Description.of(Documents.parse(text, false), text.length()).znodes().entrySet().stream()
                 .filter(entry -> entry.getValue().isGiven())
                 .map(entry -> {
                     Description.Content content = entry.getValue();

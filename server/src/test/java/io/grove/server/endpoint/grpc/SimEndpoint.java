@@ -86,7 +86,7 @@ final class SimEndpoint {
         EndpointServices services = new EndpointServices(
                 CONFIG,
                 member.core(),
-                Authenticator.plain(),
+                new Authenticator("SHA-1", "", List.of()),
                 member.log(),
                 () -> "",
                 List::of,

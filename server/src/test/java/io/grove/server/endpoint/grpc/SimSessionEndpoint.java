@@ -33,7 +33,7 @@ public final class SimSessionEndpoint {
         EndpointServices services = new EndpointServices(
                 CONFIG,
                 node.core(),
-                Authenticator.plain(),
+                new Authenticator("SHA-1", "", List.of()),
                 node.log(),
                 () -> "",
                 List::of,

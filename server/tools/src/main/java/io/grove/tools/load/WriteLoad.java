@@ -25,15 +25,12 @@ import java.util.concurrent.TimeoutException;
 public final class WriteLoad implements AutoCloseable {
     private static final Duration BURST_INTERVAL = Duration.ofMillis(20);
 
-    private final String root;
     private final List<GroveClient> clients = new ArrayList<>();
     private final List<LoadSession> sessions = new ArrayList<>();
     private final ScheduledExecutorService ticker =
             Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "write-load"));
 
-    private WriteLoad(String root) {
-        this.root = root;
-    }
+    private WriteLoad() {}
 
     /**
      * How fast to write.
@@ -50,7 +47,7 @@ public final class WriteLoad implements AutoCloseable {
 
     /** Opens the sessions, creates their folders and starts to write. The root must not exist. */
     public static WriteLoad start(ClientConfig config, String root, Pace pace) throws InterruptedException {
-        WriteLoad load = new WriteLoad(root);
+        WriteLoad load = new WriteLoad();
         try {
             load.open(config, pace);
         } catch (GroveException | InterruptedException e) {
@@ -76,11 +73,6 @@ public final class WriteLoad implements AutoCloseable {
             client.blocking().create(folder, null, CreateOptions.persistent());
             sessions.add(new LoadSession(client, folder, pace.window()));
         }
-    }
-
-    /** The path above all written znodes. */
-    public String root() {
-        return root;
     }
 
     /** Number of acknowledged writes so far. */

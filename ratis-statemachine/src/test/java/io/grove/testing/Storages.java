@@ -1,0 +1,18 @@
+package io.grove.testing;
+
+import io.grove.ratis.folder.RatisSettings.Disk;
+import io.grove.ratis.folder.RatisSettings.History;
+import io.grove.ratis.folder.RatisSettings.Log;
+import io.grove.ratis.folder.RatisSettings.Snapshots;
+import io.grove.ratis.folder.RatisSettings.Storage;
+import java.nio.file.Path;
+
+/** Settings of data folders. */
+public final class Storages {
+    private Storages() {}
+
+    /** The defaults, for a folder that may be initialised. */
+    public static Storage in(Path folder) {
+        return new Storage(folder, true, Disk.DEFAULT, Log.DEFAULT, Snapshots.DEFAULT, null, 0, History.OFF);
+    }
+}
