@@ -21,7 +21,6 @@ import picocli.CommandLine.Option;
 /** {@code grove export}: converts a backup to other formats. */
 @Command(
         name = "export",
-        mixinStandardHelpOptions = true,
         description = {
             "Converts a backup of `grove backup` to another format.",
             "One JSON object per znode and line, data in Base64; or the data folder of a ZooKeeper, without"

@@ -36,7 +36,6 @@ public final class AccessCommand {
     /** Closes a subtree to all callers without a grant. */
     @Command(
             name = "close",
-            mixinStandardHelpOptions = true,
             description = "Closes a subtree to all callers without a grant. Refused while everyone has ADMIN on"
                     + " /zookeeper, or if you would lose it.")
     static final class Close extends PolicyCommand {
@@ -70,7 +69,6 @@ public final class AccessCommand {
     /** Ends the closing or the report mode of a path. */
     @Command(
             name = "open",
-            mixinStandardHelpOptions = true,
             description = "Ends the closing or the report mode of a path. Closed paths above and below it stay closed.")
     static final class Open extends PolicyCommand {
         @Parameters(index = "0", paramLabel = "PATH", description = "The top of a subtree, which need not exist.")
@@ -91,7 +89,6 @@ public final class AccessCommand {
     /** Prints the policy. */
     @Command(
             name = "show",
-            mixinStandardHelpOptions = true,
             description = "Prints the policy. With --output yaml or json it prints a file for 'grove apply'."
                     + " Needs the duty observe; an owner sees the part of its tenants.")
     static final class Show extends PolicyCommand {

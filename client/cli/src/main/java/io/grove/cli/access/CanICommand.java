@@ -24,7 +24,6 @@ import picocli.CommandLine.Parameters;
 /** {@code grove can-i}: whether an operation would be allowed, and why. */
 @Command(
         name = "can-i",
-        mixinStandardHelpOptions = true,
         description = "Says whether an operation would be allowed, and which role or list decides.",
         footer = {"", "Exit codes: 0 yes, 8 no; others as for all commands."})
 public final class CanICommand extends PolicyCommand {

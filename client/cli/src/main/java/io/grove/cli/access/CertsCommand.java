@@ -49,6 +49,7 @@ public final class CertsCommand {
     private CertsCommand() {}
 
     /** A step that reports what is wrong in one line. */
+    @Command(mixinStandardHelpOptions = true)
     abstract static class Step implements Callable<Integer> {
         @Spec
         @SuppressWarnings("NullAway.Init") // Picocli sets it before it calls.
@@ -152,7 +153,6 @@ public final class CertsCommand {
     /** Begins. */
     @Command(
             name = "init",
-            mixinStandardHelpOptions = true,
             description = "Makes an authority, a certificate for each member, and one for a first client.")
     static final class Init extends SigningStep {
         @Option(
@@ -192,7 +192,6 @@ public final class CertsCommand {
     /** {@code add}: makes a certificate for a further member or client. */
     @Command(
             name = "add",
-            mixinStandardHelpOptions = true,
             description = "Makes a certificate for one more member, or with --client for a client.")
     static final class Add extends SigningStep {
         @Parameters(index = "0", paramLabel = "NAME", description = "Names the holder and the files.")
@@ -223,7 +222,6 @@ public final class CertsCommand {
     /** Replaces certificates. */
     @Command(
             name = "renew",
-            mixinStandardHelpOptions = true,
             description = {
                 "Replaces certificates and their keys, for the same holders and hosts.",
                 "Without arguments: those that end within 30 days."
@@ -257,7 +255,6 @@ public final class CertsCommand {
     /** Prints what certificates say. */
     @Command(
             name = "show",
-            mixinStandardHelpOptions = true,
             description = {
                 "Prints for whom certificates are, from which authority, and until when; warns 30 days before the end.",
                 "Reads those of other tools, too."
@@ -299,7 +296,6 @@ public final class CertsCommand {
     /** Begins to trust two authorities. */
     @Command(
             name = "renew",
-            mixinStandardHelpOptions = true,
             description = {
                 "Makes another authority, which signs from now on. ca.crt then holds both.",
                 "Copy it to all members and clients before you renew their certificates."
@@ -317,7 +313,6 @@ public final class CertsCommand {
     /** Trusts the new authority only. */
     @Command(
             name = "finish",
-            mixinStandardHelpOptions = true,
             description = "Removes earlier authorities from ca.crt, once all certificates in the folder are renewed.")
     static final class FinishAuthority extends FolderStep {
         @Override

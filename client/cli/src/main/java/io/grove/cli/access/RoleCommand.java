@@ -90,7 +90,6 @@ public final class RoleCommand {
     /** Sets the permissions of a role at and below a path. */
     @Command(
             name = "grant",
-            mixinStandardHelpOptions = true,
             description = "Sets the permissions of a role at and below a path. Adds the role if it is missing.")
     static final class Grant extends OfRole {
         @Parameters(index = "1", paramLabel = "PATH", description = "The top of a subtree, which need not exist.")
@@ -118,7 +117,6 @@ public final class RoleCommand {
     /** Removes the grant of a role at a path. */
     @Command(
             name = "revoke",
-            mixinStandardHelpOptions = true,
             description = "Removes the grant of a role at a path. Its grants above and below stay.")
     static final class Revoke extends OfRole {
         @Parameters(index = "1", paramLabel = "PATH", description = "The top of a subtree, which need not exist.")
@@ -161,7 +159,6 @@ public final class RoleCommand {
     /** Adds members to a role. */
     @Command(
             name = "bind",
-            mixinStandardHelpOptions = true,
             description = "Adds members to a role. 'grant' or 'duties' must have added the role.")
     static final class Bind extends OfMembers {
         @Override
@@ -173,7 +170,6 @@ public final class RoleCommand {
     /** Removes members from a role. */
     @Command(
             name = "unbind",
-            mixinStandardHelpOptions = true,
             description = "Removes members from a role. Their streams end, and their sessions continue on new ones.")
     static final class Unbind extends OfMembers {
         @Override
@@ -185,7 +181,6 @@ public final class RoleCommand {
     /** Replaces the duties of a role. */
     @Command(
             name = "duties",
-            mixinStandardHelpOptions = true,
             description = "Replaces the duties of a role. Adds the role if it is missing.")
     static final class Duties extends OfRole {
 
@@ -216,7 +211,6 @@ public final class RoleCommand {
     @Command(
             name = "list",
             aliases = "ls",
-            mixinStandardHelpOptions = true,
             description = "Prints the roles. Needs the duty observe; an owner sees those of its tenants.")
     static final class Ls extends PolicyCommand {
 
@@ -231,7 +225,6 @@ public final class RoleCommand {
     @Command(
             name = "remove",
             aliases = "rm",
-            mixinStandardHelpOptions = true,
             description = "Removes a role. Closed paths stay closed.")
     static final class Remove extends OfRole {
 

@@ -135,7 +135,6 @@ abstract class TenantChange extends NewSecrets {
     /** Adds a tenant. */
     @Command(
             name = "add",
-            mixinStandardHelpOptions = true,
             description = {
                 "Adds a tenant in one step: creates or adopts its root, closes it, gives the role NAME.owner all"
                         + " permissions there, and sets the limits.",
@@ -210,7 +209,6 @@ abstract class TenantChange extends NewSecrets {
     /** Changes a tenant. */
     @Command(
             name = "set",
-            mixinStandardHelpOptions = true,
             description = "Changes the limits that are named; 'none' removes a limit. --owner replaces all owners.")
     static final class Change extends TenantChange {
         @Override

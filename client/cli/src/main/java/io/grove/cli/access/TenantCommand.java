@@ -64,7 +64,6 @@ public final class TenantCommand {
     @Command(
             name = "remove",
             aliases = "rm",
-            mixinStandardHelpOptions = true,
             description = "Removes a tenant and its roles. Its znodes and users stay, and its root stays closed.")
     static final class Remove extends PolicyCommand {
         @Parameters(index = "0", paramLabel = "NAME", description = "The tenant.", converter = Texts.TenantName.class)

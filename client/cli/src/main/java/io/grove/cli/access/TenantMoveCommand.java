@@ -21,6 +21,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The subcommands of {@code grove tenant} that move a tenant to another ensemble. */
+@Command(mixinStandardHelpOptions = true)
 abstract class TenantMoveCommand extends ConnectedCommand {
     @Parameters(index = "0", paramLabel = "NAME", description = "The tenant.", converter = Texts.Name.class)
     String name = "";
@@ -62,7 +63,6 @@ abstract class TenantMoveCommand extends ConnectedCommand {
     /** Does all steps. */
     @Command(
             name = "move",
-            mixinStandardHelpOptions = true,
             description = {
                 "Moves a tenant to another ensemble, with its znodes, roles, users and limits.",
                 "Its sessions end, and it is not served during the copy. Repeat the command after any failure."
@@ -88,7 +88,6 @@ abstract class TenantMoveCommand extends ConnectedCommand {
     /** The first step. */
     @Command(
             name = "freeze",
-            mixinStandardHelpOptions = true,
             description =
                     "Stops serving a tenant, for its last backup. Ends its sessions, and all with ephemerals in it.")
     static final class Freeze extends TenantMoveCommand {
@@ -102,7 +101,6 @@ abstract class TenantMoveCommand extends ConnectedCommand {
     /** Gives a move up. */
     @Command(
             name = "unfreeze",
-            mixinStandardHelpOptions = true,
             description = "Serves a frozen tenant again. Make sure that no other ensemble serves it.")
     static final class Unfreeze extends TenantMoveCommand {
         @Option(names = "--force", description = "Also if 'grove tenant move' has frozen it.")
@@ -118,7 +116,6 @@ abstract class TenantMoveCommand extends ConnectedCommand {
     /** The second step. */
     @Command(
             name = "backup",
-            mixinStandardHelpOptions = true,
             description = "Writes a backup of one tenant, without its ephemerals. Needs the duty backup.")
     static final class Backup extends TenantMoveCommand {
         @Parameters(
@@ -158,7 +155,6 @@ abstract class TenantMoveCommand extends ConnectedCommand {
     /** The third step. */
     @Command(
             name = "restore",
-            mixinStandardHelpOptions = true,
             description =
                     "Restores a tenant into a running ensemble that does not have it. Repeat it after any failure.")
     static final class Restore extends TenantMoveCommand {
@@ -183,7 +179,6 @@ abstract class TenantMoveCommand extends ConnectedCommand {
     /** The last step. */
     @Command(
             name = "discard",
-            mixinStandardHelpOptions = true,
             description = {
                 "Deletes a tenant that has moved, or an incomplete copy, with its znodes, quotas and roles.",
                 "Its users stay, and its root stays closed."

@@ -47,7 +47,6 @@ abstract class TenantView extends PolicyCommand {
     @Command(
             name = "list",
             aliases = "ls",
-            mixinStandardHelpOptions = true,
             description = {"Prints the tenants, with their use beside their limits.", RULES, NEEDS})
     static final class Ls extends TenantView {
         @Override
@@ -78,7 +77,6 @@ abstract class TenantView extends PolicyCommand {
     /** Prints one tenant. */
     @Command(
             name = "show",
-            mixinStandardHelpOptions = true,
             description = {
                 "Prints a tenant with its owners, roles and limits, and its use at each member.",
                 RULES,

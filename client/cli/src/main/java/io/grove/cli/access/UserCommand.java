@@ -37,7 +37,6 @@ public final class UserCommand {
     /** Adds users, and prints a generated secret for each. */
     @Command(
             name = "add",
-            mixinStandardHelpOptions = true,
             description = {
                 "Adds users, and prints a generated secret for each. The ensemble gets only its hash.",
                 "A client with --auth digest:NAME:SECRET has the identity user:NAME."
@@ -61,7 +60,6 @@ public final class UserCommand {
     @Command(
             name = "list",
             aliases = "ls",
-            mixinStandardHelpOptions = true,
             description = "Prints the users, with their roles and the ids of their secrets. Needs the duty observe.")
     static final class Ls extends PolicyCommand {
 
@@ -104,7 +102,6 @@ public final class UserCommand {
     /** Gives a user a new secret, and prints it. */
     @Command(
             name = "rotate",
-            mixinStandardHelpOptions = true,
             description = "Gives a user a new secret, and prints it. The old one is valid until 'grove user"
                     + " retire'; a user has at most two.")
     static final class Rotate extends NewSecrets {
@@ -120,7 +117,6 @@ public final class UserCommand {
     /** Removes a secret of a user. */
     @Command(
             name = "retire",
-            mixinStandardHelpOptions = true,
             description = "Removes a secret of a user. The streams that have used it end with AUTH_FAILED.")
     static final class Retire extends PolicyCommand {
         @Parameters(index = "0", paramLabel = "NAME", description = "The user.", converter = Texts.Name.class)
@@ -166,7 +162,6 @@ public final class UserCommand {
     @Command(
             name = "remove",
             aliases = "rm",
-            mixinStandardHelpOptions = true,
             description = "Removes a user with its secrets and bindings. Its streams end with AUTH_FAILED.")
     static final class Remove extends PolicyCommand {
         @Parameters(index = "0", paramLabel = "NAME", description = "The user.", converter = Texts.Name.class)

@@ -10,7 +10,6 @@ import picocli.CommandLine.Command;
 /** {@code grove whoami}: prints the identities of the caller. */
 @Command(
         name = "whoami",
-        mixinStandardHelpOptions = true,
         description = "Prints your identities, by --auth, token, certificate and address.")
 public final class WhoAmICommand extends ReaderCommand {
     @Override

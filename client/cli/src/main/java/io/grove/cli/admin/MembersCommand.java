@@ -44,7 +44,6 @@ public final class MembersCommand {
     @Command(
             name = "list",
             aliases = "ls",
-            mixinStandardHelpOptions = true,
             description = "Prints all members. LAG is in log entries, as the leader sees it.")
     static final class Ls extends AdminCommand {
         @Override
@@ -55,6 +54,7 @@ public final class MembersCommand {
     }
 
     /** A command that changes the membership. */
+    @Command(mixinStandardHelpOptions = true)
     abstract static class Change extends ConnectedCommand {
         private static final Duration BEYOND_CATCH_UP = Duration.ofSeconds(45);
 
@@ -112,7 +112,6 @@ public final class MembersCommand {
     /** Adds a member. */
     @Command(
             name = "add",
-            mixinStandardHelpOptions = true,
             description = "Adds a member that was started with --join=true. It has no vote until it is promoted.")
     static final class Add extends Change {
         @Parameters(
@@ -133,7 +132,6 @@ public final class MembersCommand {
     /** Gives a member a vote. */
     @Command(
             name = "promote",
-            mixinStandardHelpOptions = true,
             description = "Gives a member a vote, once it has caught up.")
     static final class Promote extends Change {
         @Parameters(index = "0", paramLabel = "ID", description = "Its id.")
@@ -149,7 +147,6 @@ public final class MembersCommand {
     @Command(
             name = "remove",
             aliases = "rm",
-            mixinStandardHelpOptions = true,
             description = "Removes a member, running or not. A running member stops by itself, with exit code 6.")
     static final class Remove extends Change {
         @Parameters(index = "0", paramLabel = "ID", description = "Its id.")
@@ -164,7 +161,6 @@ public final class MembersCommand {
     /** Replaces a member. */
     @Command(
             name = "replace",
-            mixinStandardHelpOptions = true,
             description = "Adds a member and, once it has caught up, replaces another one by it.")
     static final class Replace extends Change {
         @Parameters(index = "0", paramLabel = "ID", description = "Id of the member to remove, running or not.")
@@ -185,7 +181,6 @@ public final class MembersCommand {
     /** Transfers leadership to another member. */
     @Command(
             name = "transfer",
-            mixinStandardHelpOptions = true,
             description = "Transfers leadership to the given member, or to the one that follows best.")
     static final class Transfer extends AdminCommand {
         @Parameters(index = "0", arity = "0..1", paramLabel = "ID", description = "Id of a voter.")

@@ -37,6 +37,7 @@ public final class SessionsCommand {
     private SessionsCommand() {}
 
     /** A command for administrators. */
+    @Command(mixinStandardHelpOptions = true)
     public abstract static class AdminCommand extends ConnectedCommand {
         protected abstract int run(GroveAdmin admin);
 
@@ -63,7 +64,6 @@ public final class SessionsCommand {
     @Command(
             name = "list",
             aliases = "ls",
-            mixinStandardHelpOptions = true,
             description = "Prints all sessions; EPOCH is how often a client attached to it, the opening included.")
     static final class Ls extends AdminCommand {
         @Option(names = "--tenant", paramLabel = "NAME", description = "Only the sessions of this tenant.")
@@ -123,7 +123,6 @@ public final class SessionsCommand {
     /** Lists the ephemerals of a session. */
     @Command(
             name = "ephemerals",
-            mixinStandardHelpOptions = true,
             description = "Prints the paths of the ephemerals of a session.")
     static final class Ephemerals extends ReaderCommand {
         @Parameters(
@@ -160,7 +159,6 @@ public final class SessionsCommand {
     /** Closes a session. */
     @Command(
             name = "kill",
-            mixinStandardHelpOptions = true,
             description = "Closes a session and deletes its ephemerals; its client gets SESSION_EXPIRED.")
     static final class Kill extends AdminCommand {
         @Parameters(

@@ -21,7 +21,6 @@ public final class UpgradeCommand {
     /** Raises the feature level. */
     @Command(
             name = "finish",
-            mixinStandardHelpOptions = true,
             description = {
                 "Raises the feature level of the ensemble to the highest one that all members know. From then on no",
                 "member can return to the previous version. Exit codes: 0 done, 5 a member did not report its level,",

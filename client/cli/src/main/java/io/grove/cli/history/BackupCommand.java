@@ -35,7 +35,6 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "backup",
-        mixinStandardHelpOptions = true,
         description = {
             "Writes a backup: the whole state of the ensemble at one zxid. Writes continue meanwhile.",
             "The file appears when it is complete and on disk. 'grove snapshot verify' checks it, 'grove server' with",

@@ -67,7 +67,6 @@ public final class HistoryCommand {
     @Command(
             name = "list",
             aliases = "ls",
-            mixinStandardHelpOptions = true,
             description =
                     "Lists the changes, the oldest first: time, zxid, who, and + created, - deleted or ~ changed.",
             footer = {"", "Exit code 1 also says that a part of the requested time is missing."})
@@ -134,7 +133,6 @@ public final class HistoryCommand {
 
     @Command(
             name = "show",
-            mixinStandardHelpOptions = true,
             description = {
                 "Draws a subtree with its data, as it was.",
                 "With -o yaml or json it prints a description for 'grove apply', with -o value the data of the znode."
@@ -180,7 +178,6 @@ public final class HistoryCommand {
 
     @Command(
             name = "diff",
-            mixinStandardHelpOptions = true,
             description = "Compares a subtree in the past with a later one: + is new, - is deleted, ~ has changed.",
             footer = {"", "Exit codes: 0 no difference, 8 there are some; others as for all commands."})
     static final class Diff extends HistoryReaderCommand {

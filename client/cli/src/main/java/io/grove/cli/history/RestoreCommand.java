@@ -21,7 +21,6 @@ import picocli.CommandLine.Option;
 /** {@code grove history restore}: brings a subtree back with ordinary writes. */
 @Command(
         name = "restore",
-        mixinStandardHelpOptions = true,
         description = {
             "Brings a subtree back as it was, while all clients keep running. Prints what it would change: + created,"
                     + " ~ set, - deleted. Only --yes writes.",

@@ -15,7 +15,6 @@ import picocli.CommandLine.Parameters;
 /** {@code grove locks}: who holds locks and leads, and who waits. */
 @Command(
         name = "locks",
-        mixinStandardHelpOptions = true,
         description = {
             "Prints who holds the locks and who leads at and below PATH, and who waits, in their order.",
             "A lock has several holders where libraries ignore each other's znodes.",

@@ -51,6 +51,7 @@ final class ContextCommand {
     private ContextCommand() {}
 
     /** A step that reports what is wrong in one line. */
+    @Command(mixinStandardHelpOptions = true)
     abstract static class Step implements Callable<Integer> {
         @Spec
         @SuppressWarnings("NullAway.Init") // Picocli sets it before it calls.
@@ -105,7 +106,6 @@ final class ContextCommand {
     /** {@code add}: adds a context. */
     @Command(
             name = "add",
-            mixinStandardHelpOptions = true,
             description = "Saves a connection under a name. The files are not copied.")
     static final class Add extends Step {
         @Parameters(index = "0", paramLabel = "NAME", description = "Its name.")
@@ -208,7 +208,7 @@ final class ContextCommand {
     }
 
     /** {@code use}: selects the context in use. */
-    @Command(name = "use", mixinStandardHelpOptions = true, description = "Makes a context the default of this user.")
+    @Command(name = "use", description = "Makes a context the default of this user.")
     static final class Use extends Step {
         @Parameters(
                 index = "0",
@@ -231,7 +231,6 @@ final class ContextCommand {
     @Command(
             name = "list",
             aliases = "ls",
-            mixinStandardHelpOptions = true,
             description = "Prints all contexts; * marks the default.")
     static final class Ls extends Step {
         @Override
@@ -242,7 +241,7 @@ final class ContextCommand {
     }
 
     /** {@code remove}: removes a context. */
-    @Command(name = "remove", aliases = "rm", mixinStandardHelpOptions = true, description = "Removes a context.")
+    @Command(name = "remove", aliases = "rm", description = "Removes a context.")
     static final class Remove extends Step {
         @Parameters(index = "0", paramLabel = "NAME", description = "Its name.")
         private String name = "";

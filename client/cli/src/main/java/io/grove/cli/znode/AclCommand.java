@@ -35,7 +35,6 @@ public final class AclCommand {
     /** Reads a list. */
     @Command(
             name = "get",
-            mixinStandardHelpOptions = true,
             description = "Prints the list of a znode, one entry per line.")
     static final class Get extends ReaderCommand {
         @Mixin

@@ -10,7 +10,6 @@ import picocli.CommandLine.Mixin;
 /** {@code grove count}: the number and size of a znode's descendants. */
 @Command(
         name = "count",
-        mixinStandardHelpOptions = true,
         description = "Prints the number of descendants of a znode, and the bytes of their data and its own.")
 public final class CountCommand extends ReaderCommand {
     @Mixin

@@ -23,7 +23,6 @@ import picocli.CommandLine.Parameters;
 /** {@code grove diff}: compares two parts of the tree. */
 @Command(
         name = "diff",
-        mixinStandardHelpOptions = true,
         description = {
             "Compares the data of a znode and its descendants with those of another one: + is new there, - is missing,"
                     + " ~ has other data.",

@@ -21,7 +21,6 @@ import picocli.CommandLine.Option;
 /** {@code grove get}: prints the data of a znode. */
 @Command(
         name = "get",
-        mixinStandardHelpOptions = true,
         description = {
             "Prints the data of a znode: as text, or as hexadecimal digits if it is not text.",
             "With --output value, --raw or --file a pipe or file gets the exact bytes, without a line end."

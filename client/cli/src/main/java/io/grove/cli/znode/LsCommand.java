@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code grove ls}: lists the children of a znode. */
-@Command(name = "ls", mixinStandardHelpOptions = true, description = "Lists the children of a znode, sorted.")
+@Command(name = "ls", description = "Lists the children of a znode, sorted.")
 public final class LsCommand extends ReaderCommand {
     private static final int PAGE_SIZE = 1_000;
 

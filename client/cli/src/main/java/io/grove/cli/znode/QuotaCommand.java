@@ -67,7 +67,7 @@ public final class QuotaCommand {
     }
 
     /** Reads a quota. */
-    @Command(name = "get", mixinStandardHelpOptions = true, description = "Prints the quota of a path and its use.")
+    @Command(name = "get", description = "Prints the quota of a path and its use.")
     static final class Get extends ReaderCommand {
         @Mixin
         private final ReadArguments read = new ReadArguments();
@@ -82,7 +82,6 @@ public final class QuotaCommand {
     /** Lists quotas. */
     @Command(
             name = "ls",
-            mixinStandardHelpOptions = true,
             description = {
                 "Prints all quotas at and below a path.",
                 "Reads all znodes there, and ends with 1 if you may not read some of them: their quotas are hidden."

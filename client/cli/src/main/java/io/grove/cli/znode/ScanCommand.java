@@ -15,7 +15,6 @@ import picocli.CommandLine.Option;
 /** {@code grove scan}: prints a part of the tree in its state at one zxid. */
 @Command(
         name = "scan",
-        mixinStandardHelpOptions = true,
         description = {
             "Prints a znode and all its descendants in their state at one zxid: a parent before its children.",
             "If you may not read everything, it prints the rest, says what is missing, and ends with 1."

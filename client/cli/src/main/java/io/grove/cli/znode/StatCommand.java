@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code grove stat}: prints the metadata of a znode. */
-@Command(name = "stat", mixinStandardHelpOptions = true, description = "Prints the metadata of a znode.")
+@Command(name = "stat", description = "Prints the metadata of a znode.")
 public final class StatCommand extends ReaderCommand {
     @Mixin
     private final ReadArguments read = new ReadArguments();

@@ -7,7 +7,6 @@ import picocli.CommandLine.Command;
 /** {@code grove sync}: waits until a member has caught up. */
 @Command(
         name = "sync",
-        mixinStandardHelpOptions = true,
         description =
                 "Waits until the member has applied everything that was acknowledged before, and prints the zxid.")
 public final class SyncCommand extends ReaderCommand {

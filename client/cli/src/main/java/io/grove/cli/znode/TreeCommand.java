@@ -19,7 +19,6 @@ import picocli.CommandLine.Option;
 /** {@code grove tree}: draws a part of the tree, or describes it for {@code grove apply}. */
 @Command(
         name = "tree",
-        mixinStandardHelpOptions = true,
         description = {
             "Draws a znode and its descendants, as they are at one zxid.",
             "With --output yaml or json it prints a description for 'grove apply', with all data and the access control"

@@ -9,7 +9,6 @@ import picocli.CommandLine.Command;
 /** {@code grove snapshot verify}: checks that a file is complete and intact. */
 @Command(
         name = "verify",
-        mixinStandardHelpOptions = true,
         description =
                 "Checks that a file is complete and intact. Exit codes: 0 it is, 1 it is not, 2 there is no file.")
 final class VerifyCommand extends SnapshotFileCommand {
