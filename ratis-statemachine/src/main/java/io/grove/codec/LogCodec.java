@@ -155,7 +155,7 @@ public final class LogCodec {
         return Strict.bytes(bytes(size(envelope, message), out -> write(out, envelope, message)));
     }
 
-    /** Reads several. */
+    /** Reads envelopes. */
     public static List<CommandEnvelope> decodeEnvelopes(List<ByteString> encoded) throws FormatException {
         List<CommandEnvelope> envelopes = new ArrayList<>(encoded.size());
         SetReader sets = new SetReader();

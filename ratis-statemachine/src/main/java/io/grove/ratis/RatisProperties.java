@@ -37,7 +37,12 @@ final class RatisProperties {
     }
 
     /** The settings of the transport. */
-    static TransportSettings transport(RatisSettings settings, Runnable appendReceived, LongSupplier admission, Recognition recognition, Majority majority) {
+    static TransportSettings transport(
+            RatisSettings settings,
+            Runnable appendReceived,
+            LongSupplier admission,
+            Recognition recognition,
+            Majority majority) {
         return new TransportSettings(
                 settings.listenHost(),
                 settings.selfMember().raftPort(),

@@ -72,7 +72,7 @@ final class RunningLog implements LocalLog {
         Majority majority = new Majority();
         AppendsReceived appends = new AppendsReceived();
         TransportSettings transport = RatisProperties.transport(
-                        settings, appends::received, guard.standing()::admission, collaborators.recognition(), majority);
+                settings, appends::received, guard.standing()::admission, collaborators.recognition(), majority);
         RatisStateMachine machine = new RatisStateMachine(
                 snapshots, collaborators.applied(), collaborators.failStop(), this::checkLeadership, level);
         server = new RatisServer(settings, guard, collaborators.transport(), transport, machine, meters);

@@ -34,7 +34,8 @@ final class CodecIsTotalTest {
     @Test
     void everyCommandComesBackAsItWas() throws FormatException {
         for (CommandEnvelope envelope : Samples.envelopes()) {
-            CommandEnvelope back = LogCodec.decodeEnvelopes(List.of(LogCodec.encodeEnvelope(envelope))).get(0);
+            CommandEnvelope back = LogCodec.decodeEnvelopes(List.of(LogCodec.encodeEnvelope(envelope)))
+                    .get(0);
 
             assertThat(back).usingRecursiveComparison().isEqualTo(envelope);
         }

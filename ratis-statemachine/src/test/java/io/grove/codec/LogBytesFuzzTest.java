@@ -34,7 +34,8 @@ class LogBytesFuzzTest {
             assertThat(refused).message().isNotBlank();
         }
         try {
-            CommandEnvelope envelope = LogCodec.decodeEnvelopes(List.of(ByteString.copyFrom(bytes))).get(0);
+            CommandEnvelope envelope = LogCodec.decodeEnvelopes(List.of(ByteString.copyFrom(bytes)))
+                    .get(0);
             assertKept(bytes, LogCodec.encodeEnvelope(envelope).toByteArray());
             LogFuzz.apply(new Batch(0, List.of(envelope)));
         } catch (FormatException refused) {

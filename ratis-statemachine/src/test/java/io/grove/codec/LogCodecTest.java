@@ -181,7 +181,9 @@ final class LogCodecTest {
                 .isInstanceOf(FormatException.class)
                 .hasMessageContaining("bytes of content");
         assertThatThrownBy(() -> LogCodec.decode(concat(good, new byte[1]))).isInstanceOf(FormatException.class);
-        assertThatThrownBy(() -> LogCodec.decodeEnvelopes(List.of(LogCodec.encodeEnvelope(barrier()).concat(LogCodec.encodeEnvelope(barrier())))).get(0))
+        assertThatThrownBy(() -> LogCodec.decodeEnvelopes(
+                                List.of(LogCodec.encodeEnvelope(barrier()).concat(LogCodec.encodeEnvelope(barrier()))))
+                        .get(0))
                 .isInstanceOf(FormatException.class);
     }
 

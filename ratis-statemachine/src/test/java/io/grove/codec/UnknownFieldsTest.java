@@ -37,7 +37,8 @@ final class UnknownFieldsTest {
         for (CommandEnvelope envelope : Samples.envelopes()) {
             EnvelopeEntry entry = EnvelopeEntry.parseFrom(LogCodec.encodeEnvelope(envelope));
             for (Message newer : newer(entry, seen)) {
-                assertThatThrownBy(() -> LogCodec.decodeEnvelopes(List.of(newer.toByteString())).get(0))
+                assertThatThrownBy(() -> LogCodec.decodeEnvelopes(List.of(newer.toByteString()))
+                                .get(0))
                         .as("%s", newer)
                         .isInstanceOf(FormatException.class)
                         .hasMessageContaining("unknown field 3999");

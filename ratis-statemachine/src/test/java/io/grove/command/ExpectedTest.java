@@ -28,8 +28,10 @@ class ExpectedTest {
 
     @Test
     void theMzxidHasToBeTheOne() {
-        assertThat(new Expected(OptionalLong.empty(), OptionalLong.of(7)).isMetBy(znode)).isTrue();
-        assertThat(new Expected(OptionalLong.empty(), OptionalLong.of(8)).isMetBy(znode)).isFalse();
+        assertThat(new Expected(OptionalLong.empty(), OptionalLong.of(7)).isMetBy(znode))
+                .isTrue();
+        assertThat(new Expected(OptionalLong.empty(), OptionalLong.of(8)).isMetBy(znode))
+                .isFalse();
     }
 
     @Test

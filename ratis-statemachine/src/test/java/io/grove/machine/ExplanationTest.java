@@ -49,7 +49,8 @@ class ExplanationTest {
 
         assertThat(explanation.text()).isEqualTo("the version of /a is 0, not 7");
         assertThat(explanation.facts()).containsExactly(new Fact("actual", "0"), new Fact("expected", "7"));
-        assertThat(refusal(new Command.Delete(new ZnodePath("/a"), new Expected(OptionalLong.empty(), OptionalLong.of(12))))
+        assertThat(refusal(new Command.Delete(
+                                new ZnodePath("/a"), new Expected(OptionalLong.empty(), OptionalLong.of(12))))
                         .text())
                 .isEqualTo("the mzxid of /a is 1, not 12");
     }

@@ -61,7 +61,8 @@ class SessionHandlersTest {
         assertThat(applied.result()).isEqualTo(new Result.Done());
         assertThat(applied.changes())
                 .containsExactly(
-                        new Change.NodeDeleted(new ZnodePath("/p/a"), Acl.OPEN, Acl.OPEN), new Change.NodeDeleted(new ZnodePath("/p/b"), Acl.OPEN, Acl.OPEN));
+                        new Change.NodeDeleted(new ZnodePath("/p/a"), Acl.OPEN, Acl.OPEN),
+                        new Change.NodeDeleted(new ZnodePath("/p/b"), Acl.OPEN, Acl.OPEN));
         assertThat(run.stat("/p").cversion()).isEqualTo(5);
         assertThat(run.stat("/p").numChildren()).isEqualTo(1);
         assertThat(run.stat("/p").pzxid()).isEqualTo(applied.next().zxid());

@@ -188,7 +188,8 @@ class TreeHandlersTest {
         Applied applied = run.apply(deleted("/a/b", 0));
 
         assertThat(applied.result()).isEqualTo(new Result.Deleted());
-        assertThat(applied.changes()).containsExactly(new Change.NodeDeleted(new ZnodePath("/a/b"), Acl.OPEN, Acl.OPEN));
+        assertThat(applied.changes())
+                .containsExactly(new Change.NodeDeleted(new ZnodePath("/a/b"), Acl.OPEN, Acl.OPEN));
         assertThat(run.stat("/a").pzxid()).isEqualTo(3);
         assertThat(run.stat("/a").cversion()).isEqualTo(2);
         assertThat(run.stat("/a").mzxid()).isEqualTo(1);
@@ -277,7 +278,10 @@ class TreeHandlersTest {
         Applied applied = run.apply(multi(created("/x"), set("/x", "1"), deleted("/x")));
 
         assertThat(applied.changes())
-                .containsExactly(new Change.NodeCreated(x, Acl.OPEN, Acl.OPEN), new Change.DataChanged(x, Acl.OPEN), new Change.NodeDeleted(x, Acl.OPEN, Acl.OPEN));
+                .containsExactly(
+                        new Change.NodeCreated(x, Acl.OPEN, Acl.OPEN),
+                        new Change.DataChanged(x, Acl.OPEN),
+                        new Change.NodeDeleted(x, Acl.OPEN, Acl.OPEN));
         assertThat(run.znode("/x")).isNull();
         assertThat(run.stat("/").cversion()).isEqualTo(1);
     }

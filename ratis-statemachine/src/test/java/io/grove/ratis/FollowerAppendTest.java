@@ -120,8 +120,24 @@ class FollowerAppendTest {
     }
 
     private RaftServer start(Path folder, Consumer<RaftProperties> change) throws Exception {
-        RatisSettings.Storage storage = new RatisSettings.Storage(folder, true, RatisSettings.Disk.DEFAULT, new RatisSettings.Log(1 << 20, 8 << 20, 64 << 10, 0, Long.MAX_VALUE), TestGroup.ON_DEMAND, null, 0, RatisSettings.History.OFF);
-        RatisSettings settings = new RatisSettings("test", new MemberId("n1"), members, "127.0.0.1", storage, RatisSettings.Timing.DEFAULT, PeerTls.OFF, PeerRoute.NONE);
+        RatisSettings.Storage storage = new RatisSettings.Storage(
+                folder,
+                true,
+                RatisSettings.Disk.DEFAULT,
+                new RatisSettings.Log(1 << 20, 8 << 20, 64 << 10, 0, Long.MAX_VALUE),
+                TestGroup.ON_DEMAND,
+                null,
+                0,
+                RatisSettings.History.OFF);
+        RatisSettings settings = new RatisSettings(
+                "test",
+                new MemberId("n1"),
+                members,
+                "127.0.0.1",
+                storage,
+                RatisSettings.Timing.DEFAULT,
+                PeerTls.OFF,
+                PeerRoute.NONE);
         List<RaftPeer> peers = members.stream()
                 .map(member -> RaftPeer.newBuilder()
                         .setId(member.id().value())
@@ -135,7 +151,8 @@ class FollowerAppendTest {
                 .setGroup(RaftGroup.valueOf(groupId, peers))
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setProperties(properties)
-                .setParameters(RatisProperties.transport(settings, () -> {}, () -> Admissions.UNKNOWN, FixedSelf.anyOf("n1"), new Majority())
+                .setParameters(RatisProperties.transport(
+                                settings, () -> {}, () -> Admissions.UNKNOWN, FixedSelf.anyOf("n1"), new Majority())
                         .toParameters())
                 .setStateMachine(new AppendWitness())
                 .build();

@@ -53,7 +53,15 @@ class OtherRatisTest {
         public String apply(Path data) {
             Member self = TestPeers.next("n1");
             RatisSettings.Storage storage = Storages.in(data);
-            TestMember member = new TestMember(new RatisSettings("test", self.id(), List.of(self), "127.0.0.1", storage, RatisSettings.Timing.DEFAULT, PeerTls.OFF, PeerRoute.NONE));
+            TestMember member = new TestMember(new RatisSettings(
+                    "test",
+                    self.id(),
+                    List.of(self),
+                    "127.0.0.1",
+                    storage,
+                    RatisSettings.Timing.DEFAULT,
+                    PeerTls.OFF,
+                    PeerRoute.NONE));
             try {
                 member.node.start();
                 return "started";

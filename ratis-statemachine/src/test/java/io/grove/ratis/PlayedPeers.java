@@ -88,8 +88,24 @@ final class PlayedPeers implements AppliedListener, AutoCloseable {
         Member self = TestPeers.next("n1");
         port = Integer.parseInt(self.raftAddress().substring(self.raftAddress().indexOf(':') + 1));
         List<Member> members = List.of(self, at("n2", n2), at("n3", n3));
-        RatisSettings.Storage storage = new RatisSettings.Storage(folder, true, RatisSettings.Disk.DEFAULT, new RatisSettings.Log(1 << 20, 8 << 20, 64 << 10, 0, Long.MAX_VALUE), TestGroup.ON_DEMAND, null, 0, RatisSettings.History.OFF);
-        RatisSettings settings = new RatisSettings("test", new MemberId("n1"), members, "127.0.0.1", storage, new RatisSettings.Timing(200, 1_000, 2_000, 10_000, 0), PeerTls.OFF, PeerRoute.NONE);
+        RatisSettings.Storage storage = new RatisSettings.Storage(
+                folder,
+                true,
+                RatisSettings.Disk.DEFAULT,
+                new RatisSettings.Log(1 << 20, 8 << 20, 64 << 10, 0, Long.MAX_VALUE),
+                TestGroup.ON_DEMAND,
+                null,
+                0,
+                RatisSettings.History.OFF);
+        RatisSettings settings = new RatisSettings(
+                "test",
+                new MemberId("n1"),
+                members,
+                "127.0.0.1",
+                storage,
+                new RatisSettings.Timing(200, 1_000, 2_000, 10_000, 0),
+                PeerTls.OFF,
+                PeerRoute.NONE);
         peers = members.stream()
                 .map(member -> {
                     RaftPeer.Builder peer = RaftPeer.newBuilder()
@@ -105,7 +121,12 @@ final class PlayedPeers implements AppliedListener, AutoCloseable {
                 .setGroup(RaftGroup.valueOf(groupId, peers))
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setProperties(RatisProperties.of(settings, folder, transport))
-                .setParameters(RatisProperties.transport(settings, appendsHeard::incrementAndGet, () -> admission, FixedSelf.anyOf("n1"), new Majority())
+                .setParameters(RatisProperties.transport(
+                                settings,
+                                appendsHeard::incrementAndGet,
+                                () -> admission,
+                                FixedSelf.anyOf("n1"),
+                                new Majority())
                         .toParameters())
                 .setStateMachine(new RatisStateMachine(
                         new RatisSnapshots(

@@ -34,7 +34,16 @@ class RatisPropertiesTest {
         List<Member> members = IntStream.rangeClosed(1, size)
                 .mapToObj(i -> TestPeers.next("n" + i))
                 .toList();
-        RatisSettings settings = new RatisSettings("test", members.get(0).id(), members, "127.0.0.1", Storages.in(folder), RatisSettings.Timing.DEFAULT, PeerTls.OFF, PeerRoute.NONE);
-        return RaftServerConfigKeys.Rpc.firstElectionTimeoutMax(RatisProperties.of(settings, folder, new SocketRpcType()));
+        RatisSettings settings = new RatisSettings(
+                "test",
+                members.get(0).id(),
+                members,
+                "127.0.0.1",
+                Storages.in(folder),
+                RatisSettings.Timing.DEFAULT,
+                PeerTls.OFF,
+                PeerRoute.NONE);
+        return RaftServerConfigKeys.Rpc.firstElectionTimeoutMax(
+                RatisProperties.of(settings, folder, new SocketRpcType()));
     }
 }

@@ -78,7 +78,15 @@ class StartPatienceTest {
                                     member.id().value(),
                                     "127.0.0.1:" + relays.get(i).port()));
         }
-        return new RatisSettings("late-" + folder.getFileName().toString().replaceAll("[^A-Za-z0-9]", "-"), self, seen, "127.0.0.1", Storages.in(folder.resolve(self.value())), new RatisSettings.Timing(ELECTION_MAX_MS / 2, ELECTION_MAX_MS, 2_000, 10_000, 0), PeerTls.OFF, PeerRoute.NONE);
+        return new RatisSettings(
+                "late-" + folder.getFileName().toString().replaceAll("[^A-Za-z0-9]", "-"),
+                self,
+                seen,
+                "127.0.0.1",
+                Storages.in(folder.resolve(self.value())),
+                new RatisSettings.Timing(ELECTION_MAX_MS / 2, ELECTION_MAX_MS, 2_000, 10_000, 0),
+                PeerTls.OFF,
+                PeerRoute.NONE);
     }
 
     @Test

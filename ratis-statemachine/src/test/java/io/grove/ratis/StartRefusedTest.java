@@ -141,9 +141,18 @@ class StartRefusedTest {
                         data.resolve("raft").resolve("group").resolve("sm"))
                 .resolve("snapshot.1_1.tmp");
         Files.writeString(unfinished, "half of it");
-        RatisSettings.Storage storage = new RatisSettings.Storage(data, true, new RatisSettings.Disk(Long.MAX_VALUE, 10_000), RatisSettings.Log.DEFAULT, RatisSettings.Snapshots.DEFAULT, null, 0, RatisSettings.History.OFF);
+        RatisSettings.Storage storage = new RatisSettings.Storage(
+                data,
+                true,
+                new RatisSettings.Disk(Long.MAX_VALUE, 10_000),
+                RatisSettings.Log.DEFAULT,
+                RatisSettings.Snapshots.DEFAULT,
+                null,
+                0,
+                RatisSettings.History.OFF);
 
-        assertThat(refusal(new RatisSettings("c1", self.id(), List.of(self), "127.0.0.1", storage, TIMING, PeerTls.OFF, PeerRoute.NONE)))
+        assertThat(refusal(new RatisSettings(
+                        "c1", self.id(), List.of(self), "127.0.0.1", storage, TIMING, PeerTls.OFF, PeerRoute.NONE)))
                 .startsWith("DISK_FULL")
                 .contains("MiB free");
         assertThat(unfinished).doesNotExist();
@@ -216,8 +225,17 @@ class StartRefusedTest {
     }
 
     private RatisSettings settings(String cluster, Member member, boolean bootstrap) {
-        RatisSettings.Storage storage = new RatisSettings.Storage(data, bootstrap, new RatisSettings.Disk(0, 10_000), RatisSettings.Log.DEFAULT, RatisSettings.Snapshots.DEFAULT, null, 0, RatisSettings.History.OFF);
-        return new RatisSettings(cluster, member.id(), List.of(member), "127.0.0.1", storage, TIMING, PeerTls.OFF, PeerRoute.NONE);
+        RatisSettings.Storage storage = new RatisSettings.Storage(
+                data,
+                bootstrap,
+                new RatisSettings.Disk(0, 10_000),
+                RatisSettings.Log.DEFAULT,
+                RatisSettings.Snapshots.DEFAULT,
+                null,
+                0,
+                RatisSettings.History.OFF);
+        return new RatisSettings(
+                cluster, member.id(), List.of(member), "127.0.0.1", storage, TIMING, PeerTls.OFF, PeerRoute.NONE);
     }
 
     /**

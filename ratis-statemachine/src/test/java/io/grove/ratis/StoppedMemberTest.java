@@ -52,7 +52,15 @@ class StoppedMemberTest {
                 null,
                 0,
                 RatisSettings.History.OFF);
-        member = new TestMember(new RatisSettings("lost", self.id(), List.of(self), "127.0.0.1", storage, new RatisSettings.Timing(60, 600, 2_000, 10_000, 1_500), PeerTls.OFF, PeerRoute.NONE));
+        member = new TestMember(new RatisSettings(
+                "lost",
+                self.id(),
+                List.of(self),
+                "127.0.0.1",
+                storage,
+                new RatisSettings.Timing(60, 600, 2_000, 10_000, 1_500),
+                PeerTls.OFF,
+                PeerRoute.NONE));
         member.node.start();
         await().atMost(TestGroup.LIMIT).until(member::leads);
         for (int i = 0; i < 6; i++) {

@@ -77,7 +77,8 @@ public final class TestGroup implements AutoCloseable {
         MemberId self = new MemberId(id);
         RatisSettings.Storage storage =
                 new RatisSettings.Storage(folder(id), bootstrap, disk, log, snapshots, restoreFrom, START_MS, history);
-        return new RatisSettings(cluster, self, view.apply(self, members), "127.0.0.1", storage, timing, PeerTls.OFF, PeerRoute.NONE);
+        return new RatisSettings(
+                cluster, self, view.apply(self, members), "127.0.0.1", storage, timing, PeerTls.OFF, PeerRoute.NONE);
     }
 
     /** Starts all members, new. */
@@ -138,7 +139,8 @@ public final class TestGroup implements AutoCloseable {
         List<Member> known = Stream.concat(members.stream(), Stream.of(joiner)).toList();
         RatisSettings.Storage storage = new RatisSettings.Storage(
                 folder(joiner.id().value()), false, disk, log, snapshots, restoreFrom, START_MS, history);
-        return new RatisSettings(cluster, joiner.id(), known, "127.0.0.1", storage, timing, PeerTls.OFF, PeerRoute.NONE);
+        return new RatisSettings(
+                cluster, joiner.id(), known, "127.0.0.1", storage, timing, PeerTls.OFF, PeerRoute.NONE);
     }
 
     /** From now on all members are started at other addresses, and the settings name those that have joined, too. */

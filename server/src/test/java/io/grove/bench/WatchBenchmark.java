@@ -24,7 +24,8 @@ import org.openjdk.jmh.annotations.State;
 @State(Scope.Benchmark)
 public class WatchBenchmark extends CoreBenchmark {
     private static final List<Change> HERE = List.of(new Change.DataChanged(new ZnodePath("/app/config/w0"), Acl.OPEN));
-    private static final List<Change> ELSEWHERE = List.of(new Change.DataChanged(new ZnodePath("/app/config/other"), Acl.OPEN));
+    private static final List<Change> ELSEWHERE =
+            List.of(new Change.DataChanged(new ZnodePath("/app/config/other"), Acl.OPEN));
 
     /** How many watches there are. */
     @Param({"1", "1000", "100000"})

@@ -231,8 +231,17 @@ final class MachineLimits implements Measurement {
     }
 
     private static RatisNode node(Path folder, MemberId self, List<Member> members) {
-        RatisSettings settings = new RatisSettings("limits", self, members, "127.0.0.1", Storages.in(folder.resolve("raft-" + self)), RatisSettings.Timing.DEFAULT, PeerTls.OFF, PeerRoute.NONE);
-        return new RatisNode(settings, new Nobody(), leadership -> {}, new SimpleMeterRegistry(), failure -> {}, FeatureLevel.KNOWN);
+        RatisSettings settings = new RatisSettings(
+                "limits",
+                self,
+                members,
+                "127.0.0.1",
+                Storages.in(folder.resolve("raft-" + self)),
+                RatisSettings.Timing.DEFAULT,
+                PeerTls.OFF,
+                PeerRoute.NONE);
+        return new RatisNode(
+                settings, new Nobody(), leadership -> {}, new SimpleMeterRegistry(), failure -> {}, FeatureLevel.KNOWN);
     }
 
     private static Optional<RatisNode> leader(List<RatisNode> nodes) {

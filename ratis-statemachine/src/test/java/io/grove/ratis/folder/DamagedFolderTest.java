@@ -63,8 +63,24 @@ class DamagedFolderTest {
     void fillAFolder() throws Exception {
         data = temporary.resolve("data");
         Member self = TestPeers.next("n1");
-        RatisSettings.Storage storage = new RatisSettings.Storage(data, true, new RatisSettings.Disk(0, 10_000), new RatisSettings.Log(1 << 20, 1 << 20, 64 << 10, 0, Long.MAX_VALUE), TestGroup.ON_DEMAND, null, 0, RatisSettings.History.OFF);
-        settings = new RatisSettings("damaged", self.id(), List.of(self), "127.0.0.1", storage, new RatisSettings.Timing(60, 600, 2_000, 10_000, 1_500), PeerTls.OFF, PeerRoute.NONE);
+        RatisSettings.Storage storage = new RatisSettings.Storage(
+                data,
+                true,
+                new RatisSettings.Disk(0, 10_000),
+                new RatisSettings.Log(1 << 20, 1 << 20, 64 << 10, 0, Long.MAX_VALUE),
+                TestGroup.ON_DEMAND,
+                null,
+                0,
+                RatisSettings.History.OFF);
+        settings = new RatisSettings(
+                "damaged",
+                self.id(),
+                List.of(self),
+                "127.0.0.1",
+                storage,
+                new RatisSettings.Timing(60, 600, 2_000, 10_000, 1_500),
+                PeerTls.OFF,
+                PeerRoute.NONE);
         TestMember member = new TestMember(settings);
         member.node.start();
         await().atMost(TestGroup.LIMIT).until(member::leads);

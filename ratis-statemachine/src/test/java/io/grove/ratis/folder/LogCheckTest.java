@@ -244,8 +244,8 @@ class LogCheckTest {
     }
 
     private Reason refusal(long committed) {
-        StartRefusedException refused =
-                catchThrowableOfType(StartRefusedException.class, () -> LogCheck.run(folder, NO_SNAPSHOT, committed, bytes -> {}));
+        StartRefusedException refused = catchThrowableOfType(
+                StartRefusedException.class, () -> LogCheck.run(folder, NO_SNAPSHOT, committed, bytes -> {}));
         assertThat(refused).as("not refused").isNotNull();
         return refused.reason();
     }

@@ -71,7 +71,15 @@ class RatisSettingsTest {
     }
 
     private static RatisSettings settings(String cluster, String self, List<Member> members) {
-        return new RatisSettings(cluster, new MemberId(self), members, "127.0.0.1", STORAGE, RatisSettings.Timing.DEFAULT, PeerTls.OFF, PeerRoute.NONE);
+        return new RatisSettings(
+                cluster,
+                new MemberId(self),
+                members,
+                "127.0.0.1",
+                STORAGE,
+                RatisSettings.Timing.DEFAULT,
+                PeerTls.OFF,
+                PeerRoute.NONE);
     }
 
     private static List<Member> members(int size) {

@@ -53,7 +53,17 @@ class TransportTest {
     final CallServer start(PeerTls security) throws IOException {
         CallServer started = new CallServer(
                 this::answer,
-                new TransportSettings("127.0.0.1", 0, TIMEOUT_MS, BYTES_MAX, () -> {}, security, () -> Admissions.UNKNOWN, FixedSelf.anyOf("n1"), new Majority(), PeerRoute.NONE));
+                new TransportSettings(
+                        "127.0.0.1",
+                        0,
+                        TIMEOUT_MS,
+                        BYTES_MAX,
+                        () -> {},
+                        security,
+                        () -> Admissions.UNKNOWN,
+                        FixedSelf.anyOf("n1"),
+                        new Majority(),
+                        PeerRoute.NONE));
         started.start();
         return started;
     }

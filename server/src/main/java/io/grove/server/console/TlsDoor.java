@@ -27,7 +27,8 @@ final class TlsDoor {
 
     TlsDoor(EndpointTls tls, boolean asksForCertificates, HttpService service) {
         this.service = service;
-        context = EndpointTls.build(tls.context().clientAuth(asksForCertificates ? ClientAuth.OPTIONAL : ClientAuth.NONE));
+        context = EndpointTls.build(
+                tls.context().clientAuth(asksForCertificates ? ClientAuth.OPTIONAL : ClientAuth.NONE));
     }
 
     void addTo(ChannelPipeline pipeline) {

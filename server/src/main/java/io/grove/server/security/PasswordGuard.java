@@ -86,7 +86,8 @@ public final class PasswordGuard {
         boolean isDigest = scheme.equals(Identity.DIGEST);
         Caller proven = found.orElse(Caller.ANONYMOUS);
         boolean isRight = isDigest ? proven.isSuper() : found.isPresent();
-        Verdict verdict = decide(origin.caller().address(), origin.connection(), isDigest ? "super.digest" : scheme, isRight);
+        Verdict verdict =
+                decide(origin.caller().address(), origin.connection(), isDigest ? "super.digest" : scheme, isRight);
         if (verdict.outcome() == Outcome.WRONG) {
             listener.accept(origin.caller().with(proven), origin.session());
             return found.isPresent() && verdict.waitMs() == 0 ? new Verdict(Outcome.TOLERATED, 0, proven) : verdict;

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 public record TlsFiles(
         Path certificate,
         Path key,
+        @Nullable Path trust,
+        @Nullable Path keyPassword,
+        @Nullable Path trustPassword) {
     /**
      * Reads them all. The key is known to be that of the certificate; {@link CertificateCheck} judges the certificate.
      *

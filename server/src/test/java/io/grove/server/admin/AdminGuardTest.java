@@ -62,7 +62,9 @@ class AdminGuardTest {
     void everythingButProbesNeedsThePassword() throws Exception {
         HttpClient client = HttpClient.newHttpClient();
         AdminPassword password = new AdminPassword(
-                PASSWORD, new PasswordGuard(new Authenticator("SHA-1", "", List.of()), new SystemTicker()), (address, page) -> {});
+                PASSWORD,
+                new PasswordGuard(new Authenticator("SHA-1", "", List.of()), new SystemTicker()),
+                (address, page) -> {});
         try (AdminHttp admin = start(new AdminGuard(null, PAGES, password))) {
             String url = "http://127.0.0.1:" + admin.port();
             for (String path : new String[] {"/metrics", "/commands/srvr", "/other"}) {

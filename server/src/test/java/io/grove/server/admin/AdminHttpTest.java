@@ -34,11 +34,14 @@ class AdminHttpTest {
 
     @BeforeEach
     void start() throws IOException {
-        admin = AdminHttp.start(ANY, new AdminPages(
+        admin = AdminHttp.start(
+                ANY,
+                new AdminPages(
                         () -> "grove_x 1\n",
                         () -> new Probe.Finding(true, "alive"),
                         () -> ready,
-                        name -> "{\"command\" : \"" + name + "\"}"), AdminGuard.OPEN);
+                        name -> "{\"command\" : \"" + name + "\"}"),
+                AdminGuard.OPEN);
     }
 
     @AfterEach
@@ -137,8 +140,8 @@ class AdminHttpTest {
             return "late\n";
         };
         Probe stuck = () -> new Probe.Finding(true, slow.get());
-        try (AdminHttp busy =
-                AdminHttp.start(ANY, new AdminPages(slow, () -> new Probe.Finding(true, "alive"), stuck, null), AdminGuard.OPEN)) {
+        try (AdminHttp busy = AdminHttp.start(
+                ANY, new AdminPages(slow, () -> new Probe.Finding(true, "alive"), stuck, null), AdminGuard.OPEN)) {
             CompletableFuture<HttpResponse<String>> metrics = ask(busy, "/metrics");
             CompletableFuture<HttpResponse<String>> readiness = ask(busy, "/readyz");
 
@@ -155,7 +158,8 @@ class AdminHttpTest {
         Probe broken = () -> {
             throw new AssertionError("a defect, on purpose");
         };
-        try (AdminHttp defective = AdminHttp.start(ANY, new AdminPages(() -> "", () -> ready, broken, null), AdminGuard.OPEN)) {
+        try (AdminHttp defective =
+                AdminHttp.start(ANY, new AdminPages(() -> "", () -> ready, broken, null), AdminGuard.OPEN)) {
             assertThat(ask(defective, "/readyz").get(LONG_S, TimeUnit.SECONDS).statusCode())
                     .isEqualTo(500);
         }
@@ -200,7 +204,8 @@ class AdminHttpTest {
     void refusesAPortThatIsTaken() {
         InetSocketAddress taken = new InetSocketAddress(InetAddress.getLoopbackAddress(), admin.port());
 
-        assertThatThrownBy(() -> AdminHttp.start(taken, new AdminPages(() -> "", () -> ready, () -> ready, null), AdminGuard.OPEN))
+        assertThatThrownBy(() -> AdminHttp.start(
+                        taken, new AdminPages(() -> "", () -> ready, () -> ready, null), AdminGuard.OPEN))
                 .isInstanceOf(IOException.class);
     }
 

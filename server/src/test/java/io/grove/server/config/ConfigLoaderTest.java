@@ -257,7 +257,9 @@ class ConfigLoaderTest {
 
         assertThat(tls)
                 .isEqualTo(new GroveConfig.Tls(
-                        new TlsFiles(Path.of("crt"), Path.of("key"), Path.of("ca"), null, null), ClientAuth.REQUIRED, 10_000));
+                        new TlsFiles(Path.of("crt"), Path.of("key"), Path.of("ca"), null, null),
+                        ClientAuth.REQUIRED,
+                        10_000));
         assertThat(load(with(), Map.of()).clientTls()).isNull();
     }
 
@@ -271,7 +273,9 @@ class ConfigLoaderTest {
                 "--peer.tls.mode=accept");
         assertThat(load(clients, Map.of()).peerPorts())
                 .isEqualTo(new GroveConfig.PeerPorts(
-                        PeerTls.Mode.ACCEPT, new TlsFiles(Path.of("crt"), Path.of("key"), Path.of("ca"), null, null), 10_000));
+                        PeerTls.Mode.ACCEPT,
+                        new TlsFiles(Path.of("crt"), Path.of("key"), Path.of("ca"), null, null),
+                        10_000));
 
         List<String> own = new ArrayList<>(clients);
         own.addAll(

@@ -28,7 +28,8 @@ class LoginsTest {
     void inventedUsersEndNeitherLoginsFromElsewhereNorVerifiedOnes() {
         Login elsewhere = logins.begin("", "b", "ann", "", Proof.NONE);
         Login root = logins.begin("", "a", "root", "", Proof.of(Caller.ENSEMBLE));
-        Login user = logins.begin("", "a", "user 1", "", Proof.of(Caller.ANONYMOUS.with(new Identity(Identity.USER, "u"))));
+        Login user =
+                logins.begin("", "a", "user 1", "", Proof.of(Caller.ANONYMOUS.with(new Identity(Identity.USER, "u"))));
 
         for (int i = 0; i < Logins.MAX + 10; i++) {
             Login invented = logins.begin("", "a", "user " + i, "", Proof.NONE);

@@ -11,6 +11,8 @@ import io.grove.ratis.RatisNode;
 import io.grove.ratis.folder.RatisSettings;
 import io.grove.replication.AppliedListener;
 import io.grove.replication.MemberStreams;
+import io.grove.replication.PeerRoute;
+import io.grove.replication.PeerTls;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.MemberAddress;
 import io.grove.server.testing.TestEnsemble;
@@ -91,8 +93,11 @@ class RaftPortStreamTest extends PeerStreamTest {
                 "127.0.0.1",
                 Storages.in(folder.resolve(ensemble.cluster() + ensemble.self())),
                 // Only the ports are needed, so no election begins.
-                RatisSettings.Timing.ofElections(50_000, 60_000));
-        RatisNode node = new RatisNode(settings, new Unused(), leadership -> {}, new SimpleMeterRegistry(), why -> {}, FeatureLevel.KNOWN);
+                RatisSettings.Timing.ofElections(50_000, 60_000),
+                PeerTls.OFF,
+                PeerRoute.NONE);
+        RatisNode node = new RatisNode(
+                settings, new Unused(), leadership -> {}, new SimpleMeterRegistry(), why -> {}, FeatureLevel.KNOWN);
         node.start();
         return node;
     }

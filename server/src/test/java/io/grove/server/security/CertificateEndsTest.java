@@ -19,7 +19,8 @@ import org.slf4j.LoggerFactory;
 
 class CertificateEndsTest {
     private static final Instant END = Instant.parse("2030-01-31T00:00:00Z");
-    private static final TlsFiles FILES = new TlsFiles(Path.of("m1.crt"), Path.of("m1.key"), Path.of("ca.crt"), null, null);
+    private static final TlsFiles FILES =
+            new TlsFiles(Path.of("m1.crt"), Path.of("m1.key"), Path.of("ca.crt"), null, null);
 
     private final Logger logger = (Logger) LoggerFactory.getLogger(CertificateEnds.class);
     private final ListAppender<ILoggingEvent> log = new ListAppender<>();

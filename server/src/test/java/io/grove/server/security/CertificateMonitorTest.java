@@ -48,7 +48,12 @@ class CertificateMonitorTest {
     }
 
     private TlsFiles write(X509Bundle issued) throws Exception {
-        return new TlsFiles(Files.writeString(folder.resolve("crt"), issued.getCertificatePEM()), Files.writeString(folder.resolve("key"), issued.getPrivateKeyPEM()), Files.writeString(folder.resolve("ca"), authority.getCertificatePEM()), null, null);
+        return new TlsFiles(
+                Files.writeString(folder.resolve("crt"), issued.getCertificatePEM()),
+                Files.writeString(folder.resolve("key"), issued.getPrivateKeyPEM()),
+                Files.writeString(folder.resolve("ca"), authority.getCertificatePEM()),
+                null,
+                null);
     }
 
     private TlsFiles write(CertificateBuilder builder) throws Exception {

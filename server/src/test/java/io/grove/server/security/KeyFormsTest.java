@@ -66,7 +66,8 @@ class KeyFormsTest {
         Path keys = file(KeyForms.keyStore("PKCS12", "", Map.of("m1", issued)));
         Path trust = file(KeyForms.trustStore("JKS", SECRET, issued.getCertificate()));
 
-        assertThat(new TlsFiles(keys, keys, trust, null, null).read().trusted()).containsExactly(issued.getCertificate());
+        assertThat(new TlsFiles(keys, keys, trust, null, null).read().trusted())
+                .containsExactly(issued.getCertificate());
     }
 
     @Test
@@ -87,7 +88,9 @@ class KeyFormsTest {
 
         assertThat(new TlsFiles(pem.certificate(), key, pem.trust(), password, null).read())
                 .isEqualTo(pem.read());
-        assertRefused(new TlsFiles(pem.certificate(), key, null, null, null), "holds an encrypted key, which needs a password");
+        assertRefused(
+                new TlsFiles(pem.certificate(), key, null, null, null),
+                "holds an encrypted key, which needs a password");
         assertRefused(new TlsFiles(pem.certificate(), key, null, wrong, null), "is wrong");
     }
 

@@ -74,7 +74,9 @@ class TlsFilesTest {
 
     @Test
     void needsNoAuthority() throws Exception {
-        assertThat(new TlsFiles(files.certificate(), files.key(), null, null, null).read().trusted())
+        assertThat(new TlsFiles(files.certificate(), files.key(), null, null, null)
+                        .read()
+                        .trusted())
                 .isEmpty();
     }
 

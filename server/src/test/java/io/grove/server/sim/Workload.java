@@ -43,8 +43,9 @@ final class Workload {
     /** How ann proves who she is. */
     static final byte[] CREDENTIAL = "ann:pw".getBytes(StandardCharsets.US_ASCII);
 
-    static final Caller ANN =
-            new Authenticator("SHA-1", "", List.of()).authenticate(Identity.DIGEST, CREDENTIAL).orElseThrow();
+    static final Caller ANN = new Authenticator("SHA-1", "", List.of())
+            .authenticate(Identity.DIGEST, CREDENTIAL)
+            .orElseThrow();
     /** Others may do everything but read. */
     private static final Acl OF_ANN = new Acl(List.of(
             new AclEntry(ANN.identities().get(0), Permission.ALL),

@@ -41,6 +41,11 @@ public final class TestAuthority {
 
     /** Writes a certificate, its key and this authority to files with a common name; replaces existing ones. */
     public TlsFiles write(Path folder, String name, X509Bundle issued) throws IOException {
-        return new TlsFiles(Files.writeString(folder.resolve(name + ".crt"), issued.getCertificatePathPEM()), Files.writeString(folder.resolve(name + ".key"), issued.getPrivateKeyPEM()), Files.writeString(folder.resolve(name + "-ca.crt"), authority.getCertificatePEM()), null, null);
+        return new TlsFiles(
+                Files.writeString(folder.resolve(name + ".crt"), issued.getCertificatePathPEM()),
+                Files.writeString(folder.resolve(name + ".key"), issued.getPrivateKeyPEM()),
+                Files.writeString(folder.resolve(name + "-ca.crt"), authority.getCertificatePEM()),
+                null,
+                null);
     }
 }

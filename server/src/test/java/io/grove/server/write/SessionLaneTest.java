@@ -95,7 +95,12 @@ class SessionLaneTest {
                 return true;
             }
         };
-        ProposalBatcher batcher = new ProposalBatcher(new LogClock(time), new StateGate(() -> MachineState.EMPTY, new StateLimit(Long.MAX_VALUE)), time, null, new ProposalBatcher.Limits(1, 1, Integer.MAX_VALUE));
+        ProposalBatcher batcher = new ProposalBatcher(
+                new LogClock(time),
+                new StateGate(() -> MachineState.EMPTY, new StateLimit(Long.MAX_VALUE)),
+                time,
+                null,
+                new ProposalBatcher.Limits(1, 1, Integer.MAX_VALUE));
         Forwarder forwarder = new Forwarder(new MemberId("m1"), batcher, peers, () -> {}, () -> false);
         forwarder.leadershipChanged(new Leadership(1, Optional.of(new MemberId("m2")), false));
         return forwarder;

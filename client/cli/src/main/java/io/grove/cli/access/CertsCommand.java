@@ -190,9 +190,7 @@ public final class CertsCommand {
     }
 
     /** {@code add}: makes a certificate for a further member or client. */
-    @Command(
-            name = "add",
-            description = "Makes a certificate for one more member, or with --client for a client.")
+    @Command(name = "add", description = "Makes a certificate for one more member, or with --client for a client.")
     static final class Add extends SigningStep {
         @Parameters(index = "0", paramLabel = "NAME", description = "Names the holder and the files.")
         private String name = "";

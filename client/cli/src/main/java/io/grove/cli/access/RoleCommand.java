@@ -115,9 +115,7 @@ public final class RoleCommand {
     }
 
     /** Removes the grant of a role at a path. */
-    @Command(
-            name = "revoke",
-            description = "Removes the grant of a role at a path. Its grants above and below stay.")
+    @Command(name = "revoke", description = "Removes the grant of a role at a path. Its grants above and below stay.")
     static final class Revoke extends OfRole {
         @Parameters(index = "1", paramLabel = "PATH", description = "The top of a subtree, which need not exist.")
         private String path = "";
@@ -157,9 +155,7 @@ public final class RoleCommand {
     }
 
     /** Adds members to a role. */
-    @Command(
-            name = "bind",
-            description = "Adds members to a role. 'grant' or 'duties' must have added the role.")
+    @Command(name = "bind", description = "Adds members to a role. 'grant' or 'duties' must have added the role.")
     static final class Bind extends OfMembers {
         @Override
         protected int run(GroveAdmin admin) {
@@ -179,9 +175,7 @@ public final class RoleCommand {
     }
 
     /** Replaces the duties of a role. */
-    @Command(
-            name = "duties",
-            description = "Replaces the duties of a role. Adds the role if it is missing.")
+    @Command(name = "duties", description = "Replaces the duties of a role. Adds the role if it is missing.")
     static final class Duties extends OfRole {
 
         @Parameters(
@@ -222,10 +216,7 @@ public final class RoleCommand {
     }
 
     /** Removes a role. */
-    @Command(
-            name = "remove",
-            aliases = "rm",
-            description = "Removes a role. Closed paths stay closed.")
+    @Command(name = "remove", aliases = "rm", description = "Removes a role. Closed paths stay closed.")
     static final class Remove extends OfRole {
 
         @Override

@@ -130,9 +130,7 @@ public final class MembersCommand {
     }
 
     /** Gives a member a vote. */
-    @Command(
-            name = "promote",
-            description = "Gives a member a vote, once it has caught up.")
+    @Command(name = "promote", description = "Gives a member a vote, once it has caught up.")
     static final class Promote extends Change {
         @Parameters(index = "0", paramLabel = "ID", description = "Its id.")
         private String id = "";
@@ -159,9 +157,7 @@ public final class MembersCommand {
     }
 
     /** Replaces a member. */
-    @Command(
-            name = "replace",
-            description = "Adds a member and, once it has caught up, replaces another one by it.")
+    @Command(name = "replace", description = "Adds a member and, once it has caught up, replaces another one by it.")
     static final class Replace extends Change {
         @Parameters(index = "0", paramLabel = "ID", description = "Id of the member to remove, running or not.")
         private String id = "";

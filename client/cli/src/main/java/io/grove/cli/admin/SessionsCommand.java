@@ -121,9 +121,7 @@ public final class SessionsCommand {
     }
 
     /** Lists the ephemerals of a session. */
-    @Command(
-            name = "ephemerals",
-            description = "Prints the paths of the ephemerals of a session.")
+    @Command(name = "ephemerals", description = "Prints the paths of the ephemerals of a session.")
     static final class Ephemerals extends ReaderCommand {
         @Parameters(
                 index = "0",

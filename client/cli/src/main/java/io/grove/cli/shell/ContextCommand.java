@@ -104,9 +104,7 @@ final class ContextCommand {
     }
 
     /** {@code add}: adds a context. */
-    @Command(
-            name = "add",
-            description = "Saves a connection under a name. The files are not copied.")
+    @Command(name = "add", description = "Saves a connection under a name. The files are not copied.")
     static final class Add extends Step {
         @Parameters(index = "0", paramLabel = "NAME", description = "Its name.")
         private String name = "";
@@ -228,10 +226,7 @@ final class ContextCommand {
     }
 
     /** {@code list}: lists the contexts. */
-    @Command(
-            name = "list",
-            aliases = "ls",
-            description = "Prints all contexts; * marks the default.")
+    @Command(name = "list", aliases = "ls", description = "Prints all contexts; * marks the default.")
     static final class Ls extends Step {
         @Override
         void run(ContextFile file) throws ContextException {

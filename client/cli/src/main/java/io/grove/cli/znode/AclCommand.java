@@ -33,9 +33,7 @@ import picocli.CommandLine.Parameters;
 public final class AclCommand {
 
     /** Reads a list. */
-    @Command(
-            name = "get",
-            description = "Prints the list of a znode, one entry per line.")
+    @Command(name = "get", description = "Prints the list of a znode, one entry per line.")
     static final class Get extends ReaderCommand {
         @Mixin
         private final ReadArguments read = new ReadArguments();

@@ -15,9 +15,13 @@ class RequestWindowTest {
     void whatWasTooMuchForAMemberIsHalvedAndGrowsWithEachAnswer() {
         window.allow(100, 0, 0);
         for (int i = 0; i < 40; i++) {
-            window.add(new PendingRequest<>(Request.newBuilder()
+            window.add(new PendingRequest<>(
+                    Request.newBuilder()
                             .setSync(SyncRequest.getDefaultInstance())
-                            .build(), response -> response, null, PendingRequest.Lifetime.REQUEST_TIMEOUT));
+                            .build(),
+                    response -> response,
+                    null,
+                    PendingRequest.Lifetime.REQUEST_TIMEOUT));
         }
         assertThat(sent()).isEqualTo(40);
 

@@ -306,6 +306,12 @@ class HistoryCheckerTest {
 
     private static Outcome withZxid(Outcome outcome, long zxid) {
         return new Outcome(
-                outcome.failure(), zxid, outcome.path(), outcome.node(), outcome.data(), outcome.names(), outcome.parts());
+                outcome.failure(),
+                zxid,
+                outcome.path(),
+                outcome.node(),
+                outcome.data(),
+                outcome.names(),
+                outcome.parts());
     }
 }

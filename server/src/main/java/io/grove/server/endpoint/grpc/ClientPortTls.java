@@ -40,12 +40,12 @@ final class ClientPortTls implements InternalProtocolNegotiator.ProtocolNegotiat
 
     private static SslContext context(SslContextBuilder builder) {
         return EndpointTls.build(GrpcSslContexts.configure(builder, SslProvider.JDK)
-                    .applicationProtocolConfig(new ApplicationProtocolConfig(
-                            Protocol.ALPN,
-                            SelectorFailureBehavior.NO_ADVERTISE,
-                            SelectedListenerFailureBehavior.ACCEPT,
-                            ApplicationProtocolNames.HTTP_2,
-                            ApplicationProtocolNames.HTTP_1_1)));
+                .applicationProtocolConfig(new ApplicationProtocolConfig(
+                        Protocol.ALPN,
+                        SelectorFailureBehavior.NO_ADVERTISE,
+                        SelectedListenerFailureBehavior.ACCEPT,
+                        ApplicationProtocolNames.HTTP_2,
+                        ApplicationProtocolNames.HTTP_1_1)));
     }
 
     @Override

@@ -64,13 +64,7 @@ final class UnaryAnswers {
     /** Notes who makes a request, for those who look for the cause of load. Returns the request. */
     Request counted(Operation operation, Request request, Caller caller) {
         meters.load()
-                .add(
-                        caller,
-                        caller.address(),
-                        operation,
-                        request.target(),
-                        RequestWeight.of(request),
-                        ticker.nanos());
+                .add(caller, caller.address(), operation, request.target(), RequestWeight.of(request), ticker.nanos());
         if (isTracing) {
             TracedCalls.about(request.target());
         }

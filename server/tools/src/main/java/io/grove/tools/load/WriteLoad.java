@@ -25,12 +25,15 @@ import java.util.concurrent.TimeoutException;
 public final class WriteLoad implements AutoCloseable {
     private static final Duration BURST_INTERVAL = Duration.ofMillis(20);
 
+    private final String root;
     private final List<GroveClient> clients = new ArrayList<>();
     private final List<LoadSession> sessions = new ArrayList<>();
     private final ScheduledExecutorService ticker =
             Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "write-load"));
 
-    private WriteLoad() {}
+    private WriteLoad(String root) {
+        this.root = root;
+    }
 
     /**
      * How fast to write.
@@ -47,7 +50,7 @@ public final class WriteLoad implements AutoCloseable {
 
     /** Opens the sessions, creates their folders and starts to write. The root must not exist. */
     public static WriteLoad start(ClientConfig config, String root, Pace pace) throws InterruptedException {
-        WriteLoad load = new WriteLoad();
+        WriteLoad load = new WriteLoad(root);
         try {
             load.open(config, pace);
         } catch (GroveException | InterruptedException e) {
