@@ -67,6 +67,12 @@
       <artifactId>netty-pkitesting</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.grove</groupId>
+      <artifactId>grove-test-log</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -106,7 +112,6 @@
             <configuration>
               <includes>
                 <include>io/grove/client/fake/**</include>
-                <include>logback-test.xml</include>
               </includes>
             </configuration>
           </execution>

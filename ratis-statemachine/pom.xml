@@ -83,6 +83,12 @@
       <artifactId>jazzer-junit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.grove</groupId>
+      <artifactId>grove-test-log</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -131,12 +137,6 @@
             <goals>
               <goal>test-jar</goal>
             </goals>
-            <configuration>
-              <excludes>
-                <!-- Each module logs its own tests; two of them on a class path make logback complain at length. -->
-                <exclude>logback-test.xml</exclude>
-              </excludes>
-            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -184,6 +184,12 @@
       <artifactId>jmh-core</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.grove</groupId>
+      <artifactId>grove-test-log</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -270,11 +276,6 @@
             <goals>
               <goal>test-jar</goal>
             </goals>
-            <configuration>
-              <excludes>
-                <exclude>logback-test.xml</exclude>
-              </excludes>
-            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -113,6 +113,37 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>io.grove</groupId>
+      <artifactId>grove-test-log</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <!-- These two only let the single-file programs compile; their scripts fetch what they run with. -->
+    <dependency>
+      <groupId>org.apache.curator</groupId>
+      <artifactId>curator-x-discovery</artifactId>
+      <version>${curator.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>org.apache.zookeeper</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-clients</artifactId>
+      <version>${kafka.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>
@@ -126,6 +157,33 @@
       </resource>
     </resources>
     <plugins>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Scripts run these programs from their source, so they lie beside the scripts and have no package. -->
+            <id>single-file-programs</id>
+            <phase>test-compile</phase>
+            <goals>
+              <goal>testCompile</goal>
+            </goals>
+            <configuration>
+              <compileSourceRoots>
+                <compileSourceRoot>${maven.multiModuleProjectDirectory}/deploy</compileSourceRoot>
+                <compileSourceRoot>${maven.multiModuleProjectDirectory}/client/examples</compileSourceRoot>
+              </compileSourceRoots>
+              <testExcludes>
+                <testExclude>**/src/**</testExclude>
+                <testExclude>**/target/**</testExclude>
+              </testExcludes>
+              <outputDirectory>${project.build.directory}/single-file-programs</outputDirectory>
+              <compilerArgs combine.children="append">
+                <arg>${errorprone.programs}</arg>
+              </compilerArgs>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
