@@ -952,7 +952,7 @@
       <!-- Sources, Javadoc and the list of parts, for deploy/release/build. -->
       <id>release</id>
       <properties>
-        <!-- .ci/long/release takes fewer: the pages of the generated messages are a third of the work. -->
+        <!-- .ci/stages/release takes fewer: the pages of the generated messages are a third of the work. -->
         <javadoc.api.classes>*</javadoc.api.classes>
       </properties>
       <build>

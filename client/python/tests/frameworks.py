@@ -1,4 +1,4 @@
-"""The client below gunicorn, Celery and eventlet. Only `.ci/long/python-versions` runs these tests."""
+"""The client below gunicorn, Celery and eventlet. Only `.ci/stages/python-versions` runs these tests."""
 
 from __future__ import annotations
 

@@ -27,7 +27,7 @@ def with_image(trial: Trial, text: str) -> str:
 def deliver_jars(trial: Trial) -> None:
     """Put Kafka, which brings ZooKeeper's server along, into the claim `jars`."""
     listed, jars = CHECKOUT / "deploy/target/kafka.classpath", trial.folder / "jars"
-    require(listed.exists(), f"{listed} is missing; .ci/long/pods fetches Kafka and writes it")
+    require(listed.exists(), f"{listed} is missing; .ci/stages/pods fetches Kafka and writes it")
     jars.mkdir()
     for jar in listed.read_text().split(":"):
         # Only Kafka Streams needs this one, which is half of all.

@@ -33,7 +33,7 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The server that Connect's conformance suite starts, see {@code .ci/long/connect}: a member's layer of HTTP with the
+ * The server that Connect's conformance suite starts, see {@code .ci/stages/connect}: a member's layer of HTTP with the
  * suite's own service behind it. The suite's protos are not in this repository, so the argument is a file with their
  * descriptors.
  */
