@@ -95,13 +95,18 @@ public final class DistributedLock {
         CompletableFuture<Optional<Held>> attempt = new CompletableFuture<>();
         CompletableFuture<Held> acquisition = held(place);
         var unusedHeld = acquisition.whenComplete((held, failure) -> {
-            if (failure != null) {
-                attempt.completeExceptionally(Failures.cause(failure));
-            } else if (!attempt.complete(Optional.of(held))) {
+            if (failure == null && !attempt.complete(Optional.of(held))) {
                 held.close();
+            } else if (failure != null && !acquisition.isCancelled()) {
+                attempt.completeExceptionally(Failures.cause(failure));
             }
         });
-        var unusedBehind = place.behind().thenRun(() -> attempt.complete(Optional.empty()));
+        var unusedBehind = place.behind().thenRun(() -> {
+            // Cancelling sends the deletion. It goes first, or the caller's next attempt could wait behind this one.
+            if (acquisition.cancel(false)) {
+                attempt.complete(Optional.empty());
+            }
+        });
         var unusedEnd = attempt.whenComplete((done, failure) -> acquisition.cancel(false));
         return attempt;
     }

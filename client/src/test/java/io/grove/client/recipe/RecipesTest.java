@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
+import io.grove.client.ReadOptions;
 import io.grove.client.recipe.DistributedLock.Held;
 import io.grove.client.recipe.LeaderElection.Leadership;
 import java.time.Duration;
@@ -96,6 +97,20 @@ class RecipesTest {
         await().atMost(SOON).until(() -> one.blocking().children("/lock").size() == 1);
         clients.ensemble.expire(one.session().orElseThrow().id());
         assertThat(first.ended()).succeedsWithin(SOON);
+    }
+
+    @Test
+    void aFailedAttemptLeavesNoZnodeForTheNextRequestToSee() throws Exception {
+        new DistributedLock(one, "/lock").acquire(SOON);
+
+        for (int attempt = 0; attempt < 20; attempt++) {
+            assertThat(new DistributedLock(two, "/lock")
+                            .tryAcquireAsync()
+                            .thenCompose(none -> two.children("/lock", ReadOptions.session()))
+                            .get(20, TimeUnit.SECONDS)
+                            .names())
+                    .hasSize(1);
+        }
     }
 
     @Test
