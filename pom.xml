@@ -111,6 +111,8 @@
     <!-- The layer of `mvn verify`. The stages of CI set these for the other layers: docs/internals/testing.md. -->
     <test.excluded.groups>ensemble</test.excluded.groups>
     <test.phase>test</test.phase>
+    <!-- Names the temporary files of a run. Runs of Maven that share a checkout need different names. -->
+    <test.run>surefire</test.run>
     <it.included>**/DemoIT.java</it.included>
     <it.excluded.groups/>
     <it.forks>1</it.forks>
@@ -119,6 +121,8 @@
     <fuzz.phase>none</fuzz.phase>
     <!-- How long each fuzzer runs; longer by hand: docs/internals/testing.md. -->
     <fuzz.seconds>4</fuzz.seconds>
+    <fuzz.mutates>true</fuzz.mutates>
+    <fuzz.shares.jvm>false</fuzz.shares.jvm>
     <fuzz.fork.timeout.seconds>7500</fuzz.fork.timeout.seconds>
     <!-- One line for JDK 17 and 25 without warnings. Only the first compiler: no test runs long enough to win back what
          the second costs, which is a tenth of all. The parallel collector and large pages save more CPU time. -->
@@ -574,6 +578,7 @@
           <version>3.6.1</version>
           <configuration>
             <argLine>${test.jvm.args}</argLine>
+            <tempDir>${test.run}</tempDir>
             <includes>
               <include>**/*Test.java</include>
             </includes>
@@ -610,14 +615,14 @@
                 <groups>jazzer</groups>
                 <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
                 <forkCount>${test.forks}</forkCount>
-                <reuseForks>false</reuseForks>
+                <reuseForks>${fuzz.shares.jvm}</reuseForks>
                 <argLine>${test.jvm.args} -XX:+EnableDynamicAgentLoading -Xshare:off</argLine>
                 <!-- The corpus that grows and inputs that crash are kept here. The directory must exist already:
                      forks that start together would each create it, and Surefire fails all but the first. -->
                 <workingDirectory>${project.build.directory}</workingDirectory>
                 <forkedProcessTimeoutInSeconds>${fuzz.fork.timeout.seconds}</forkedProcessTimeoutInSeconds>
                 <environmentVariables>
-                  <JAZZER_FUZZ>1</JAZZER_FUZZ>
+                  <JAZZER_FUZZ>${fuzz.mutates}</JAZZER_FUZZ>
                 </environmentVariables>
                 <systemPropertyVariables>
                   <jazzer.max_duration>${fuzz.seconds}s</jazzer.max_duration>
@@ -651,9 +656,11 @@
           <version>3.6.1</version>
           <configuration>
             <argLine>${test.jvm.args}</argLine>
+            <tempDir>${test.run}</tempDir>
             <includes>
               <include>${it.included}</include>
             </includes>
+            <summaryFile>${project.build.directory}/failsafe-reports/${test.run}-summary.xml</summaryFile>
             <forkCount>${it.forks}</forkCount>
             <excludedGroups>${it.excluded.groups}</excludedGroups>
             <forkedProcessTimeoutInSeconds>${it.fork.timeout.seconds}</forkedProcessTimeoutInSeconds>
@@ -778,6 +785,15 @@
         <maven.test.skip>true</maven.test.skip>
         <enforcer.skip>true</enforcer.skip>
         <errorprone.main>-proc:none</errorprone.main>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The fuzzers only replay their seeds and the inputs that once failed. -->
+      <id>fuzz-replay</id>
+      <properties>
+        <fuzz.mutates>false</fuzz.mutates>
+        <fuzz.shares.jvm>true</fuzz.shares.jvm>
+        <test.forks>1</test.forks>
       </properties>
     </profile>
     <profile>

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -20,6 +21,7 @@ class LayersTest {
     private static final Pattern STARTS_PROCESSES = Pattern.compile("\\bDistribution\\.");
     private static final Pattern CLASS_TAG = Pattern.compile("(?m)^@Tag\\(\"(\\w+)\"\\)");
     private static final Pattern NAMED_TEST = Pattern.compile("`(\\w+(Test|IT))`");
+    private static final Pattern TEST_CLASS = Pattern.compile("(?<![*\\w])[A-Z][a-z]\\w*(Test|IT)\\b");
 
     private static final List<Source> SOURCES = TidyTest.FILES.stream()
             .filter(file -> file.toString().matches(".*/src/test/java/.*\\.java"))
@@ -100,6 +102,21 @@ class LayersTest {
     void theTestsOfThePromisesExist() {
         assertThat(promises().flatMap(LayersTest::testsIn))
                 .isSubsetOf(SOURCES.stream().map(Source::name).toList());
+    }
+
+    @Test
+    void aStageRunsEachLongTestAndNamesNoMissingOne() {
+        List<String> named = TidyTest.FILES.stream()
+                .filter(file -> file.startsWith(TidyTest.ROOT.resolve(".ci/stages")))
+                .flatMap(file -> TEST_CLASS.matcher(TidyTest.read(file)).results())
+                .map(MatchResult::group)
+                .toList();
+        assertThat(named).isSubsetOf(SOURCES.stream().map(Source::name).toList());
+        assertThat(SOURCES)
+                .filteredOn(source -> source.tags().contains("long"))
+                .extracting(Source::name)
+                .isNotEmpty()
+                .isSubsetOf(named);
     }
 
     /** Finds the test classes that make such a call themselves, or through a helper of their package. */

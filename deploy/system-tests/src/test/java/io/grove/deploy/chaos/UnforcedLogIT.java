@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A campaign would detect members that do not force their log to disk: power failures lose acknowledged writes, and the
  * checker reports it. Eatmydata turns the shipped members into such ones, by an fsync without effect.
  *
- * <p>Takes four minutes and is no part of CI: {@code bash .ci/process-tests UnforcedLogIT}.
+ * <p>Takes four minutes: {@code bash .ci/run unforced-log}.
  */
 @Tag("long")
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
