@@ -64,21 +64,21 @@ final class OrderCheck {
     }
 
     private void checkRealTime() {
-        List<Sight> visibilities = new ArrayList<>();
+        List<Sight> sights = new ArrayList<>();
         entries.calls().stream()
                 .filter(call -> call.completed() >= 0 && call.outcome().zxid() > 0)
-                .forEach(call -> visibilities.add(
-                        new Sight(call.completed(), call.outcome().zxid(), call)));
-        entries.told().forEach(told -> visibilities.add(new Sight(told.at(), told.zxid(), told)));
-        visibilities.sort(Comparator.comparingLong(Sight::at));
+                .forEach(call ->
+                        sights.add(new Sight(call.completed(), call.outcome().zxid(), call)));
+        entries.told().forEach(told -> sights.add(new Sight(told.at(), told.zxid(), told)));
+        sights.sort(Comparator.comparingLong(Sight::at));
         List<Call> calls = new ArrayList<>(entries.calls());
         calls.sort(Comparator.comparingLong(Call::invoked));
         int next = 0;
         Sight highest = null;
         for (Call call : calls) {
-            for (; next < visibilities.size() && visibilities.get(next).at() < call.invoked(); next++) {
-                if (highest == null || visibilities.get(next).zxid() > highest.zxid()) {
-                    highest = visibilities.get(next);
+            for (; next < sights.size() && sights.get(next).at() < call.invoked(); next++) {
+                if (highest == null || sights.get(next).zxid() > highest.zxid()) {
+                    highest = sights.get(next);
                 }
             }
             checkAfter(call, highest);

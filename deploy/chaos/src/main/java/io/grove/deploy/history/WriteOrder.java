@@ -26,7 +26,7 @@ final class WriteOrder {
     final List<Call> open = new ArrayList<>();
 
     private final Findings findings;
-    private final Map<String, Long> visibilities = new HashMap<>();
+    private final Map<String, Long> sights = new HashMap<>();
 
     WriteOrder(Entries entries, Findings findings) {
         this.findings = findings;
@@ -46,14 +46,14 @@ final class WriteOrder {
 
     private void see(@Nullable NodeView node, @Nullable String data) {
         if (node != null && data != null) {
-            visibilities.putIfAbsent(data, node.mzxid());
+            sights.putIfAbsent(data, node.mzxid());
         }
     }
 
     private void place(Call call) {
         Outcome outcome = call.outcome();
         Long seen = data(call.request())
-                .map(visibilities::get)
+                .map(sights::get)
                 .filter(zxid -> zxid != null)
                 .findFirst()
                 .orElse(null);
