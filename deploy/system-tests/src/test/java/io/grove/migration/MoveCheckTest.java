@@ -147,6 +147,13 @@ final class MoveCheckTest {
     }
 
     @Test
+    void aHostNamedObserverStillVotes() throws IOException {
+        check("server.1=a:1:2;2181\nserver.2=b:1:2|observer-b:1:2;2181\nserver.3=c:1:2;2181", "--settings-only");
+
+        assertThat(out.toString()).contains("m2=b").doesNotContain("an observer");
+    }
+
+    @Test
     void theTablesOfTheManualHaveEachTranslation() throws IOException {
         check(secured(), "--settings-only", "-o", "json");
         List<String> rows = new ArrayList<>(Files.readAllLines(Path.of("../../docs/start/zookeeper.md")));

@@ -1,5 +1,6 @@
 package io.grove.migration;
 
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -37,6 +38,10 @@ record ServerLine(
                         Objects.requireNonNullElse(parts.group(5), ""),
                         Objects.requireNonNullElse(parts.group(6), ""),
                         parts.group(7) != null));
+    }
+
+    boolean isObserver() {
+        return options.strip().toLowerCase(Locale.ROOT).endsWith(":observer");
     }
 
     /** The N of a key that matches {@link #KEY}. */

@@ -5,7 +5,6 @@ import io.grove.server.config.ZooKeeperSettings;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
@@ -118,9 +117,8 @@ final class ServerList {
         if (ANY_ADDRESS.contains(line.host())) {
             advice.decide(name + " names no host; put the name by which the others reach it into members");
         }
-        boolean votes = !line.options().toLowerCase(Locale.ROOT).contains("observer");
-        return Optional.of(
-                new Server(ServerLine.number(name), line.host(), votes, line.clientHost(), line.clientPort()));
+        return Optional.of(new Server(
+                ServerLine.number(name), line.host(), !line.isObserver(), line.clientHost(), line.clientPort()));
     }
 
     /** An ensemble begins with 1, 3 or 5 voters. */

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -78,7 +77,7 @@ record Voters(SortedMap<Long, Server> servers, boolean isMajority) {
                         .anyMatch(port -> port.length() > 5 || port(port) > PORT_MAX)) {
             throw new IOException(file + ": " + key + " is not of the form server.NUMBER=HOST:PORT:PORT");
         }
-        return line.options().toLowerCase(Locale.ROOT).endsWith(":observer")
+        return line.isObserver()
                 ? null
                 : new Server(
                         ServerLine.number(key),
