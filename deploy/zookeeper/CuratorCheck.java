@@ -102,8 +102,11 @@ public final class CuratorCheck {
                 .basePath("/services")
                 .build();
         services.start();
-        services.registerService(
-                ServiceInstance.<Void>builder().name("s").address("here").port(1).build());
+        services.registerService(ServiceInstance.<Void>builder()
+                .name("s")
+                .address("here")
+                .port(1)
+                .build());
         expect(services.queryForInstances("s").size() == 1, "a service");
     }
 

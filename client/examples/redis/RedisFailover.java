@@ -67,7 +67,9 @@ public final class RedisFailover {
             System.out.println("the new primary is " + second);
             confirmed.addAll(write(second, "after-"));
 
-            long lost = confirmed.stream().filter(key -> !call(second, "EXISTS", key).equals("1")).count();
+            long lost = confirmed.stream()
+                    .filter(key -> !call(second, "EXISTS", key).equals("1"))
+                    .count();
             System.out.printf(
                     "%d confirmed writes, %d lost; at most %d primary at a time%n", confirmed.size(), lost, most.get());
             if (lost > 0 || most.get() > 1 || !announced.get().equals(second)) {
@@ -108,7 +110,8 @@ public final class RedisFailover {
         for (int i = 0; confirmed.size() < WRITES; i++) {
             String key = prefix + i;
             try (Connection redis = new Connection(port)) {
-                if (redis.call("SET", key, "x").equals("OK") && !redis.call("WAIT", "1", "1000").equals("0")) {
+                if (redis.call("SET", key, "x").equals("OK")
+                        && !redis.call("WAIT", "1", "1000").equals("0")) {
                     confirmed.add(key);
                 }
             } catch (IOException e) {
@@ -131,7 +134,8 @@ public final class RedisFailover {
             client = Grove.connect(config);
             servers = new GroupMembership(client, SERVERS);
             servers.join(String.valueOf(server.port), new byte[0]).get(30, TimeUnit.SECONDS);
-            var unused = new LeaderElection(client, "/redis/leader", String.valueOf(server.port).getBytes(UTF_8))
+            var unused = new LeaderElection(
+                            client, "/redis/leader", String.valueOf(server.port).getBytes(UTF_8))
                     .campaign()
                     .thenAccept(won -> leadership = won);
             clock.scheduleWithFixedDelay(this::watch, 0, 100, MILLIS);
@@ -167,7 +171,9 @@ public final class RedisFailover {
                 if (alive.size() < 2) {
                     return; // The other server may have confirmed writes that this one lacks.
                 }
-                primary = alive.stream().max(Comparator.comparing(RedisFailover::offset)).orElseThrow();
+                primary = alive.stream()
+                        .max(Comparator.comparing(RedisFailover::offset))
+                        .orElseThrow();
                 promote(path, primary);
             }
             for (int port : alive) {
@@ -270,7 +276,11 @@ public final class RedisFailover {
         String call(String... words) throws IOException {
             StringBuilder request = new StringBuilder("*" + words.length + "\r\n");
             for (String word : words) {
-                request.append("$").append(word.length()).append("\r\n").append(word).append("\r\n");
+                request.append("$")
+                        .append(word.length())
+                        .append("\r\n")
+                        .append(word)
+                        .append("\r\n");
             }
             socket.getOutputStream().write(request.toString().getBytes(UTF_8));
             return answer();

@@ -28,8 +28,7 @@ public final class Workers {
 
     /** Without arguments the monitor, otherwise the worker of this name. */
     public static void main(String[] arguments) throws Exception {
-        ClientConfig config =
-                ClientConfig.of(System.getenv("GROVE_SERVERS")).withSessionTimeout(SILENCE);
+        ClientConfig config = ClientConfig.of(System.getenv("GROVE_SERVERS")).withSessionTimeout(SILENCE);
         if (arguments.length == 1) {
             work(config, arguments[0]);
         } else {

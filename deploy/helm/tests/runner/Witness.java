@@ -100,7 +100,8 @@ final class Witness {
 
         @Override
         public void create(String path) throws InterruptedException {
-            client.blocking().create(path, new byte[100], CreateOptions.persistent().ifExists(IfExists.KEEP));
+            client.blocking()
+                    .create(path, new byte[100], CreateOptions.persistent().ifExists(IfExists.KEEP));
         }
 
         @Override

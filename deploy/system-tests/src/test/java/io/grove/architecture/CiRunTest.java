@@ -163,7 +163,8 @@ class CiRunTest {
     }
 
     private void commit() throws Exception {
-        assertThat(shell("git init -q && git add . && git -c user.name=ci -c user.email=ci@example.com commit -qm test"))
+        assertThat(shell(
+                        "git init -q && git add . && git -c user.name=ci -c user.email=ci@example.com commit -qm test"))
                 .isZero();
     }
 
