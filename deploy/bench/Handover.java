@@ -3,6 +3,7 @@ import io.grove.client.ClientConfig;
 import io.grove.client.GroveClient;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -132,7 +133,7 @@ public final class Handover {
         try (var in = URI.create("http://127.0.0.1:" + (port(member) + 3) + "/" + path)
                 .toURL()
                 .openStream()) {
-            return new String(in.readAllBytes());
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException notReady) {
             return "";
         }

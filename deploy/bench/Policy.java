@@ -262,7 +262,7 @@ public final class Policy {
             new Runnable() {
                 @Override
                 public void run() {
-                    request.apply(client, path).whenComplete((answer, failure) -> {
+                    var unused = request.apply(client, path).whenComplete((answer, failure) -> {
                         exitAt(failure);
                         done.increment();
                         (System.nanoTime() < end ? this : (Runnable) ended::countDown).run();
@@ -336,7 +336,7 @@ public final class Policy {
         for (int i = 0; i < sessions; i++) {
             turns.acquire();
             GroveClient client = Grove.connect(at(caller, ids.get(i % ids.size())));
-            client.get(READ_BY_ALL, ReadOptions.session())
+            var unused = client.get(READ_BY_ALL, ReadOptions.session())
                     .thenCompose(znode -> client.closeAsync())
                     .whenComplete((closed, failure) -> {
                         exitAt(failure);
@@ -375,7 +375,7 @@ public final class Policy {
         for (ClientConfig caller : callers) {
             turns.acquire();
             GroveClient client = Grove.connect(at(caller, follower));
-            readAgain(client).whenComplete((back, failure) -> {
+            var unused = readAgain(client).whenComplete((back, failure) -> {
                 if (failure == null) {
                     returns.add(System.nanoTime());
                 } else {
@@ -383,7 +383,7 @@ public final class Policy {
                 }
                 settled.countDown();
             });
-            client.get(READ_BY_ALL, ReadOptions.session()).whenComplete((znode, failure) -> {
+            var unusedRead = client.get(READ_BY_ALL, ReadOptions.session()).whenComplete((znode, failure) -> {
                 exitAt(failure);
                 turns.release();
             });

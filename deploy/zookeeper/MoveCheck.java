@@ -260,6 +260,7 @@ public final class MoveCheck {
     }
 
     /** A plain client that writes all the time, and notes its longest wait once ZooKeeper is being stopped. */
+    @SuppressWarnings("try") // ZooKeeper.close() may throw InterruptedException.
     private Void write() throws Exception {
         try (ZooKeeper client = new ZooKeeper(servers(), SESSION_MS, event -> {})) {
             long lastNanos = Time.SYSTEM.nanoseconds();

@@ -8,6 +8,7 @@ import org.apache.zookeeper.ZooKeeper;
 public final class SaslCheck {
     private SaslCheck() {}
 
+    @SuppressWarnings("try") // ZooKeeper.close() may throw InterruptedException.
     public static void main(String[] arguments) throws Exception {
         String path = arguments[2];
         try (ZooKeeper client = new ZooKeeper(arguments[0], 30_000, event -> {})) {

@@ -56,7 +56,8 @@ public final class RedisFailover {
             for (int i = 0; i < 3; i++) {
                 agents.add(new Agent(config, i == 0 ? 0 : agents.get(0).server.port));
             }
-            observer.scheduleWithFixedDelay(() -> most.accumulateAndGet(primaries(agents), Math::max), 0, 20, MILLIS);
+            var unused = observer.scheduleWithFixedDelay(
+                    () -> most.accumulateAndGet(primaries(agents), Math::max), 0, 20, MILLIS);
 
             int first = next(primaries);
             System.out.println("the primary is " + first);
@@ -138,7 +139,7 @@ public final class RedisFailover {
                             client, "/redis/leader", String.valueOf(server.port).getBytes(UTF_8))
                     .campaign()
                     .thenAccept(won -> leadership = won);
-            clock.scheduleWithFixedDelay(this::watch, 0, 100, MILLIS);
+            var unusedTimer = clock.scheduleWithFixedDelay(this::watch, 0, 100, MILLIS);
         }
 
         private void watch() {

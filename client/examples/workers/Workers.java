@@ -39,7 +39,9 @@ public final class Workers {
     /** Is there until its standard input ends. After a lost session it joins again. */
     private static void work(ClientConfig config, String name) throws Exception {
         try (LastingClient grove = new LastingClient(() -> Grove.connect(config))) {
-            grove.onSession(client -> new GroupMembership(client, GROUP).join(name, name.getBytes(UTF_8)));
+            grove.onSession(client -> {
+                var unused = new GroupMembership(client, GROUP).join(name, name.getBytes(UTF_8));
+            });
             while (System.in.read() >= 0) {
                 // The work would be here.
             }

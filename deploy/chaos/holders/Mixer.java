@@ -51,9 +51,9 @@ public final class Mixer {
             }
         };
         add("ready", 1);
-        try (var unused = new TreeCache<>(grove, root + "/ready", data -> new String(data, UTF_8), listener)) {
-            ready.await();
-        }
+        TreeCache<String> cache = new TreeCache<>(grove, root + "/ready", data -> new String(data, UTF_8), listener);
+        ready.await();
+        cache.close();
     }
 
     private LeaderElection election() {

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalTime;
+import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -44,7 +45,8 @@ final class Witness {
         var timer = Executors.newScheduledThreadPool(args.length);
         for (String arg : args) {
             String[] parts = arg.split("=", 2);
-            timer.scheduleWithFixedDelay(new Witness(parts[0], parts[1])::write, 0, INTERVAL_MS, TimeUnit.MILLISECONDS);
+            var unused = timer.scheduleWithFixedDelay(
+                    new Witness(parts[0], parts[1])::write, 0, INTERVAL_MS, TimeUnit.MILLISECONDS);
         }
     }
 
@@ -77,7 +79,7 @@ final class Witness {
     }
 
     private void say(String text) {
-        System.out.println(LocalTime.now().truncatedTo(ChronoUnit.MILLIS) + " " + name + " " + text);
+        System.out.println(LocalTime.now(ZoneOffset.UTC).truncatedTo(ChronoUnit.MILLIS) + " " + name + " " + text);
     }
 
     private interface Session {
