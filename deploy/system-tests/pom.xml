@@ -18,6 +18,8 @@
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- Maven compiles the single-file programs in every run, so runs for tests alone set this to none. -->
+    <programs.phase>test-compile</programs.phase>
   </properties>
 
   <dependencies>
@@ -163,7 +165,7 @@
           <execution>
             <!-- Scripts run these programs from their source, so they lie beside the scripts and have no package. -->
             <id>single-file-programs</id>
-            <phase>test-compile</phase>
+            <phase>${programs.phase}</phase>
             <goals>
               <goal>testCompile</goal>
             </goals>

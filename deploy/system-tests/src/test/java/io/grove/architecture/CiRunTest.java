@@ -76,8 +76,9 @@ class CiRunTest {
         stage("second - 100 first", "[[ -e $SCRATCH/repaired ]]");
         commit();
         assertThat(run()).isZero();
+        assertThat(run("all", "first")).isZero();
         assertThat(run("all")).isEqualTo(1);
-        assertThat(ran()).containsExactly("first false", "first true", "second true");
+        assertThat(ran()).containsExactly("first false", "first true", "first true", "second true");
 
         Files.createFile(scratch.resolve("repaired"));
         assertThat(run("all")).isZero();
@@ -98,6 +99,7 @@ class CiRunTest {
         stage("first 100 100 -", "");
         stage("waits 100 100 first", """
                 [[ ! -e $SCRATCH/stopped ]] || exit 0
+                echo the last words
                 trap 'touch "$SCRATCH/stopped"' EXIT
                 bash -c 'touch "$SCRATCH/waiting"; exec tail -f /dev/null'
                 """);
@@ -109,7 +111,7 @@ class CiRunTest {
         run.destroy();
 
         assertThat(run.waitFor()).isEqualTo(130);
-        assertThat(output()).containsPattern("waits +interrupted");
+        assertThat(output()).contains("the last words").containsPattern("waits +interrupted");
         assertThat(scratch.resolve("stopped")).exists();
         await().atMost(Duration.ofMinutes(1)).until(() -> processes.stream().noneMatch(ProcessHandle::isAlive));
         assertThat(run("all")).isZero();
@@ -136,6 +138,26 @@ class CiRunTest {
         assertThat(run()).isEqualTo(1);
 
         assertThat(output()).containsPattern("orphan +not started");
+    }
+
+    @Test
+    void aStageWhoseFilesCannotBeWrittenFails() throws Exception {
+        stage("first 100 100 -", "");
+        Files.createDirectories(checkout.resolve("target/ci/first.time"));
+
+        assertThat(run()).isEqualTo(1);
+
+        assertThat(output()).containsPattern("first +FAILED");
+    }
+
+    @Test
+    void theLastRowNeedsNoLineEnd() throws Exception {
+        stage("last 100 100 -", "");
+        Files.writeString(checkout.resolve(".ci/table"), "last 100 100 -");
+
+        assertThat(run()).isZero();
+
+        assertThat(ran()).containsExactly("last false");
     }
 
     @Test
