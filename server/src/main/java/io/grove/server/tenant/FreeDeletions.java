@@ -23,9 +23,8 @@ final class FreeDeletions {
 
     /** Whether these operations only delete and check, and would succeed, judged by their own znodes in this tree. */
     static boolean succeed(ZnodeTree tree, Access access, List<? extends Command> operations) {
-        if (operations.size() == 1
-                && !(operations.get(0) instanceof Command.Delete || operations.get(0) instanceof Command.DeleteTree)) {
-            return false;
+        if (operations.size() == 1 && operations.get(0) instanceof Command.SetData) {
+            return false; // A shortcut for the most frequent write.
         }
         Set<ZnodePath> deleted = new HashSet<>();
         Map<ZnodePath, Integer> deletedChildren = new HashMap<>();
