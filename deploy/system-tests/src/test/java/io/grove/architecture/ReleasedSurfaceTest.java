@@ -26,6 +26,9 @@ class ReleasedSurfaceTest {
     private static final Path RELEASED = TidyTest.ROOT.resolve("deploy/system-tests/src/test/resources/released.txt");
     private static final Path UNRELEASED = RELEASED.resolveSibling("unreleased.txt");
 
+    /** This package gets no new API: what becomes public there is for the packages of the commands. */
+    private static final String OF_THE_COMMAND_LINE = "\\w+ io\\.grove\\.cli\\..*";
+
     private static final List<String> UNKNOWN_ROUTES = List.of(
             "route admin GET /none",
             "route admin GET /commands/none",
@@ -77,6 +80,7 @@ class ReleasedSurfaceTest {
     void theUnreleasedListHoldsExactlyWhatIsNew() throws IOException {
         SortedSet<String> added = added();
         added.removeIf(this::hasToBeImplemented);
+        added.removeIf(line -> line.matches(OF_THE_COMMAND_LINE));
         if (Boolean.getBoolean("released.rewrite")) {
             Files.write(UNRELEASED, added);
         } else {
