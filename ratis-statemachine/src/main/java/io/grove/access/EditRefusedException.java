@@ -2,8 +2,6 @@ package io.grove.access;
 
 /** An edit does not fit the policy. */
 public final class EditRefusedException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     private final Kind kind;
     private final int index;
 

@@ -7,8 +7,6 @@ import java.io.IOException;
  * where; the part that was read before must not be used.
  */
 public class FormatException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     /** With a description of the fault. */
     public FormatException(String message) {
         super(message);

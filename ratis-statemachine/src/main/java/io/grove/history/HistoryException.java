@@ -6,8 +6,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A history lacks what was requested (NO_SILENT_GAP). Damage is a {@link io.grove.codec.FormatException}. */
 public final class HistoryException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     private final transient @Nullable Mark resumesAt;
 
     /** With a human-readable line, and the first state after the gap, if the history has one. */

@@ -2,8 +2,6 @@ package io.grove.replication;
 
 /** A change of membership or a transfer of leadership failed, or its outcome is unknown. */
 public final class MembershipException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     private final Reason reason;
 
     /** Creates one. */

@@ -4,8 +4,6 @@ package io.grove.replication;
  * A proposed batch was not applied, or its outcome is unknown: the members that sent its commands propose them again.
  */
 public final class ProposalException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     private final Reason reason;
 
     /** Creates one. */

@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** A snapshot does not fit into the heap. That says nothing against the file. The message names the heap it needs. */
 public final class HeapTooSmallException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     private final long stateBytes;
 
     /** With a line for people, and the footprint of the state. */

@@ -4,8 +4,6 @@ import io.grove.ratis.folder.StartRefusedException;
 
 /** A member did not start. The message is one human-readable line, with the remedy. */
 public final class ServerStartException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     /** Creates one. */
     public ServerStartException(String message, Throwable cause) {
         super(message, cause);

@@ -2,8 +2,6 @@ package io.grove.ratis.folder;
 
 /** A data folder cannot be read, or contains no data. The message is one human-readable line. */
 public final class FolderRefusedException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     private final Reason reason;
 
     public FolderRefusedException(Reason reason, String message) {

@@ -4,8 +4,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A member did not start, and a restart without a change would not help. The message is one human-readable line. */
 public final class StartRefusedException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     private final Reason reason;
 
     /** Creates one. */

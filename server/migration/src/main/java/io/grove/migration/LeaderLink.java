@@ -76,8 +76,6 @@ final class LeaderLink implements AutoCloseable {
 
     /** The leader does not have the zxid after which it was asked to continue. */
     static final class OtherHistory extends IOException {
-        private static final long serialVersionUID = 1;
-
         OtherHistory() {
             super("it lacks transactions that an earlier leader has committed");
         }

@@ -4,8 +4,6 @@ import java.util.List;
 
 /** The configuration is not acceptable. Holds every problem that was found, each one line for people. */
 public final class ConfigException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     private final List<String> problems;
 
     /** Creates one with at least one problem. */

@@ -26,8 +26,6 @@ public final class ElementLimit {
 
     /** A request is beyond a limit. */
     public static final class ExceededException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
         private final transient Refusal refusal;
 
         private ExceededException(String message, long actual, long limit) {

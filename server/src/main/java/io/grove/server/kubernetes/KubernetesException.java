@@ -4,7 +4,6 @@ import java.io.IOException;
 
 /** The API of Kubernetes has refused a call, or has given no usable answer. The message is one line. */
 public final class KubernetesException extends IOException {
-    private static final long serialVersionUID = 1L;
     private static final int CONFLICT = 409;
 
     private final int status;

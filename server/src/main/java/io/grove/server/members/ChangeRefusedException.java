@@ -5,8 +5,6 @@ import io.grove.server.request.Reply.Refusal;
 
 /** A change of membership was refused, for a reason that its client receives. */
 public final class ChangeRefusedException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     private final transient Refusal refusal;
 
     /** Creates one. */

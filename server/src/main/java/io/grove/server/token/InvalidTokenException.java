@@ -5,8 +5,6 @@ import io.grove.server.security.TokenVerdict.Outcome;
 
 /** A token will never be accepted. The message says why, for its client. */
 final class InvalidTokenException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     InvalidTokenException(String message) {
         super(message, null, false, false);
     }

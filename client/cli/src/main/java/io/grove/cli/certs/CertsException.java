@@ -2,8 +2,6 @@ package io.grove.cli.certs;
 
 /** Certificates can't be made, read or replaced as requested. The message is one line for people. */
 public final class CertsException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     private final Reason reason;
 
     /** What kind of problem it is, for programs. */

@@ -33,8 +33,6 @@ public final class Reachability {
 
     /** No process listens at the address. */
     public static final class ConnectionRefused extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
         public ConnectionRefused(String message) {
             super(message);
         }

@@ -2,8 +2,6 @@ package io.grove.cli.document;
 
 /** A document is malformed, or has a value that its reader does not accept. The message begins with the line. */
 public final class DocumentException extends IllegalArgumentException {
-    private static final long serialVersionUID = 1;
-
     /** Says what is wrong on a line, counted from 1. */
     public DocumentException(int line, String what) {
         super("line " + line + ": " + what);

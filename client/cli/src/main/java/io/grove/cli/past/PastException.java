@@ -2,8 +2,6 @@ package io.grove.cli.past;
 
 /** The past can't be read: a part of it is missing or damaged. */
 public final class PastException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private final String reason;
 
     /** With a machine-readable reason and a human-readable line. */

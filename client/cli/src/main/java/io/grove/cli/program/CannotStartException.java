@@ -2,7 +2,6 @@ package io.grove.cli.program;
 
 /** A program could not be started. The exit codes are those of a shell. */
 public final class CannotStartException extends Exception {
-    private static final long serialVersionUID = 1;
     private static final int NOT_EXECUTABLE = 126;
     private static final int NOT_FOUND = 127;
 

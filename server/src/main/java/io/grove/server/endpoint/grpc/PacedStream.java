@@ -26,8 +26,6 @@ final class PacedStream<T> {
 
     /** The client has disconnected, or does not read. */
     static final class NotReadException extends IOException {
-        private static final long serialVersionUID = 1L;
-
         NotReadException(String message) {
             super(message);
         }

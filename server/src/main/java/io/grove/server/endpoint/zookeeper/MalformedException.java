@@ -7,8 +7,6 @@ import java.io.IOException;
  * after it can be read.
  */
 final class MalformedException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     MalformedException(String message) {
         super(message);
     }

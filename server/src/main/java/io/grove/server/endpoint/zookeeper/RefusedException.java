@@ -4,8 +4,6 @@ import io.grove.server.request.Reply.Refusal;
 
 /** A request that is well-formed but can't be translated. Never leaves this package. */
 final class RefusedException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     private final transient Refusal refusal;
 
     RefusedException(Refusal refusal) {

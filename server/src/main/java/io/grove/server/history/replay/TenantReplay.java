@@ -50,8 +50,6 @@ public final class TenantReplay implements Replay.Listener {
 
     /** The owner may not read a znode of the subtrees. */
     public static final class UnlistedException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
         UnlistedException(ZnodePath path) {
             super("the list of " + path + " does not let the caller read it and its list, then or now: ask for a path"
                     + " without it, or ask a user with the duty BACKUP");
@@ -60,7 +58,6 @@ public final class TenantReplay implements Replay.Listener {
 
     /** Ends a replay that would begin long before the tenant. */
     private static final class TooEarlyException extends IOException {
-        private static final long serialVersionUID = 1L;
     }
 
     /** Writes to a stream, which should have a buffer. */

@@ -43,8 +43,6 @@ final class JsonRequest {
 
     /** The body is not a request, or is too large. */
     static final class InvalidException extends Exception {
-        private static final long serialVersionUID = 1L;
-
         private final transient Refusal refusal;
 
         private InvalidException(Refusal refusal) {
