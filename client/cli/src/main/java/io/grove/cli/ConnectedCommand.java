@@ -8,6 +8,7 @@ import io.grove.client.internal.EnsembleSurvey;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -102,5 +103,14 @@ public abstract class ConnectedCommand implements Callable<Integer> {
     /** A usage error that picocli cannot detect. */
     public final ParameterException wrongUsage(String message) {
         return new ParameterException(spec.commandLine(), message);
+    }
+
+    /** Creates a value from the arguments. If it rejects them as illegal, that is a usage error. */
+    public final <T> T fromArguments(Supplier<T> factory) {
+        try {
+            return factory.get();
+        } catch (IllegalArgumentException e) {
+            throw wrongUsage(String.valueOf(e.getMessage()));
+        }
     }
 }

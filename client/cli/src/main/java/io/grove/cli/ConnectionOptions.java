@@ -32,7 +32,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
-import picocli.CommandLine.TypeConversionException;
 
 /** The options of every command that connects to an ensemble. Public so that commands of other modules can use them. */
 public final class ConnectionOptions {
@@ -358,11 +357,7 @@ public final class ConnectionOptions {
     public static final class Servers implements ITypeConverter<ClientConfig> {
         @Override
         public ClientConfig convert(String value) {
-            try {
-                return ClientConfig.of(value);
-            } catch (IllegalArgumentException e) {
-                throw new TypeConversionException(e.getMessage());
-            }
+            return Texts.parsed(value, ClientConfig::of);
         }
     }
 

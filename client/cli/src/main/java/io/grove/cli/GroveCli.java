@@ -136,9 +136,7 @@ public final class GroveCli implements ClientSource {
 
     private static CommandLine commandLine(GroveCli root, Object... more) {
         CommandLine line = new CommandLine(root);
-        for (Object command : commands(more)) {
-            line.addSubcommand(command);
-        }
+        commands(more).forEach(line::addSubcommand);
         return configured(line);
     }
 

@@ -62,9 +62,7 @@ public final class JsonLine {
     private static @Nullable Object plain(@Nullable Object value) {
         if (value instanceof JsonLine object) {
             Map<String, @Nullable Object> map = new LinkedHashMap<>();
-            for (Map.Entry<String, @Nullable Object> field : object.fields.entrySet()) {
-                map.put(field.getKey(), plain(field.getValue()));
-            }
+            object.fields.forEach((name, field) -> map.put(name, plain(field)));
             return map;
         }
         return value instanceof List<?> list

@@ -1,6 +1,7 @@
 package io.grove.cli;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /** A human-readable table: columns as wide as necessary, separated by two blanks. Not thread-safe. */
@@ -14,11 +15,7 @@ public final class TextTable {
 
     /** Adds a row, with a cell for each heading. */
     public TextTable row(Object... cells) {
-        List<String> row = new ArrayList<>();
-        for (Object cell : cells) {
-            row.add(SafeText.line(String.valueOf(cell)));
-        }
-        rows.add(row);
+        rows.add(Arrays.stream(cells).map(String::valueOf).map(SafeText::line).toList());
         return this;
     }
 

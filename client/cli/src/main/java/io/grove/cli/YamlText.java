@@ -48,9 +48,7 @@ final class YamlText {
 
     private static MappingNode mapping(Map<String, @Nullable Object> fields) {
         List<NodeTuple> tuples = new ArrayList<>();
-        for (Map.Entry<String, @Nullable Object> field : fields.entrySet()) {
-            tuples.add(new NodeTuple(key(field.getKey()), node(field.getValue())));
-        }
+fields.forEach((name, value) -> tuples.add(new NodeTuple(key(name), node(value))));
         return new MappingNode(Tag.MAP, tuples, tuples.isEmpty() ? FlowStyle.FLOW : FlowStyle.BLOCK);
     }
 

@@ -7,16 +7,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** A time limit for waiting, and the only clock of the tools that start members. Immutable. */
-public final class Deadline {
+public record Deadline(long startNanos, long endNanos) {
     private static final Duration POLL = Duration.ofMillis(20);
-
-    private final long startNanos;
-    private final long endNanos;
-
-    private Deadline(long startNanos, long endNanos) {
-        this.startNanos = startNanos;
-        this.endNanos = endNanos;
-    }
 
     /** The deadline after this duration. */
     public static Deadline after(Duration duration) {

@@ -3,7 +3,7 @@ package io.grove.migration;
 import io.grove.tree.SystemPaths;
 import java.io.IOException;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -111,13 +111,7 @@ final class ForeignTree {
     }
 
     private static List<String> names(String path) {
-        List<String> names = new ArrayList<>();
-        for (String name : path.split("/", -1)) {
-            if (!name.isEmpty()) {
-                names.add(name);
-            }
-        }
-        return names;
+        return Arrays.stream(path.split("/", -1)).filter(name -> !name.isEmpty()).toList();
     }
 
     private static String parent(String path) {

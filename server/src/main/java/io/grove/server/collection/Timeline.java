@@ -22,9 +22,6 @@ public final class Timeline<V> {
 
     private int size;
 
-    /** An empty timeline. */
-    public Timeline() {}
-
     /** Number of values. */
     public int size() {
         return size;

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The calls of {@code api/call/}: those that clients make with JSON, with the credential of the user's login. */
-final class CallGate {
+record CallGate(boolean isReadOnly) {
     static final String FOLDER = "api/call/";
 
     /** The only calls of a console that is read-only. GetStatus is no {@link Operation}, because it is not measured. */
@@ -29,12 +29,6 @@ final class CallGate {
                     || Operation.ofLabel(CallErrors.operation(method)).isReadOnly())
             .map(MethodDescriptor::getFullMethodName)
             .collect(Collectors.toUnmodifiableSet());
-
-    private final boolean isReadOnly;
-
-    CallGate(boolean isReadOnly) {
-        this.isReadOnly = isReadOnly;
-    }
 
     /** Whether the console may pass this call on. */
     boolean allows(HttpQuestion question) {

@@ -11,13 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.ToDoubleFunction;
 
 /** {@code api/load}: the load of the last hour, for charts. */
-final class LoadPage implements Page {
-    private final LoadHistory history;
-
-    LoadPage(LoadHistory history) {
-        this.history = history;
-    }
-
+record LoadPage(LoadHistory history) implements Page {
     @Override
     public void answer(Visit visit, Consumer<HttpAnswer> receiver) {
         List<Point> points = history.points();

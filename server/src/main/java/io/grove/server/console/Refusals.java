@@ -17,16 +17,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Errors of the console, in the form of those of the calls. */
-final class Refusals {
+record Refusals(JsonCalls calls) {
     private static final Logger LOG = LoggerFactory.getLogger(Refusals.class);
     private static final String AUTH_FAILED = "AUTH_FAILED";
     private static final int BUSY_SECONDS = 5;
-
-    private final JsonCalls calls;
-
-    Refusals(JsonCalls calls) {
-        this.calls = calls;
-    }
 
     HttpAnswer badArguments(HttpQuestion question, String message) {
         return calls.refused(question, 400, Code.INVALID_ARGUMENT, "BAD_ARGUMENTS", message);

@@ -10,9 +10,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Reads what the meters have counted since the start of the member. Thread-safe. */
-public final class Totals {
-    private final MeterRegistry meters;
-
+public record Totals(MeterRegistry meters) {
     /**
      * Events that take time.
      *
@@ -20,10 +18,6 @@ public final class Totals {
      * @param sumMs the sum of their times
      */
     public record Timed(long count, double sumMs) {}
-
-    Totals(MeterRegistry meters) {
-        this.meters = meters;
-    }
 
     /** Times that the log was forced to disk. */
     public Timed logSyncs() {

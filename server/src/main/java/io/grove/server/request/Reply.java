@@ -301,11 +301,7 @@ public sealed interface Reply {
 
         /** There are more of something than are allowed. */
         public static Refusal tooMany(String what, String things, long actual, long limit) {
-            return new Refusal(
-                    RefusalReason.TOO_LARGE,
-                    what + " has " + actual + " " + things + ", allowed are " + limit,
-                    Map.of("actual", Long.toString(actual), "limit", Long.toString(limit)),
-                    -1);
+            return tooLarge(what, actual, limit, things);
         }
 
         /** A limit is reached; the client may try again after this time. */

@@ -9,6 +9,7 @@ import io.grove.cli.bench.BenchResult;
 import io.grove.cli.bench.BenchRun;
 import io.grove.cli.bench.Workload;
 import io.grove.cli.context.Reachability;
+import io.grove.cli.policy.Texts;
 import io.grove.cli.time.DurationOption;
 import io.grove.client.GroveException;
 import java.time.Duration;
@@ -17,7 +18,6 @@ import java.util.concurrent.CompletionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.TypeConversionException;
 
 /** {@code grove bench}: puts load on an ensemble and measures. */
 @Command(
@@ -83,12 +83,7 @@ public final class BenchCommand extends ConnectedCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-        BenchPlan plan;
-        try {
-            plan = new BenchPlan(workload, clients, outstanding, valueBytes, warmup, duration);
-        } catch (IllegalArgumentException e) {
-            throw wrongUsage(String.valueOf(e.getMessage()));
-        }
+        BenchPlan plan = fromArguments(() -> new BenchPlan(workload, clients, outstanding, valueBytes, warmup, duration));
         Reachability.require(connection().servers(), connection().waiting());
         try {
             BenchResult result = new BenchRun(connection().clientConfig(), plan).run(output()::remark);
@@ -170,11 +165,7 @@ public final class BenchCommand extends ConnectedCommand {
     static final class Named implements ITypeConverter<Workload> {
         @Override
         public Workload convert(String name) {
-            try {
-                return Workload.named(name);
-            } catch (IllegalArgumentException e) {
-                throw new TypeConversionException(e.getMessage());
-            }
+            return Texts.parsed(name, Workload::named);
         }
     }
 }

@@ -147,12 +147,7 @@ public final class BackupCommand extends SessionsCommand.AdminCommand {
         if (spec().commandLine().getParseResult().hasMatchedPositional(0)) {
             throw wrongUsage("--follow writes into its folder, so it takes no FILE");
         }
-        PastBackups.Plan plan;
-        try {
-            plan = following.plan().orElseThrow();
-        } catch (IllegalArgumentException e) {
-            throw wrongUsage(String.valueOf(e.getMessage()));
-        }
+        PastBackups.Plan plan = fromArguments(() -> following.plan().orElseThrow());
         PastBackups backups = histories().backups();
         ClientConfig config = connection().configWithoutSession();
         PrintWriter err = output().err();

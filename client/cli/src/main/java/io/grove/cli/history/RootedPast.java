@@ -15,15 +15,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A history whose paths are relative to a root. What is above the root is left out. */
-public final class RootedPast implements Past {
-    private final Root root;
-    private final Past whole;
-
-    private RootedPast(Root root, Past whole) {
-        this.root = root;
-        this.whole = whole;
-    }
-
+public record RootedPast(Root root, Past whole) implements Past {
     /** The view from this root; closing it closes the history. */
     public static Past of(Root root, Past whole) {
         return root.isNone() ? whole : new RootedPast(root, whole);

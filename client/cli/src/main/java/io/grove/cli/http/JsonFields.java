@@ -13,16 +13,13 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The fields of an answer in JSON, in which earlier releases leave out those that have their default. */
-final class JsonFields {
+/**
+ * The fields of an answer in JSON, in which earlier releases leave out those that have their default.
+ *
+ * @param fields texts, objects and lists. Numbers are texts, as those of 64 bits are in the protocol
+ */
+record JsonFields(Map<String, Object> fields) {
     private static final JsonFields NONE = new JsonFields(Map.of());
-
-    /** Texts, objects and lists. Numbers are texts, as those of 64 bits are in the protocol. */
-    private final Map<String, Object> fields;
-
-    private JsonFields(Map<String, Object> fields) {
-        this.fields = fields;
-    }
 
     static JsonFields parse(String json) throws IOException {
         try (JsonReader reader = new JsonReader(new StringReader(json))) {

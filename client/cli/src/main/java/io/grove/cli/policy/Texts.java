@@ -17,7 +17,8 @@ public final class Texts {
         return number + " " + thing + (number == 1 ? "" : "s");
     }
 
-    private static <T> T parsed(String text, Function<String, T> parser) {
+    /** Parses the value of an option. If the parser rejects it, picocli reports that as a usage error. */
+    public static <T> T parsed(String text, Function<String, T> parser) {
         try {
             return parser.apply(text);
         } catch (IllegalArgumentException e) {

@@ -122,13 +122,7 @@ public final class Completion {
     }
 
     private List<String> optionNames() {
-        List<String> names = new ArrayList<>();
-        for (OptionSpec option : command.getCommandSpec().options()) {
-            if (!option.hidden()) {
-                names.add(option.longestName());
-            }
-        }
-        return names;
+        return command.getCommandSpec().options().stream().filter(option -> !option.hidden()).map(OptionSpec::longestName).toList();
     }
 
     private List<String> values(ArgSpec argument) {

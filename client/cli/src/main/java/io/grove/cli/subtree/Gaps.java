@@ -17,26 +17,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
-/** The znodes that a scan lacks, with their descendants, because the caller may not read them. */
-public final class Gaps {
+/**
+ * The znodes that a scan lacks, with their descendants, because the caller may not read them.
+ *
+ * @param missing for each parent, the number of its missing children
+ */
+public record Gaps(Root root, SortedMap<String, Integer> missing, boolean hasSeenSystem, ReadOptions read) {
     /** Each name costs a request, so only the first children of the first parents are named. */
     private static final int NAMED_PARENTS_MAX = 10;
 
     private static final int NAMES_MAX = 3;
-
-    /** For each parent, the number of its missing children. */
-    private final SortedMap<String, Integer> missing;
-
-    private final Root root;
-    private final boolean hasSeenSystem;
-    private final ReadOptions read;
-
-    Gaps(Root root, SortedMap<String, Integer> missing, boolean hasSeenSystem, ReadOptions read) {
-        this.root = root;
-        this.missing = missing;
-        this.hasSeenSystem = hasSeenSystem;
-        this.read = read;
-    }
 
     /** Scans a subtree only for its gaps, until it ends or the caller stops. A top that does not exist has none. */
     public static Gaps below(BlockingReader reader, String top, ScanOptions levels, BooleanSupplier isStopped) {
@@ -52,10 +42,6 @@ public final class Gaps {
             }
             return new Gaps(reader.root(), new TreeMap<>(), false, read);
         }
-    }
-
-    Root root() {
-        return root;
     }
 
     /** Whether children of this znode are missing. */

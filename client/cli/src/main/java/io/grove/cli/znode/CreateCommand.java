@@ -90,16 +90,12 @@ public final class CreateCommand extends ClientCommand {
     }
 
     private CreateOptions options() {
-        try {
-            return new CreateOptions(
+        return fromArguments(() -> new CreateOptions(
                     mode(),
                     Optional.ofNullable(acl),
                     Optional.ofNullable(ttl),
                     ifExists,
-                    withParents ? CreateParents.PERSISTENT : CreateParents.NO);
-        } catch (IllegalArgumentException e) {
-            throw wrongUsage(String.valueOf(e.getMessage()));
-        }
+                    withParents ? CreateParents.PERSISTENT : CreateParents.NO));
     }
 
     private CreateMode mode() {

@@ -147,16 +147,12 @@ public final class WatchCommand extends ClientCommand {
     }
 
     private WatchOptions options() {
-        try {
-            return new WatchOptions(
+        return fromArguments(() -> new WatchOptions(
                     types,
                     depth == null ? OptionalInt.empty() : OptionalInt.of(depth),
                     withData ? WatchOptions.Detail.DATA : WatchOptions.Detail.PATH,
                     Output.optional(fromZxid),
-                    false);
-        } catch (IllegalArgumentException e) {
-            throw wrongUsage(String.valueOf(e.getMessage()));
-        }
+                    false));
     }
 
     private final class Printer implements WatchListener {

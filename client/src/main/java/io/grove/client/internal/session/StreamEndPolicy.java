@@ -5,17 +5,7 @@ import io.grove.client.internal.transport.Moment;
 import io.grove.client.internal.transport.StreamEnd;
 
 /** Decides what the end of a stream means for the session. Used on the loop. */
-final class StreamEndPolicy {
-    private final MemberSearch search;
-    private final SessionHandshake handshake;
-    private final Closing closing;
-
-    StreamEndPolicy(MemberSearch search, SessionHandshake handshake, Closing closing) {
-        this.search = search;
-        this.handshake = handshake;
-        this.closing = closing;
-    }
-
+record StreamEndPolicy(MemberSearch search, SessionHandshake handshake, Closing closing) {
     /**
      * The event for this end, of which the search has been notified.
      *

@@ -19,19 +19,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 
 /** What this member says of itself. */
-final class OwnStatus {
-    private final EndpointServices services;
-    private final Headers headers;
-    private final String version;
-    private final Zones zones;
-
-    OwnStatus(EndpointServices services, Headers headers, String version, Zones zones) {
-        this.services = services;
-        this.headers = headers;
-        this.version = version;
-        this.zones = zones;
-    }
-
+record OwnStatus(EndpointServices services, Headers headers, String version, Zones zones) {
     GetStatusResponse current() {
         // Read once, so that digest and counts belong to the zxid of the header.
         MachineState state = services.core().state();

@@ -9,13 +9,7 @@ import io.grove.server.endpoint.EndpointServices;
 import io.grove.server.endpoint.grpc.mapping.RefusedException;
 
 /** The zones of the members, as this member knows them. Thread-safe. */
-final class Zones {
-    private final EndpointServices services;
-
-    Zones(EndpointServices services) {
-        this.services = services;
-    }
-
+record Zones(EndpointServices services) {
     /** The zone that a client has named; refuses one that is not valid. */
     static String name(String typed) {
         try {

@@ -18,17 +18,9 @@ import java.util.List;
 import java.util.Map;
 
 /** What the member measures, by the names that dashboards for ZooKeeper read. Thread-safe. */
-final class ServerFigures {
+record ServerFigures(EndpointServices services, Connections connections) {
     /** Tools look for the version of ZooKeeper that they can rely on: that of the protocol. */
     static final String VERSION = "3.9.5-grove, built on unknown date";
-
-    private final EndpointServices services;
-    private final Connections connections;
-
-    ServerFigures(EndpointServices services, Connections connections) {
-        this.services = services;
-        this.connections = connections;
-    }
 
     /** Since the start of the process. */
     static long uptimeMs() {

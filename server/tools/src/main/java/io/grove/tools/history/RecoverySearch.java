@@ -179,12 +179,7 @@ final class RecoverySearch implements Replay.Listener {
                 }
             }
         }
-        List<String> quotas = new ArrayList<>();
-        for (ZnodePath limited : state.quotas().paths()) {
-            if (limited.isWithin(top)) {
-                quotas.add(moved(limited, top, target));
-            }
-        }
+        List<String> quotas = state.quotas().paths().stream().filter(limited -> limited.isWithin(top)).map(limited -> moved(limited, top, target)).toList();
         return new Branch(znodes, quotas);
     }
 

@@ -76,12 +76,7 @@ public record ReplayedPast(History history, Runnable closer, Consumer<String> re
                 }
             }
         }
-        List<String> quotas = new ArrayList<>();
-        for (ZnodePath limited : state.quotas().paths()) {
-            if (limited.isWithin(top)) {
-                quotas.add(limited.value());
-            }
-        }
+        List<String> quotas = state.quotas().paths().stream().filter(limited -> limited.isWithin(top)).map(ZnodePath::value).toList();
         return new Then(
                 state.zxid(), Instant.ofEpochMilli(state.timeMs()), Subtree.of(top.value(), znodes), lists, quotas);
     }

@@ -26,6 +26,7 @@ import io.grove.tree.Identity;
 import io.grove.tree.Permission;
 import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -178,12 +179,7 @@ public final class AccessMapping {
     }
 
     private static Duty duty(io.grove.api.v1.Duty duty) {
-        for (Duty known : Duty.values()) {
-            if (toProto(known) == duty) {
-                return known;
-            }
-        }
-        throw RefusedException.badArguments("a duty is not one that this member knows");
+        return Arrays.stream(Duty.values()).filter(known -> toProto(known) == duty).findFirst().orElseThrow(() -> RefusedException.badArguments("a duty is not one that this member knows"));
     }
 
     private static io.grove.api.v1.Duty toProto(Duty duty) {

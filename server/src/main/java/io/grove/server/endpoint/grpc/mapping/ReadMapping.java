@@ -1,6 +1,5 @@
 package io.grove.server.endpoint.grpc.mapping;
 
-import io.grove.api.v1.BatchReadOperation;
 import io.grove.api.v1.BatchReadRequest;
 import io.grove.api.v1.CountDescendantsRequest;
 import io.grove.api.v1.ExistsRequest;
@@ -19,7 +18,6 @@ import io.grove.server.request.PageToken;
 import io.grove.server.request.Query;
 import io.grove.server.request.ReadOptions;
 import io.grove.server.request.Request;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Converts reads from the public protocol. Throws {@link RefusedException} for invalid ones. */
@@ -96,10 +94,7 @@ public enum ReadMapping {
     }
 
     Request.Read batchRead(BatchReadRequest request) {
-        List<Query> queries = new ArrayList<>(request.getOperationsCount());
-        for (BatchReadOperation operation : request.getOperationsList()) {
-            queries.add(QueryMapping.ofBatch(operation));
-        }
+        List<Query> queries = request.getOperationsList().stream().map(QueryMapping::ofBatch).toList();
         return new Request.Read(new Query.Batch(queries), options(request.getRead()));
     }
 

@@ -147,11 +147,7 @@ final class WriteMapping {
     }
 
     private static Command.Multi multi(CommitRequest request) {
-        List<Command.Operation> operations = new ArrayList<>(request.getOperationsCount());
-        for (CommitOperation operation : request.getOperationsList()) {
-            operations.add(operation(operation));
-        }
-        return new Command.Multi(operations);
+        return new Command.Multi(request.getOperationsList().stream().map(WriteMapping::operation).toList());
     }
 
     private static Command.Operation operation(CommitOperation operation) {
