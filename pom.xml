@@ -131,7 +131,8 @@
     <!-- Error Prone's warnings are errors here (-Werror). Off, each for a reason:
          ArrayRecordComponent: a znode's data is an array that is never changed; wrapping it would copy or allocate. -->
     <errorprone.off>-Xep:ArrayRecordComponent:OFF</errorprone.off>
-    <errorprone.main>-Xplugin:ErrorProne ${errorprone.off} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</errorprone.main>
+    <!-- Picocli sets a field with @Spec before it calls the command. -->
+    <errorprone.main>-Xplugin:ErrorProne ${errorprone.off} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec</errorprone.main>
     <errorprone.tests>-Xplugin:ErrorProne ${errorprone.off} -Xep:NullAway:OFF -XepExcludedPaths:.*/generated-test-sources/.*</errorprone.tests>
     <errorprone.programs>${errorprone.tests} -Xep:DefaultPackage:OFF</errorprone.programs>
 

@@ -10,5 +10,4 @@ import org.jspecify.annotations.Nullable;
  * @param stat its metadata, if requested
  * @param data its data, if requested; null and empty are different
  */
-@SuppressWarnings("ArrayRecordComponent") // Never compared; a copy of up to 1 MiB would be wasted.
 public record Child(String name, Optional<Stat> stat, byte @Nullable [] data) {}

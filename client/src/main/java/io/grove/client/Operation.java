@@ -85,7 +85,6 @@ public sealed interface Operation {
      * @param data its data; null and empty are different. Copied
      * @param options its type, access control list and so on
      */
-    @SuppressWarnings("ArrayRecordComponent") // Never compared.
     record Create(String path, byte @Nullable [] data, CreateOptions options) implements Operation {
         /** Copies the data. */
         public Create {
@@ -122,7 +121,6 @@ public sealed interface Operation {
      * @param data the data; null and empty are different. Copied
      * @param options the condition
      */
-    @SuppressWarnings("ArrayRecordComponent") // Never compared.
     record Set(String path, byte @Nullable [] data, SetOptions options) implements Operation {
         /** Copies the data. */
         public Set {

@@ -24,7 +24,6 @@ public record WatchEvent(Type type, String path, long zxid, Optional<Node> node)
      * @param stat its metadata
      * @param data its data, if requested; null and empty are different
      */
-    @SuppressWarnings("ArrayRecordComponent") // Never compared; a copy of up to 1 MiB would be wasted.
     public record Node(Stat stat, byte @Nullable [] data) {}
 
     /** What happened. Later versions may add values, so a {@code switch} needs a default. */

@@ -10,5 +10,4 @@ import org.jspecify.annotations.Nullable;
  * @param stat its metadata
  * @param zxid zxid of the state from which it was read
  */
-@SuppressWarnings("ArrayRecordComponent") // Never compared; a copy of up to 1 MiB would be wasted.
 public record Znode(byte @Nullable [] data, Stat stat, long zxid) {}

@@ -20,7 +20,6 @@ public abstract class ConnectedCommand implements Callable<Integer> {
     private static final int FIRST_NUMBERS_LEVEL = 2;
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // Picocli sets it before it calls.
     private CommandSpec spec;
 
     @Mixin

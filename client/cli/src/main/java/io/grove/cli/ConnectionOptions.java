@@ -38,7 +38,6 @@ public final class ConnectionOptions {
     private static final String DEFAULT_SERVERS = "127.0.0.1:4101,127.0.0.1:4201,127.0.0.1:4301";
 
     @Spec(Spec.Target.MIXEE)
-    @SuppressWarnings("NullAway.Init") // Picocli sets it before it calls.
     private CommandSpec command;
 
     @Option(

@@ -9,7 +9,6 @@ import picocli.CommandLine.Spec;
 /** The options of every command that prints results. Public so that commands of other modules can use them. */
 public final class OutputOptions {
     @Spec(Spec.Target.MIXEE)
-    @SuppressWarnings("NullAway.Init") // Picocli sets it before it calls.
     private CommandSpec command;
 
     @ArgGroup

@@ -92,7 +92,6 @@ public final class ImportCommand implements Callable<Integer> {
     private final OutputOptions output = new OutputOptions();
 
     @Spec
-    @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
 
     @Override

@@ -67,7 +67,6 @@ public final class MoveCheckCommand implements Callable<Integer> {
     private final OutputOptions output = new OutputOptions();
 
     @Spec
-    @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
 
     @Override

@@ -77,7 +77,6 @@ public final class MoveCommand implements Callable<Integer> {
     private final OutputOptions output = new OutputOptions();
 
     @Spec
-    @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
 
     @Override

@@ -38,7 +38,6 @@ public abstract class SnapshotFileCommand implements Callable<Integer> {
     private final OutputOptions output = new OutputOptions();
 
     @Spec
-    @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
 
     private @Nullable String ensemble;

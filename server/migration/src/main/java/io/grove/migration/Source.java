@@ -13,7 +13,6 @@ interface Source extends AutoCloseable {
     record Tree(ForeignTree tree) implements Item {}
 
     /** The next transaction, with its header. */
-    @SuppressWarnings("ArrayRecordComponent") // Never compared.
     record Transaction(byte[] entry) implements Item {}
 
     /**

@@ -28,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  * @param line where it begins in the file
  * @param stat its number of children is {@link #UNKNOWN} in exports of earlier versions
  */
-@SuppressWarnings("ArrayRecordComponent") // Never compared.
 record ZnodeLine(int line, ZnodePath path, Stat stat, Acl acl, byte @Nullable [] data, QuotaTable quotas) {
     static final int UNKNOWN = -1;
 

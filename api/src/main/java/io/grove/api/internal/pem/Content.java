@@ -15,7 +15,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** What a file has, read once: it may be a pipe, or be replaced meanwhile. */
-@SuppressWarnings("ArrayRecordComponent") // Never compared.
 record Content(Path file, byte[] bytes) {
     /** Far more than all public authorities together. */
     private static final int BYTES_MAX = 16 << 20;

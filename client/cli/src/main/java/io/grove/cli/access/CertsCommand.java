@@ -52,7 +52,6 @@ public final class CertsCommand {
     @Command(mixinStandardHelpOptions = true)
     abstract static class Step implements Callable<Integer> {
         @Spec
-        @SuppressWarnings("NullAway.Init") // Picocli sets it before it calls.
         private CommandSpec spec;
 
         @Mixin

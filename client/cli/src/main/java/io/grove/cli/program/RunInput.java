@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param origin where the data is from
  * @param data the data
  */
-@SuppressWarnings("ArrayRecordComponent") // Never compared; a copy of up to 1 MiB would be wasted.
 record RunInput(Origin origin, byte[] data) {
     private static final RunInput NO_ZNODE = new RunInput(Origin.NONE, new byte[0]);
 

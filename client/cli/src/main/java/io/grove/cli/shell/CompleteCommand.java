@@ -19,7 +19,6 @@ import picocli.CommandLine.Spec;
 @Command(name = "complete", hidden = true, description = "Used by the scripts of 'grove completion'.")
 final class CompleteCommand implements Callable<Integer> {
     @Spec
-    @SuppressWarnings("NullAway.Init") // Picocli sets it before it calls.
     private CommandSpec spec;
 
     @Parameters(index = "0")

@@ -29,7 +29,6 @@ public final class CompletionCommand implements Callable<Integer> {
     }
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // Picocli sets it before it calls.
     private CommandSpec spec;
 
     @Parameters(index = "0", paramLabel = "SHELL", description = "bash, zsh or fish.")

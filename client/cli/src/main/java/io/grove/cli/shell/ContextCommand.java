@@ -54,7 +54,6 @@ final class ContextCommand {
     @Command(mixinStandardHelpOptions = true)
     abstract static class Step implements Callable<Integer> {
         @Spec
-        @SuppressWarnings("NullAway.Init") // Picocli sets it before it calls.
         private CommandSpec spec;
 
         @Mixin

@@ -26,7 +26,6 @@ import picocli.CommandLine.Spec;
 @Command(name = "", description = "Commands of the shell. 'help COMMAND' explains one; Ctrl-D exits.")
 public final class ShellRoot implements ClientSource {
     @Spec
-    @SuppressWarnings("NullAway.Init") // Picocli sets it before it calls.
     private CommandSpec spec;
 
     private final GroveClient client;

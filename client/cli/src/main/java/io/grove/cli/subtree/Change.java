@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * @param listBefore its access control list in the first state, if that changes
  * @param listAfter its list in the second state, if that changes or is given for a new znode
  */
-@SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record Change(
         Kind kind,
         String path,

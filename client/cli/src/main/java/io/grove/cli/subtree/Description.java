@@ -65,7 +65,6 @@ public final class Description {
      * @param data the data, null for none
      * @param list the access control list, null if it names none
      */
-    @SuppressWarnings("ArrayRecordComponent") // Never compared.
     record Content(
             boolean isGiven,
             byte @Nullable [] data,

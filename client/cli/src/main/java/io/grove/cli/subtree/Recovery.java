@@ -53,7 +53,6 @@ public record Recovery(
      * @param isDataKnown false if that version was written and deleted in one commit
      * @param nextSequence the number after those of all its children
      */
-    @SuppressWarnings("ArrayRecordComponent") // Never compared.
     public record Used(long version, byte @Nullable [] data, boolean isDataKnown, long nextSequence) {
         /** The highest of these and later numbers. */
         public Used max(Used later) {

@@ -13,7 +13,6 @@ import picocli.CommandLine.Spec;
 /** The znode that a command reads, and the consistency of the read. */
 final class ReadArguments {
     @Spec(Spec.Target.MIXEE)
-    @SuppressWarnings("NullAway.Init") // Picocli sets it before it calls.
     private CommandSpec spec;
 
     @Parameters(index = "0", paramLabel = "PATH", description = "The znode.")

@@ -12,7 +12,6 @@ import picocli.CommandLine.Spec;
 /** The znode that a command writes, and its data: from an argument or from a file. */
 final class WriteArguments {
     @Spec(Spec.Target.MIXEE)
-    @SuppressWarnings("NullAway.Init") // Picocli sets it before it calls.
     private CommandSpec spec;
 
     @Parameters(index = "0", paramLabel = "PATH", description = "The znode.")
