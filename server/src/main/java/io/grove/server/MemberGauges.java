@@ -17,13 +17,7 @@ import java.util.function.DoubleSupplier;
 import java.util.function.ToDoubleFunction;
 
 /** The gauges and their sources. A gauge reads its source whenever it is read, by Prometheus or by the console. */
-final class MemberGauges {
-    private final MemberCore core;
-
-    MemberGauges(MemberCore core) {
-        this.core = core;
-    }
-
+record MemberGauges(MemberCore core) {
     /** The issuers are known only after the start has read their file. */
     static void registerIssuers(ServerMeters meters, Tokens tokens) {
         Map<String, DoubleSupplier> ages = tokens.keyAges();

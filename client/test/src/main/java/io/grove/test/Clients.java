@@ -4,8 +4,11 @@ import io.grove.Grove;
 import io.grove.client.BlockingGrove;
 import io.grove.client.ClientConfig;
 import io.grove.client.Credential;
+import io.grove.client.DeleteTreeOptions;
 import io.grove.client.GroveAdmin;
 import io.grove.client.GroveClient;
+import io.grove.client.GroveException;
+import io.grove.client.GroveException.Reason;
 import io.grove.client.SessionInfo;
 import io.grove.client.internal.Connections;
 import io.grove.client.internal.transport.CuttableDialer;
@@ -62,7 +65,7 @@ final class Clients {
             BlockingGrove grove = client.blocking();
             for (String name : grove.children("/")) {
                 if (!name.equals("zookeeper")) {
-                    Trees.delete(grove, "/" + name);
+                    deleteTree(grove, "/" + name);
                 }
             }
         }
@@ -74,5 +77,21 @@ final class Clients {
             client.closeAsync().join();
         });
         clients.clear();
+    }
+
+    /** Deletes a znode with its descendants, in several steps when there are too many for one. */
+    private static void deleteTree(BlockingGrove grove, String path) throws InterruptedException {
+        try {
+            grove.deleteTree(path, DeleteTreeOptions.any());
+        } catch (GroveException e) {
+            if (e.reason() == Reason.NOT_EMPTY) {
+                for (String name : grove.children(path)) {
+                    deleteTree(grove, path + "/" + name);
+                }
+                deleteTree(grove, path);
+            } else if (e.reason() != Reason.NO_NODE) {
+                throw e;
+            }
+        }
     }
 }

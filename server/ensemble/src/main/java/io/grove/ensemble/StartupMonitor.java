@@ -12,30 +12,17 @@ import java.util.function.Consumer;
 /**
  * Waits for members that start, however slow the machine is, and stops when there is no more progress. Progress means
  * that a member waits for something new; repeated elections are no progress.
+ *
+ * @param stillMax gives up when nothing has moved for this duration
+ * @param reportEvery how often it reports what it waits for
+ * @param reporter receives these reports, each one line
  */
-final class StartupMonitor {
+record StartupMonitor(Duration stillMax, Duration reportEvery, Consumer<String> reporter) {
     private static final Duration LOOK = Duration.ofMillis(200);
-
-    private final Duration stillMax;
-    private final Duration reportEvery;
-    private final Consumer<String> reporter;
 
     /** Describes what is missing now, with a line for each member that is not ready; empty when all are ready. */
     interface Missing {
         List<String> look() throws EnsembleException;
-    }
-
-    /**
-     * Creates one.
-     *
-     * @param stillMax gives up when nothing has moved for this duration
-     * @param reportEvery how often it reports what it waits for
-     * @param reporter receives these reports, each one line
-     */
-    StartupMonitor(Duration stillMax, Duration reportEvery, Consumer<String> reporter) {
-        this.stillMax = stillMax;
-        this.reportEvery = reportEvery;
-        this.reporter = reporter;
     }
 
     void await(Missing missing) throws InterruptedException, TimeoutException, EnsembleException {

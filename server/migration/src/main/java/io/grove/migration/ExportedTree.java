@@ -3,7 +3,7 @@ package io.grove.migration;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.grove.machine.MachineState;
-import io.grove.tree.Acl;
+import io.grove.server.endpoint.zookeeper.AclMapping;
 import io.grove.tree.NodeKind;
 import io.grove.tree.Quota;
 import io.grove.tree.SystemPaths;
@@ -11,11 +11,8 @@ import io.grove.tree.TreeWalk;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import org.apache.zookeeper.data.ACL;
-import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.data.StatPersisted;
 
 /**
@@ -72,7 +69,7 @@ final class ExportedTree {
     }
 
     private static ForeignZnode znode(Znode znode) {
-        return new ForeignZnode(znode.data(), acl(znode.acl()), stat(znode));
+        return new ForeignZnode(znode.data(), AclMapping.toJute(znode.acl()), stat(znode));
     }
 
     private static StatPersisted stat(Znode znode) {
@@ -92,14 +89,6 @@ final class ExportedTree {
                 (int) stat.aversion(),
                 owner,
                 stat.pzxid());
-    }
-
-    private static List<ACL> acl(Acl acl) {
-        return acl.entries().stream()
-                .map(entry -> new ACL(
-                        entry.permissions(),
-                        new Id(entry.identity().scheme(), entry.identity().id())))
-                .toList();
     }
 
     /** ZooKeeper stores a quota in two znodes; those that its clients have written already exist. */

@@ -149,10 +149,10 @@ final class LeaderSteps {
                     RefusalReason.QUORUM_AT_RISK, "it is the last voter: without it there is no ensemble");
         }
         if (isForced
-                || waitedAsLeader(ANSWER_MS, () -> Quorum.risk(wanted, living()).isEmpty())) {
+                || waitedAsLeader(ANSWER_MS, () -> risk(wanted, living()).isEmpty())) {
             return;
         }
-        Optional<String> risk = Quorum.risk(wanted, living());
+        Optional<String> risk = risk(wanted, living());
         if (risk.isPresent()) {
             throw new ChangeRefusedException(
                     RefusalReason.QUORUM_AT_RISK,
@@ -241,5 +241,18 @@ final class LeaderSteps {
             pause.completeOnTimeout(null, 10 * PAUSE_MS, TimeUnit.MILLISECONDS).join();
         }
         return true;
+    }
+
+    /** Why an ensemble would not be available with these members, in a few words; empty when it would. */
+    private static Optional<String> risk(Membership wanted, Set<MemberId> living) {
+        int voters = wanted.voters().size();
+        long alive = wanted.voters().stream()
+                .map(Member::id)
+                .filter(living::contains)
+                .count();
+        return 2 * alive > voters
+                ? Optional.empty()
+                : Optional.of("of the " + voters + " voters there would be, " + alive
+                        + (alive == 1 ? " answers" : " answer") + ", which is no majority");
     }
 }

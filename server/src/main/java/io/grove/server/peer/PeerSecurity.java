@@ -27,16 +27,10 @@ import java.util.stream.Stream;
  * twice, first for TLS: gRPC goes through such a list until a connection succeeds, and starts at its beginning whenever
  * it connects again.
  */
-final class PeerSecurity implements InternalProtocolNegotiator.ProtocolNegotiator {
+record PeerSecurity(PeerTls tls) implements InternalProtocolNegotiator.ProtocolNegotiator {
     private static final Attributes.Key<Boolean> IS_PLAIN = Attributes.Key.create("io.grove.plain");
     private static final ApplicationProtocolConfig HTTP2 = new ApplicationProtocolConfig(
             Protocol.ALPN, SelectorFailureBehavior.NO_ADVERTISE, SelectedListenerFailureBehavior.ACCEPT, "h2");
-
-    private final PeerTls tls;
-
-    private PeerSecurity(PeerTls tls) {
-        this.tls = tls;
-    }
 
     /** For channels whose addresses come from {@link #ways}. */
     static ChannelCredentials credentials(PeerTls tls) {

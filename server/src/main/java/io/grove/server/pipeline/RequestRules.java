@@ -139,7 +139,7 @@ final class RequestRules {
     private Reply.@Nullable Refusal checkMulti(Command.Multi multi) {
         int count = multi.operations().size();
         if (kind.hasCountLimits() && count > RequestPipeline.COMMIT_OPERATIONS_MAX) {
-            return Reply.Refusal.tooMany("the commit", "operations", count, RequestPipeline.COMMIT_OPERATIONS_MAX);
+            return Reply.Refusal.tooLarge("the commit", count, RequestPipeline.COMMIT_OPERATIONS_MAX, "operations");
         }
         for (Command.Operation operation : multi.operations()) {
             Reply.Refusal refusal = check(operation);

@@ -299,10 +299,7 @@ public sealed interface Reply {
             return new Refusal(RefusalReason.NO_AUTH, denial.text(), facts, -1);
         }
 
-        /** There are more of something than are allowed. */
-        public static Refusal tooMany(String what, String things, long actual, long limit) {
-            return tooLarge(what, actual, limit, things);
-        }
+        
 
         /** A limit is reached; the client may try again after this time. */
         public static Refusal overloaded(Overload limit, String message, long retryAfterMs) {

@@ -18,17 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A key store or trust store in PKCS #12, JKS or JCEKS. The content tells which, not the name of the file. */
-final class Store {
-    private final Content content;
-    private final String type;
-    private final Password password;
-
-    private Store(Content content, String type, Password password) {
-        this.content = content;
-        this.type = type;
-        this.password = password;
-    }
-
+record Store(Content content, String type, Password password) {
     /** Empty if the content is no store. */
     static Optional<Store> of(Content content, Password password) {
         return Optional.ofNullable(type(content.bytes())).map(type -> new Store(content, type, password));

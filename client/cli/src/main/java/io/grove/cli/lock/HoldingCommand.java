@@ -14,6 +14,8 @@ import io.grove.client.ClientConfig;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
 import io.grove.client.recipe.Naming;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -102,7 +104,7 @@ abstract class HoldingCommand extends ConnectedCommand {
     final String name() {
         return name != null
                 ? name
-                : System.getProperty("user.name") + "@" + Hosts.own() + " "
+                : System.getProperty("user.name") + "@" + hostName() + " "
                         + Supervisor.commandProcess().pid();
     }
 
@@ -231,5 +233,14 @@ abstract class HoldingCommand extends ConnectedCommand {
     private void explainOutliving(String processes) {
         output().remark("the program has ended, but " + path + " is not released while processes that it started run: "
                 + processes);
+    }
+
+    /** The name of this machine, for people; not necessarily one that others can resolve. */
+    private static String hostName() {
+        try {
+            return InetAddress.getLocalHost().getHostName();
+        } catch (UnknownHostException e) {
+            return "localhost";
+        }
     }
 }

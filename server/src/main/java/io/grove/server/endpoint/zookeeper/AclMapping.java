@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Access control lists, both ways. Whether a list may be set is the machine's business; bits that stand for no
  * permission are left out.
  */
-final class AclMapping {
+public final class AclMapping {
     private AclMapping() {}
 
     /** No list is an empty one: both are refused. */
@@ -39,7 +39,7 @@ final class AclMapping {
         }
     }
 
-    static List<ACL> toJute(Acl acl) {
+    public static List<ACL> toJute(Acl acl) {
         return acl.entries().stream()
                 .map(entry -> new ACL(
                         entry.permissions(),

@@ -9,23 +9,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The worker in a second language: Python, with stubs that are generated from the protos for this run. Whether it can
- * run depends on the installed programs; {@link #obstacle()} says why not.
+ * run depends on the installed programs.
+ *
+ * @param obstacle why no worker can run; null when one can
  */
-final class PythonWorkers {
+record PythonWorkers(Path examples, Path stubs, @Nullable String python, @Nullable String obstacle) {
     private static final String INSTALL =
             "Debian: apt-get install python3-grpcio protobuf-compiler protobuf-compiler-grpc libprotobuf-dev";
-
-    private final Path examples;
-    private final Path stubs;
-    private final @Nullable String python;
-    private final @Nullable String obstacle;
-
-    private PythonWorkers(Path examples, Path stubs, @Nullable String python, @Nullable String obstacle) {
-        this.examples = examples;
-        this.stubs = stubs;
-        this.python = python;
-        this.obstacle = obstacle;
-    }
 
     /** Looks for a Python with gRPC and generates the stubs in the folder. */
     static PythonWorkers prepare(Launcher launcher, Path folder) throws InterruptedException {
@@ -68,11 +58,6 @@ final class PythonWorkers {
             // This program does not exist.
             return false;
         }
-    }
-
-    /** Why no worker can run; null when one can. */
-    @Nullable String obstacle() {
-        return obstacle;
     }
 
     /** A worker that is not started yet. */

@@ -73,7 +73,7 @@ public final class AccessMapping {
     public static @Nullable Caller other(List<io.grove.api.v1.Identity> messages) {
         if (messages.size() > IDENTITIES_MAX) {
             throw new RefusedException(
-                    Reply.Refusal.tooMany("the question", "identities", messages.size(), IDENTITIES_MAX));
+                    Reply.Refusal.tooLarge("the question", messages.size(), IDENTITIES_MAX, "identities"));
         }
         List<Identity> identities =
                 messages.stream().map(AccessMapping::identity).toList();
