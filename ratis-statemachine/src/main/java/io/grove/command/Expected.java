@@ -19,11 +19,6 @@ public record Expected(OptionalLong version, OptionalLong mzxid) {
         return new Expected(version, OptionalLong.empty());
     }
 
-    /** This version. */
-    public static Expected version(long version) {
-        return version(OptionalLong.of(version));
-    }
-
     /** Whether a znode meets the condition. */
     public boolean isMetBy(Znode znode) {
         return version.orElse(znode.version()) == znode.version() && mzxid.orElse(znode.mzxid()) == znode.mzxid();

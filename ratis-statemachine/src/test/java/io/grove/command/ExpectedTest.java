@@ -21,9 +21,9 @@ class ExpectedTest {
 
     @Test
     void theVersionHasToBeTheOne() {
-        assertThat(Expected.version(0).isMetBy(znode)).isTrue();
-        assertThat(Expected.version(1).isMetBy(znode)).isFalse();
-        assertThat(Expected.version(-1).isMetBy(znode)).isFalse();
+        assertThat(Expected.version(OptionalLong.of(0)).isMetBy(znode)).isTrue();
+        assertThat(Expected.version(OptionalLong.of(1)).isMetBy(znode)).isFalse();
+        assertThat(Expected.version(OptionalLong.of(-1)).isMetBy(znode)).isFalse();
     }
 
     @Test

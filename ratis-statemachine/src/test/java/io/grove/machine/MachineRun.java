@@ -15,6 +15,7 @@ import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** A machine that commands are given to one after the other; the invariants are checked after each. */
 final class MachineRun {
@@ -81,7 +82,7 @@ final class MachineRun {
     }
 
     static Command.Delete deleted(String path, long version) {
-        return new Command.Delete(new ZnodePath(path), Expected.version(version));
+        return new Command.Delete(new ZnodePath(path), Expected.version(OptionalLong.of(version)));
     }
 
     static Command.SetData set(String path, String data) {
@@ -89,11 +90,11 @@ final class MachineRun {
     }
 
     static Command.SetData set(String path, String data, long version) {
-        return new Command.SetData(new ZnodePath(path), bytes(data), Expected.version(version));
+        return new Command.SetData(new ZnodePath(path), bytes(data), Expected.version(OptionalLong.of(version)));
     }
 
     static Command.Check checked(String path, long version) {
-        return new Command.Check(new ZnodePath(path), Expected.version(version));
+        return new Command.Check(new ZnodePath(path), Expected.version(OptionalLong.of(version)));
     }
 
     static Command.Multi multi(Command.Operation... operations) {

@@ -191,7 +191,7 @@ final class RandomCommands {
     }
 
     private Expected version() {
-        return random.nextInt(3) == 0 ? Expected.version(random.nextInt(3)) : Expected.ANY;
+        return random.nextInt(3) == 0 ? Expected.version(OptionalLong.of(random.nextInt(3))) : Expected.ANY;
     }
 
     private <T> T any(T[] items) {

@@ -68,7 +68,7 @@ public final class Samples {
     private static final ZnodePath PATH = new ZnodePath("/a/b");
     private static final List<Expected> EXPECTATIONS = List.of(
             Expected.ANY,
-            Expected.version(0),
+            Expected.version(OptionalLong.of(0)),
             new Expected(OptionalLong.empty(), OptionalLong.of(Long.MAX_VALUE)),
             new Expected(OptionalLong.of(Long.MAX_VALUE), OptionalLong.of(7)));
 
@@ -96,7 +96,7 @@ public final class Samples {
             operations.add(new Check(PATH, expected));
         }
         operations.add(new SetData(ZnodePath.ROOT, new byte[0], Expected.ANY));
-        operations.add(new SetData(PATH, new byte[] {0, -1, 127, -128}, Expected.version(-1)));
+        operations.add(new SetData(PATH, new byte[] {0, -1, 127, -128}, Expected.version(OptionalLong.of(-1))));
         operations.add(new Command.Add(PATH, Long.MIN_VALUE));
         operations.add(new Command.Add(PATH, 0));
         operations.add(new CheckNotExists(PATH));

@@ -80,7 +80,7 @@ public final class States {
         List<Command> writes = List.of(
                 new Create("/e", null, CreateMode.EPHEMERAL, worker),
                 new Create("/b/e-", new byte[] {7}, CreateMode.EPHEMERAL_SEQUENTIAL, worker),
-                new Command.SetData(new ZnodePath("/missing"), null, Expected.version(3)),
+                new Command.SetData(new ZnodePath("/missing"), null, Expected.version(OptionalLong.of(3))),
                 new Command.SetAcl(new ZnodePath("/a"), acl(), OptionalLong.empty()),
                 new Command.SetQuota(new ZnodePath("/a"), Quota.NONE),
                 create("/gone", new byte[0]),
@@ -92,7 +92,7 @@ public final class States {
                         new Command.ReadData(new ZnodePath("/b")),
                         new Command.ReadChildren(ZnodePath.ROOT, ChildFilter.PERSISTENT, true))),
                 new Command.Multi(List.of(
-                        new Command.Check(new ZnodePath("/a"), Expected.version(1)),
+                        new Command.Check(new ZnodePath("/a"), Expected.version(OptionalLong.of(1))),
                         new Command.Delete(new ZnodePath("/a/\u00e4\u65e5"), Expected.ANY))));
         for (Command write : writes) {
             state = write(state, worker, write).next();

@@ -50,7 +50,7 @@ public enum Kind {
             case DELETE_TREE -> write(new Command.DeleteTree(CHILD, Expected.ANY, 1_000));
             case MULTI ->
                 write(new Command.Multi(List.of(
-                        new Command.Check(SampleTree.PARENT, Expected.version(0)),
+                        new Command.Check(SampleTree.PARENT, Expected.version(OptionalLong.of(0))),
                         new Command.CheckNotExists(NEW),
                         new Command.SetData(CHILD, SampleTree.value(), Expected.ANY))));
             case SET_ACL -> write(new Command.SetAcl(CHILD, Acl.WORLD_READ, OptionalLong.empty()));

@@ -1,6 +1,7 @@
 package io.grove.bench;
 
 import io.grove.machine.MachineState;
+import io.grove.server.history.KeptState;
 import io.grove.server.read.QueryReader;
 import io.grove.server.read.Viewer;
 import io.grove.server.request.Page;
@@ -39,6 +40,6 @@ public class ListBenchmark extends CoreBenchmark {
     /** One page. */
     @Benchmark
     public Reply page() {
-        return QueryReader.read(state, query, ANYBODY);
+        return QueryReader.read(KeptState.present(state), query, ANYBODY);
     }
 }

@@ -1,7 +1,6 @@
 package io.grove.server.read;
 
 import io.grove.access.Denial;
-import io.grove.machine.MachineState;
 import io.grove.server.history.KeptState;
 import io.grove.server.request.Query;
 import io.grove.server.request.RefusalReason;
@@ -28,12 +27,7 @@ public final class QueryReader {
 
     private QueryReader() {}
 
-    /** The reply to a query on the present state, or its refusal. */
-    public static Reply read(MachineState present, Query query, Viewer viewer) {
-        return read(KeptState.present(present), query, viewer);
-    }
-
-    /** The same on a state that may be a past one. */
+    /** The reply to a query on a state that may be a past one, or its refusal. */
     public static Reply read(KeptState kept, Query query, Viewer viewer) {
         return read(new Reading(kept, viewer, kept.accessOf(viewer.caller()), new PageBudget.Effort()), query);
     }

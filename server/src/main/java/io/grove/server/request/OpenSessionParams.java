@@ -28,11 +28,6 @@ public record OpenSessionParams(long timeoutMs, String clientName, Map<String, S
         this(timeoutMs, clientName, labels, Integer.MAX_VALUE);
     }
 
-    /** Without labels. */
-    public OpenSessionParams(long timeoutMs, String clientName) {
-        this(timeoutMs, clientName, Map.of());
-    }
-
     /** The part of a secret that the client can store. */
     public byte[] secret(byte[] secret) {
         return secret.length <= secretBytesMax ? secret : Arrays.copyOf(secret, secretBytesMax);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.command.Command;
 import io.grove.machine.MachineState;
+import io.grove.server.history.KeptState;
 import io.grove.server.request.Page;
 import io.grove.server.request.PageToken;
 import io.grove.server.request.Query;
@@ -175,11 +176,11 @@ class ChildrenReaderTest {
 
     @Test
     void aMissingZnodeHasNone() {
-        QueryReaderTest.assertNoNode(QueryReader.read(MachineState.EMPTY, all("/p"), ANYBODY), "/p");
+        QueryReaderTest.assertNoNode(QueryReader.read(KeptState.present(MachineState.EMPTY), all("/p"), ANYBODY), "/p");
     }
 
     private static Reply.Children children(MachineState state, Query.ListChildren query) {
-        return (Reply.Children) QueryReader.read(state, query, ANYBODY);
+        return (Reply.Children) QueryReader.read(KeptState.present(state), query, ANYBODY);
     }
 
     static Query.ListChildren all(String path) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grove.access.Duty;
 import io.grove.command.Command;
 import io.grove.machine.MachineState;
+import io.grove.server.history.KeptState;
 import io.grove.server.request.Page;
 import io.grove.server.request.PageToken;
 import io.grove.server.request.Query;
@@ -70,7 +71,7 @@ class QueryReaderTest {
     void oneSessionMeansOnesOwn() {
         Query own = new Query.ListEphemerals(SessionId.NONE, ZnodePath.ROOT, Page.FIRST);
 
-        assertThat(((Reply.Ephemerals) QueryReader.read(state, own, new Viewer(OTHER, Caller.ANONYMOUS))).paths())
+        assertThat(((Reply.Ephemerals) QueryReader.read(KeptState.present(state), own, new Viewer(OTHER, Caller.ANONYMOUS))).paths())
                 .containsExactly(path("/h"));
     }
 
@@ -125,7 +126,7 @@ class QueryReaderTest {
             queries.add(new Query.Get(path("/large")));
         }
         Reply.Batch batch = (Reply.Batch)
-                QueryReader.read(large, new Query.Batch(queries), new Viewer(SessionId.NONE, Caller.ANONYMOUS));
+                QueryReader.read(KeptState.present(large), new Query.Batch(queries), new Viewer(SessionId.NONE, Caller.ANONYMOUS));
 
         assertThat(batch.replies()).hasSize(10);
         assertThat(batch.replies().subList(0, 4)).allMatch(reply -> reply instanceof Reply.Node);
@@ -168,7 +169,7 @@ class QueryReaderTest {
     }
 
     private Reply read(Query query) {
-        return QueryReader.read(state, query, new Viewer(OWNER, Caller.ANONYMOUS));
+        return QueryReader.read(KeptState.present(state), query, new Viewer(OWNER, Caller.ANONYMOUS));
     }
 
     private List<String> ephemerals(SessionId session, String path) {

@@ -6,6 +6,7 @@ import io.grove.command.Command;
 import io.grove.command.Command.CreateParents;
 import io.grove.command.Command.IfExists;
 import io.grove.machine.MachineState;
+import io.grove.server.history.KeptState;
 import io.grove.server.request.Page;
 import io.grove.server.request.PageToken;
 import io.grove.server.request.Query;
@@ -140,9 +141,9 @@ class ReadAccessTest {
         Acl adminOnly = new Acl(List.of(new AclEntry(Identity.ANYONE, Permission.ADMIN.bit())));
         MachineState administrated = States.after(state, create("/admin", adminOnly));
 
-        assertThat(QueryReader.read(administrated, new Query.GetAcl(path("/admin")), STRANGER))
+        assertThat(QueryReader.read(KeptState.present(administrated), new Query.GetAcl(path("/admin")), STRANGER))
                 .isInstanceOf(Reply.AccessList.class);
-        assertNoAuth(QueryReader.read(administrated, new Query.Get(path("/admin")), STRANGER), "/admin");
+        assertNoAuth(QueryReader.read(KeptState.present(administrated), new Query.Get(path("/admin")), STRANGER), "/admin");
     }
 
     @Test
@@ -162,16 +163,16 @@ class ReadAccessTest {
                 new Command.SetQuota(path("/open/closed/missing"), quota(1)));
 
         Reply.Quotas first = (Reply.Quotas)
-                QueryReader.read(more, new Query.ListQuotas(ZnodePath.ROOT, new Page(1, null)), STRANGER);
+                QueryReader.read(KeptState.present(more), new Query.ListQuotas(ZnodePath.ROOT, new Page(1, null)), STRANGER);
         Reply.Quotas all =
-                (Reply.Quotas) QueryReader.read(more, new Query.ListQuotas(ZnodePath.ROOT, Page.FIRST), STRANGER);
+                (Reply.Quotas) QueryReader.read(KeptState.present(more), new Query.ListQuotas(ZnodePath.ROOT, Page.FIRST), STRANGER);
 
         assertThat(PageToken.parse(first.nextPageToken()).position()).isEqualTo("/open");
         assertThat(all.usages()).extracting(usage -> usage.path().value()).containsExactly("/open", "/open/none");
         assertNoAuth(
-                QueryReader.read(more, new Query.GetQuota(path("/open/closed/missing")), STRANGER),
+                QueryReader.read(KeptState.present(more), new Query.GetQuota(path("/open/closed/missing")), STRANGER),
                 "/open/closed/missing");
-        assertThat(QueryReader.read(more, new Query.GetQuota(path("/open/closed/inner")), STRANGER))
+        assertThat(QueryReader.read(KeptState.present(more), new Query.GetQuota(path("/open/closed/inner")), STRANGER))
                 .isInstanceOf(Reply.QuotaUsage.class);
     }
 
@@ -215,15 +216,15 @@ class ReadAccessTest {
         MachineState closed =
                 States.after(state, new Command.SetAcl(path("/zookeeper"), OF_ALICE, OptionalLong.empty()));
 
-        assertThat(QueryReader.read(closed, query, FRIEND)).isInstanceOf(Reply.Ephemerals.class);
-        assertThat(QueryReader.read(closed, query, new Viewer(new SessionId(1), Caller.ANONYMOUS)))
+        assertThat(QueryReader.read(KeptState.present(closed), query, FRIEND)).isInstanceOf(Reply.Ephemerals.class);
+        assertThat(QueryReader.read(KeptState.present(closed), query, new Viewer(new SessionId(1), Caller.ANONYMOUS)))
                 .isInstanceOf(Reply.Ephemerals.class);
-        assertThat(QueryReader.read(closed, query, STRANGER)).isInstanceOfSatisfying(Reply.Refusal.class, refusal -> {
+        assertThat(QueryReader.read(KeptState.present(closed), query, STRANGER)).isInstanceOfSatisfying(Reply.Refusal.class, refusal -> {
             assertThat(refusal.reason()).isEqualTo(RefusalReason.NO_AUTH);
             assertThat(refusal.message()).contains("ADMIN on /zookeeper", "duty OBSERVE");
         });
         Query unknown = new Query.ListEphemerals(new SessionId(99), ZnodePath.ROOT, Page.FIRST);
-        assertThat(((Reply.Refusal) QueryReader.read(closed, unknown, STRANGER)).reason())
+        assertThat(((Reply.Refusal) QueryReader.read(KeptState.present(closed), unknown, STRANGER)).reason())
                 .isEqualTo(RefusalReason.SESSION_EXPIRED);
     }
 
@@ -237,7 +238,7 @@ class ReadAccessTest {
     }
 
     private Reply read(Query query, Viewer viewer) {
-        return QueryReader.read(state, query, viewer);
+        return QueryReader.read(KeptState.present(state), query, viewer);
     }
 
     private static void assertNoAuth(Reply reply, String path) {

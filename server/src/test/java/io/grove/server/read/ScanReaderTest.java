@@ -3,6 +3,7 @@ package io.grove.server.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.machine.MachineState;
+import io.grove.server.history.KeptState;
 import io.grove.server.request.Page;
 import io.grove.server.request.PageToken;
 import io.grove.server.request.Query;
@@ -96,14 +97,14 @@ class ScanReaderTest {
         assertThat(paths(state, shallow.at(new Page(0, new PageToken(1, 1, "/a/c/x")))))
                 .containsExactly("/a/d");
         for (String elsewhere : new String[] {"/a-b", "/", "none", "/a/"}) {
-            Reply reply = QueryReader.read(state, shallow.at(new Page(0, new PageToken(1, 1, elsewhere))), ANYBODY);
+            Reply reply = QueryReader.read(KeptState.present(state), shallow.at(new Page(0, new PageToken(1, 1, elsewhere))), ANYBODY);
             assertThat(((Reply.Refusal) reply).reason()).isEqualTo(RefusalReason.BAD_ARGUMENTS);
         }
     }
 
     @Test
     void aMissingZnodeIsRefused() {
-        QueryReaderTest.assertNoNode(QueryReader.read(state, scan("/none", OptionalInt.empty(), 0), ANYBODY), "/none");
+        QueryReaderTest.assertNoNode(QueryReader.read(KeptState.present(state), scan("/none", OptionalInt.empty(), 0), ANYBODY), "/none");
     }
 
     /** Of all pages. */
@@ -114,7 +115,7 @@ class ScanReaderTest {
     static List<String> paths(MachineState state, Query.Scan query, Viewer viewer) {
         List<String> paths = new ArrayList<>();
         for (Query.Scan next = query; ; ) {
-            Reply.Scanned page = (Reply.Scanned) QueryReader.read(state, next, viewer);
+            Reply.Scanned page = (Reply.Scanned) QueryReader.read(KeptState.present(state), next, viewer);
             page.nodes().forEach(node -> paths.add(node.path().value()));
             if (page.nextPageToken().isEmpty()) {
                 return paths;
@@ -124,7 +125,7 @@ class ScanReaderTest {
     }
 
     private static Reply.Scanned scanned(MachineState state, Query.Scan query) {
-        return (Reply.Scanned) QueryReader.read(state, query, ANYBODY);
+        return (Reply.Scanned) QueryReader.read(KeptState.present(state), query, ANYBODY);
     }
 
     static Query.Scan scan(String path, OptionalInt depth, int pageSize) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grove.command.Command;
 import io.grove.machine.MachineState;
+import io.grove.server.history.KeptState;
 import io.grove.server.request.Page;
 import io.grove.server.request.PageToken;
 import io.grove.server.request.Query;
@@ -99,17 +100,14 @@ class SessionsReaderTest {
     void theTokenOfAnotherQuestionIsRefused() {
         MachineState state = States.after(
                 MachineState.EMPTY, States.create("/a", null), States.create("/b", null), States.create("/c", null));
-        Reply.Children children = (Reply.Children) QueryReader.read(
-                state,
-                new Query.ListChildren(ZnodePath.ROOT, Query.ChildSelection.ALL, Query.Detail.NAME, new Page(1, null)),
-                VIEWER);
+        Reply.Children children = (Reply.Children) QueryReader.read(KeptState.present(state), new Query.ListChildren(ZnodePath.ROOT, Query.ChildSelection.ALL, Query.Detail.NAME, new Page(1, null)), VIEWER);
         Page foreign = new Page(0, PageToken.parse(children.nextPageToken()));
 
-        assertThat(QueryReader.read(state, new Query.ListSessions(foreign, ""), VIEWER))
+        assertThat(QueryReader.read(KeptState.present(state), new Query.ListSessions(foreign, ""), VIEWER))
                 .isInstanceOf(Reply.Refusal.class);
     }
 
     private static Reply.Sessions read(MachineState state, Page page) {
-        return (Reply.Sessions) QueryReader.read(state, new Query.ListSessions(page, ""), VIEWER);
+        return (Reply.Sessions) QueryReader.read(KeptState.present(state), new Query.ListSessions(page, ""), VIEWER);
     }
 }

@@ -24,6 +24,7 @@ import io.grove.tree.Caller;
 import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -204,7 +205,7 @@ class ConfirmationsTest {
     }
 
     private Credential open(SessionStream stream, long timeoutMs) {
-        stream.open(new OpenSessionParams(timeoutMs, "test"));
+        stream.open(new OpenSessionParams(timeoutMs, "test", Map.of()));
         ensemble.time.advance(100);
         OutboundFrame.Opened opened = (OutboundFrame.Opened) stream.outbox().poll();
         return new Credential(opened.sessionId(), opened.secret());

@@ -20,6 +20,7 @@ import io.grove.tree.Caller;
 import io.grove.tree.ZnodePath;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** A read that takes long is computed on another thread, and yet is answered in order. */
@@ -92,7 +93,7 @@ class CostlyReadOrderTest {
 
     private SessionStream opened() {
         SessionStream stream = core.pipeline().connect(Caller.ANONYMOUS, member.time(), () -> {}, AnswerEncoder.NONE);
-        stream.open(new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "test"));
+        stream.open(new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "test", Map.of()));
         member.time().advance(500);
         assertThat(frames(stream)).first().isInstanceOf(OutboundFrame.Opened.class);
         return stream;

@@ -25,6 +25,7 @@ import io.grove.tree.SystemPaths;
 import io.grove.tree.ZnodePath;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
@@ -185,7 +186,7 @@ class EnsembleDutiesTest {
         Answer opened = done(ensemble.cores
                 .get(1)
                 .pipeline()
-                .openSession(new OpenSessionParams(10_000, "a client"), Caller.ANONYMOUS, WAIT_MS));
+                .openSession(new OpenSessionParams(10_000, "a client", Map.of()), Caller.ANONYMOUS, WAIT_MS));
         return ((Reply.SessionOpened) opened.reply()).sessionId();
     }
 

@@ -22,6 +22,7 @@ import io.grove.tree.ZnodePath;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,7 +38,7 @@ class EventLoopWorkTest {
 
     @BeforeEach
     void open() {
-        stream.open(new OpenSessionParams(30_000, "test"));
+        stream.open(new OpenSessionParams(30_000, "test", Map.of()));
         member.time().advance(50);
         assertThat(stream.outbox().poll()).isInstanceOf(OutboundFrame.Opened.class);
     }

@@ -16,6 +16,7 @@ import io.grove.server.session.AnswerEncoder;
 import io.grove.server.session.OutboundFrame;
 import io.grove.tree.Caller;
 import io.grove.tree.ZnodePath;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -101,7 +102,7 @@ class HeartbeatsTest {
 
         assertRefusedAtOnce(session);
         SessionStream opening = connect(follower);
-        opening.open(new OpenSessionParams(TIMEOUT_MS, "test"));
+        opening.open(new OpenSessionParams(TIMEOUT_MS, "test", Map.of()));
         assertNoLeader(opening);
     }
 
@@ -123,7 +124,7 @@ class HeartbeatsTest {
     }
 
     private Credential open(SessionStream stream) {
-        stream.open(new OpenSessionParams(TIMEOUT_MS, "test"));
+        stream.open(new OpenSessionParams(TIMEOUT_MS, "test", Map.of()));
         ensemble.time.advance(100);
         OutboundFrame.Opened opened = (OutboundFrame.Opened) stream.outbox().poll();
         return new Credential(opened.sessionId(), opened.secret());

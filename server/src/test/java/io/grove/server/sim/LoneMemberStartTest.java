@@ -7,6 +7,7 @@ import io.grove.server.request.OpenSessionParams;
 import io.grove.server.session.AnswerEncoder;
 import io.grove.server.session.OutboundFrame;
 import io.grove.tree.Caller;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** A client that comes before the only member leads has no other member to try. */
@@ -20,7 +21,7 @@ class LoneMemberStartTest {
         SessionStream stream =
                 member.core().pipeline().connect(Caller.ANONYMOUS, member.time(), () -> {}, AnswerEncoder.NONE);
 
-        stream.open(new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "early"));
+        stream.open(new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "early", Map.of()));
         assertThat(stream.outbox().poll()).isNull();
 
         member.lead();

@@ -15,6 +15,7 @@ import io.grove.testing.States;
 import io.grove.tree.Caller;
 import io.grove.tree.ZnodePath;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** A client of ZooKeeper returns with a recursive watch, and has missed more than the history holds. */
@@ -47,7 +48,7 @@ class LongCatchUpTest {
         SessionStream stream = member.core()
                 .pipeline()
                 .connectUnnumbered(Caller.ANONYMOUS, member.time(), () -> {}, AnswerEncoder.NONE);
-        stream.open(new OpenSessionParams(30_000, "test"));
+        stream.open(new OpenSessionParams(30_000, "test", Map.of()));
         member.time().advance(50);
         assertThat(stream.outbox().poll()).isInstanceOf(OutboundFrame.Opened.class);
         long seenZxid = member.core().state().zxid();

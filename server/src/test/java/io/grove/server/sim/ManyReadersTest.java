@@ -17,6 +17,7 @@ import io.grove.tree.Caller;
 import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -53,7 +54,7 @@ class ManyReadersTest {
         SessionStream stream = member.core()
                 .pipeline()
                 .connectUnnumbered(Caller.ANONYMOUS, member.time(), () -> {}, AnswerEncoder.NONE);
-        stream.open(new OpenSessionParams(30_000, "test"));
+        stream.open(new OpenSessionParams(30_000, "test", Map.of()));
         member.time().advance(50);
         assertThat(stream.outbox().poll()).isInstanceOf(OutboundFrame.Opened.class);
         return stream;

@@ -14,6 +14,7 @@ import io.grove.tree.Caller;
 import io.grove.tree.CreateMode;
 import io.grove.tree.SessionId;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -164,7 +165,7 @@ class ReadRoundsTest {
     void aSessionWhoseExpiryIsProposedGetsNoAnswer(boolean atLeader) {
         SessionStream stream =
                 node(atLeader).core().pipeline().connect(Caller.ANONYMOUS, ensemble.time, () -> {}, AnswerEncoder.NONE);
-        stream.open(new OpenSessionParams(1_000, "test"));
+        stream.open(new OpenSessionParams(1_000, "test", Map.of()));
         ensemble.time.advance(SOON_MS);
         SessionId session = ((OutboundFrame.Opened) stream.outbox().poll()).sessionId();
         ensemble.log.commitDelayMs(TICK_MS);

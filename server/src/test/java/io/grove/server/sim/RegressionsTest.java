@@ -8,6 +8,7 @@ import io.grove.server.session.AnswerEncoder;
 import io.grove.server.session.OutboundFrame;
 import io.grove.tree.Caller;
 import io.grove.tree.SessionId;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** What seeds of the simulation have found, each as the shortest history that shows it. */
@@ -20,7 +21,7 @@ class RegressionsTest {
         ensemble.time.advance(2_000);
         SessionStream stream =
                 ensemble.cores.get(0).pipeline().connect(Caller.ANONYMOUS, ensemble.time, () -> {}, AnswerEncoder.NONE);
-        stream.open(new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "test"));
+        stream.open(new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "test", Map.of()));
         ensemble.time.advance(5_000);
         SessionId session = ((OutboundFrame.Opened) stream.outbox().poll()).sessionId();
 

@@ -231,7 +231,7 @@ class RevocationSimulationTest {
             this.watched = watched;
             node = member.clock();
             stream = member.core().pipeline().connect(Caller.ANONYMOUS, node, this::drain, AnswerEncoder.NONE);
-            node.execute(() -> stream.open(new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "ann")));
+            node.execute(() -> stream.open(new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "ann", Map.of())));
         }
 
         private void drain() {

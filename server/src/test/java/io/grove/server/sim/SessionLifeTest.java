@@ -162,11 +162,11 @@ class SessionLifeTest {
         Map<String, String> tooMany = new LinkedHashMap<>(most);
         tooMany.put("one", "more");
         for (OpenSessionParams params : List.of(
-                new OpenSessionParams(TIMEOUT_MS, "n".repeat(201)),
+                new OpenSessionParams(TIMEOUT_MS, "n".repeat(201), Map.of()),
                 new OpenSessionParams(TIMEOUT_MS, "", tooMany),
                 new OpenSessionParams(TIMEOUT_MS, "", Map.of("k".repeat(201), "")),
                 new OpenSessionParams(TIMEOUT_MS, "", Map.of("", "v".repeat(201))),
-                new OpenSessionParams(TIMEOUT_MS, "two\nlines"),
+                new OpenSessionParams(TIMEOUT_MS, "two\nlines", Map.of()),
                 new OpenSessionParams(TIMEOUT_MS, "", Map.of("color", "\u001b[31m")))) {
             SessionStream refused = connect(0);
             refused.open(params);
@@ -180,7 +180,7 @@ class SessionLifeTest {
         MemberCore member = ensemble.cores.get(0);
         // Ten at once, so that some are not applied yet when the next one is checked.
         for (int i = 0; i < 3 * SimEnsemble.SESSIONS_MAX; i++) {
-            var unused = member.pipeline().openSession(new OpenSessionParams(TIMEOUT_MS, ""), Caller.ANONYMOUS, 500);
+            var unused = member.pipeline().openSession(new OpenSessionParams(TIMEOUT_MS, "", Map.of()), Caller.ANONYMOUS, 500);
             ensemble.time.advance(i % 10 == 0 ? 10 : 0);
         }
         ensemble.time.advance(500);
@@ -189,15 +189,15 @@ class SessionLifeTest {
                 .isBetween(SimEnsemble.SESSIONS_MAX * 96 / 100, SimEnsemble.SESSIONS_MAX * 98 / 100);
         for (int i = 0; i < 20; i++) {
             Caller other = Caller.ANONYMOUS.with(new Identity(Identity.IP, "10.0.0." + i));
-            var unused = member.pipeline().openSession(new OpenSessionParams(TIMEOUT_MS, ""), other, 500);
+            var unused = member.pipeline().openSession(new OpenSessionParams(TIMEOUT_MS, "", Map.of()), other, 500);
         }
         ensemble.time.advance(500);
         assertThat(ensemble.oracle.state().sessions().clientCount()).isEqualTo(SimEnsemble.SESSIONS_MAX);
 
         Answer refused = member.pipeline()
-                .openSession(new OpenSessionParams(TIMEOUT_MS, ""), Caller.ANONYMOUS, 500)
+                .openSession(new OpenSessionParams(TIMEOUT_MS, "", Map.of()), Caller.ANONYMOUS, 500)
                 .join();
-        stream.open(new OpenSessionParams(TIMEOUT_MS, ""));
+        stream.open(new OpenSessionParams(TIMEOUT_MS, "", Map.of()));
 
         assertThat(((Reply.Refusal) refused.reply()).reason()).isEqualTo(RefusalReason.OVERLOADED);
         OutboundFrame.Ended ended = (OutboundFrame.Ended) stream.outbox().poll();
@@ -231,7 +231,7 @@ class SessionLifeTest {
     }
 
     private Credential open(SessionStream on, long timeoutMs) {
-        on.open(new OpenSessionParams(timeoutMs, "test"));
+        on.open(new OpenSessionParams(timeoutMs, "test", Map.of()));
         ensemble.time.advance(500);
         OutboundFrame.Opened opened = (OutboundFrame.Opened) on.outbox().poll();
         return new Credential(opened.sessionId(), opened.secret());

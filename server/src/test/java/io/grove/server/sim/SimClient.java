@@ -161,7 +161,7 @@ final class SimClient implements SimTransport.Listener {
         SessionId known = sessionId;
         byte[] knownSecret = secret;
         if (known == null || knownSecret == null) {
-            connected.say(stream -> stream.open(new OpenSessionParams(TIMEOUT_MS, "simulated")));
+            connected.say(stream -> stream.open(new OpenSessionParams(TIMEOUT_MS, "simulated", Map.of())));
         } else {
             long seen = ensemble.oracle.sabotage.seen(lastZxidSeen);
             connected.say(stream -> stream.attach(new Credential(known, knownSecret), seen));

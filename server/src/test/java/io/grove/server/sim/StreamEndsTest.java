@@ -27,6 +27,7 @@ import io.grove.tree.SessionId;
 import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -82,7 +83,7 @@ class StreamEndsTest {
     @Test
     void aStreamThatIsNotAttachedYetKeepsLittle() {
         SessionStream stream = connect(ensemble.cores.get(0));
-        stream.open(new OpenSessionParams(TIMEOUT_MS, "test"));
+        stream.open(new OpenSessionParams(TIMEOUT_MS, "test", Map.of()));
         byte[] data = new byte[2_000];
         for (int i = 1; i <= 6; i++) {
             stream.submit(
@@ -169,7 +170,7 @@ class StreamEndsTest {
         for (int i = 0; i < 100; i++) {
             for (MemberCore member : fresh.cores) {
                 var unused = member.pipeline()
-                        .openSession(new OpenSessionParams(TIMEOUT_MS, "test"), Caller.ANONYMOUS, 5_000);
+                        .openSession(new OpenSessionParams(TIMEOUT_MS, "test", Map.of()), Caller.ANONYMOUS, 5_000);
             }
             fresh.time.advance(1);
         }
@@ -188,7 +189,7 @@ class StreamEndsTest {
     }
 
     private Credential opened(SessionStream stream) {
-        stream.open(new OpenSessionParams(TIMEOUT_MS, "test"));
+        stream.open(new OpenSessionParams(TIMEOUT_MS, "test", Map.of()));
         ensemble.time.advance(500);
         OutboundFrame.Opened opened = (OutboundFrame.Opened) stream.outbox().poll();
         return new Credential(opened.sessionId(), opened.secret());

@@ -317,7 +317,7 @@ class TenantLimitsTest {
 
         assertThat(List.of(
                         new Command.Delete(path.child("missing"), Expected.ANY),
-                        new Command.Delete(path, Expected.version(7)),
+                        new Command.Delete(path, Expected.version(OptionalLong.of(7))),
                         new Command.Delete(path.parent(), Expected.ANY),
                         new Command.DeleteTree(path.parent(), Expected.ANY, 1),
                         new Command.Multi(List.of(delete, delete)),
@@ -457,7 +457,7 @@ class TenantLimitsTest {
                     ? node.core().pipeline().connect(caller, node.clock(), this::drain, AnswerEncoder.NONE)
                     : node.core().pipeline().connectUnnumbered(caller, node.clock(), this::drain, AnswerEncoder.NONE);
             if (resumed == null) {
-                stream.open(new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "client"));
+                stream.open(new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "client", Map.of()));
             } else {
                 stream.attach(resumed, 0);
             }

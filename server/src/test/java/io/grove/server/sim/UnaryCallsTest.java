@@ -17,6 +17,7 @@ import io.grove.tree.Caller;
 import io.grove.tree.CreateMode;
 import io.grove.tree.SessionId;
 import io.grove.tree.ZnodePath;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -129,7 +130,7 @@ class UnaryCallsTest {
         Reply.SessionOpened opened = (Reply.SessionOpened) done(ensemble.cores
                         .get(1)
                         .pipeline()
-                        .openSession(new OpenSessionParams(99_999, "test"), Caller.ANONYMOUS, WAIT_MS))
+                        .openSession(new OpenSessionParams(99_999, "test", Map.of()), Caller.ANONYMOUS, WAIT_MS))
                 .reply();
         assertThat(opened.timeoutMs()).isEqualTo(SimEnsemble.SESSION_TIMEOUT_MS);
         Credential wrong = new Credential(opened.sessionId(), new byte[32]);
@@ -155,7 +156,7 @@ class UnaryCallsTest {
         Reply.SessionOpened opened = (Reply.SessionOpened) done(ensemble.cores
                         .get(0)
                         .pipeline()
-                        .openSession(new OpenSessionParams(10, "test"), Caller.ANONYMOUS, WAIT_MS))
+                        .openSession(new OpenSessionParams(10, "test", Map.of()), Caller.ANONYMOUS, WAIT_MS))
                 .reply();
         Credential credential = new Credential(opened.sessionId(), opened.secret());
         for (int i = 0; i < 10; i++) {

@@ -18,6 +18,7 @@ import io.grove.tree.Identity;
 import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** A stream whose password waits behind wrong ones: nothing overtakes it, and nothing shows its verdict early. */
@@ -114,7 +115,7 @@ class WaitingPasswordTest {
 
     /** Opens a session; then its address tries 30 wrong passwords at another port. */
     private SessionStream opened(SessionStream stream) {
-        stream.open(new OpenSessionParams(4_000, "test"));
+        stream.open(new OpenSessionParams(4_000, "test", Map.of()));
         member.time().advance(50);
         assertThat(stream.outbox().poll()).isInstanceOf(OutboundFrame.Opened.class);
         slowDown(30);

@@ -16,6 +16,7 @@ import io.grove.tree.Caller;
 import io.grove.tree.ZnodePath;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
@@ -76,7 +77,7 @@ class WatchLimitsTest {
     private static SessionStream opened(SimMember member) {
         SessionStream stream =
                 member.core().pipeline().connect(Caller.ANONYMOUS, member.time(), () -> {}, AnswerEncoder.NONE);
-        stream.open(new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "test"));
+        stream.open(new OpenSessionParams(SimEnsemble.SESSION_TIMEOUT_MS, "test", Map.of()));
         member.time().advance(50);
         assertThat(stream.outbox().poll()).isInstanceOf(OutboundFrame.Opened.class);
         return stream;
