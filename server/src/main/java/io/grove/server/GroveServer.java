@@ -117,7 +117,7 @@ public final class GroveServer implements AutoCloseable {
         endpoints = new ClientEndpoints(services, peers.calls(), tls);
         new MemberGauges(replication.core())
                 .register(observation.meters(), replication, endpoints.grpc(), certificates);
-        EnsembleGauges.register(observation.meters(), config, replication.membership());
+        MemberGauges.registerEnsemble(observation.meters(), config, replication.membership());
     }
 
     RatisNode log() {

@@ -2,8 +2,12 @@ package io.grove.server;
 
 import io.grove.replication.ReplicatedLog;
 import io.grove.replication.ReplicationStatus;
+import io.grove.server.config.GroveConfig;
+import io.grove.server.config.Settings;
+import io.grove.server.config.SourceCommit;
 import io.grove.server.digest.DigestExchange;
 import io.grove.server.endpoint.grpc.GrpcEndpoint;
+import io.grove.server.members.Description;
 import io.grove.server.metrics.ServerMeter;
 import io.grove.server.metrics.ServerMeters;
 import io.grove.server.pipeline.CoreCounts;
@@ -14,10 +18,33 @@ import io.micrometer.core.instrument.Tags;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
 /** The gauges and their sources. A gauge reads its source whenever it is read, by Prometheus or by the console. */
 record MemberGauges(MemberCore core) {
+    /** The gauges about the ensemble and its settings, which alerts compare with others. */
+    static void registerEnsemble(ServerMeters meters, GroveConfig config, MembershipParts membership) {
+        Supplier<Description> members = membership.administration()::describe;
+        long silenceMsMax = CoreSettings.silenceMsMax(config);
+        meters.gauge(
+                ServerMeter.VOTERS, () -> members.get().membership().voters().size());
+        meters.gauge(ServerMeter.VOTERS_SPARE, () -> {
+            var spare = members.get().spareVoters(silenceMsMax);
+            return spare.isPresent() ? spare.getAsInt() : Double.NaN;
+        });
+        meters.gauge(ServerMeter.REPLICAS_MISMATCHED, membership::mismatches);
+        meters.gauge(ServerMeter.SESSIONS_LIMIT, () -> config.get(Settings.SESSIONS_MAX));
+        Tags versions = Tags.of(
+                "version",
+                ServerVersion.read(),
+                "commit",
+                SourceCommit.NAME,
+                "java",
+                Runtime.version().toString());
+        meters.gauge(ServerMeter.BUILD, versions, () -> 1);
+    }
+
     /** The issuers are known only after the start has read their file. */
     static void registerIssuers(ServerMeters meters, Tokens tokens) {
         Map<String, DoubleSupplier> ages = tokens.keyAges();

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -245,7 +246,7 @@ public final class ChangeHistory {
             }
         }
         List<WatchEvent> events = missed.events();
-        return new Replay(events.size() <= eventsMax ? events : LastEvents.of(events), false);
+        return new Replay(events.size() <= eventsMax ? events : lastEvents(events), false);
     }
 
     private static Iterator<Placed> inOrder(List<RecentChanges> parts, long fromZxid, Watch watch) {
@@ -261,5 +262,24 @@ public final class ChangeHistory {
     /** RESYNC for a watch that may have missed events up to this zxid. */
     public static Replay resync(long zxid, Watch watch) {
         return new Replay(List.of(WatchEvent.resync(zxid, watch)), watch.mode().isOneShot());
+    }
+
+    /** A znode itself, or its children. */
+    private record Subject(ZnodePath path, boolean isChildren) {}
+
+    /** Of each znode the last event; one that was created and then set still counts as created. */
+    private static List<WatchEvent> lastEvents(List<WatchEvent> events) {
+        Map<Subject, WatchEvent> last = new LinkedHashMap<>();
+        for (WatchEvent event : events) {
+            Subject subject = new Subject(event.path(), event.type() == WatchEventType.NODE_CHILDREN_CHANGED);
+            WatchEvent before = last.get(subject);
+            if (before == null
+                    || before.type() != WatchEventType.NODE_CREATED
+                    || event.type() != WatchEventType.NODE_DATA_CHANGED) {
+                last.remove(subject);
+                last.put(subject, event);
+            }
+        }
+        return List.copyOf(last.values());
     }
 }
