@@ -48,7 +48,7 @@ final class YamlText {
 
     private static MappingNode mapping(Map<String, @Nullable Object> fields) {
         List<NodeTuple> tuples = new ArrayList<>();
-fields.forEach((name, value) -> tuples.add(new NodeTuple(key(name), node(value))));
+        fields.forEach((name, value) -> tuples.add(new NodeTuple(key(name), node(value))));
         return new MappingNode(Tag.MAP, tuples, tuples.isEmpty() ? FlowStyle.FLOW : FlowStyle.BLOCK);
     }
 

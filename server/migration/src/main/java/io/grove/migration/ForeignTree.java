@@ -111,7 +111,9 @@ final class ForeignTree {
     }
 
     private static List<String> names(String path) {
-        return Arrays.stream(path.split("/", -1)).filter(name -> !name.isEmpty()).toList();
+        return Arrays.stream(path.split("/", -1))
+                .filter(name -> !name.isEmpty())
+                .toList();
     }
 
     private static String parent(String path) {

@@ -148,8 +148,7 @@ final class LeaderSteps {
             throw new ChangeRefusedException(
                     RefusalReason.QUORUM_AT_RISK, "it is the last voter: without it there is no ensemble");
         }
-        if (isForced
-                || waitedAsLeader(ANSWER_MS, () -> risk(wanted, living()).isEmpty())) {
+        if (isForced || waitedAsLeader(ANSWER_MS, () -> risk(wanted, living()).isEmpty())) {
             return;
         }
         Optional<String> risk = risk(wanted, living());

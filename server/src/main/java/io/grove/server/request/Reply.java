@@ -299,8 +299,6 @@ public sealed interface Reply {
             return new Refusal(RefusalReason.NO_AUTH, denial.text(), facts, -1);
         }
 
-        
-
         /** A limit is reached; the client may try again after this time. */
         public static Refusal overloaded(Overload limit, String message, long retryAfterMs) {
             return new Refusal(

@@ -71,7 +71,9 @@ class QueryReaderTest {
     void oneSessionMeansOnesOwn() {
         Query own = new Query.ListEphemerals(SessionId.NONE, ZnodePath.ROOT, Page.FIRST);
 
-        assertThat(((Reply.Ephemerals) QueryReader.read(KeptState.present(state), own, new Viewer(OTHER, Caller.ANONYMOUS))).paths())
+        assertThat(((Reply.Ephemerals)
+                                QueryReader.read(KeptState.present(state), own, new Viewer(OTHER, Caller.ANONYMOUS)))
+                        .paths())
                 .containsExactly(path("/h"));
     }
 
@@ -125,8 +127,8 @@ class QueryReaderTest {
         for (int i = 0; i < 10; i++) {
             queries.add(new Query.Get(path("/large")));
         }
-        Reply.Batch batch = (Reply.Batch)
-                QueryReader.read(KeptState.present(large), new Query.Batch(queries), new Viewer(SessionId.NONE, Caller.ANONYMOUS));
+        Reply.Batch batch = (Reply.Batch) QueryReader.read(
+                KeptState.present(large), new Query.Batch(queries), new Viewer(SessionId.NONE, Caller.ANONYMOUS));
 
         assertThat(batch.replies()).hasSize(10);
         assertThat(batch.replies().subList(0, 4)).allMatch(reply -> reply instanceof Reply.Node);

@@ -143,7 +143,8 @@ class ReadAccessTest {
 
         assertThat(QueryReader.read(KeptState.present(administrated), new Query.GetAcl(path("/admin")), STRANGER))
                 .isInstanceOf(Reply.AccessList.class);
-        assertNoAuth(QueryReader.read(KeptState.present(administrated), new Query.Get(path("/admin")), STRANGER), "/admin");
+        assertNoAuth(
+                QueryReader.read(KeptState.present(administrated), new Query.Get(path("/admin")), STRANGER), "/admin");
     }
 
     @Test
@@ -162,10 +163,10 @@ class ReadAccessTest {
                 new Command.SetQuota(path("/open/closed/inner"), quota(1)),
                 new Command.SetQuota(path("/open/closed/missing"), quota(1)));
 
-        Reply.Quotas first = (Reply.Quotas)
-                QueryReader.read(KeptState.present(more), new Query.ListQuotas(ZnodePath.ROOT, new Page(1, null)), STRANGER);
-        Reply.Quotas all =
-                (Reply.Quotas) QueryReader.read(KeptState.present(more), new Query.ListQuotas(ZnodePath.ROOT, Page.FIRST), STRANGER);
+        Reply.Quotas first = (Reply.Quotas) QueryReader.read(
+                KeptState.present(more), new Query.ListQuotas(ZnodePath.ROOT, new Page(1, null)), STRANGER);
+        Reply.Quotas all = (Reply.Quotas)
+                QueryReader.read(KeptState.present(more), new Query.ListQuotas(ZnodePath.ROOT, Page.FIRST), STRANGER);
 
         assertThat(PageToken.parse(first.nextPageToken()).position()).isEqualTo("/open");
         assertThat(all.usages()).extracting(usage -> usage.path().value()).containsExactly("/open", "/open/none");
@@ -219,10 +220,11 @@ class ReadAccessTest {
         assertThat(QueryReader.read(KeptState.present(closed), query, FRIEND)).isInstanceOf(Reply.Ephemerals.class);
         assertThat(QueryReader.read(KeptState.present(closed), query, new Viewer(new SessionId(1), Caller.ANONYMOUS)))
                 .isInstanceOf(Reply.Ephemerals.class);
-        assertThat(QueryReader.read(KeptState.present(closed), query, STRANGER)).isInstanceOfSatisfying(Reply.Refusal.class, refusal -> {
-            assertThat(refusal.reason()).isEqualTo(RefusalReason.NO_AUTH);
-            assertThat(refusal.message()).contains("ADMIN on /zookeeper", "duty OBSERVE");
-        });
+        assertThat(QueryReader.read(KeptState.present(closed), query, STRANGER))
+                .isInstanceOfSatisfying(Reply.Refusal.class, refusal -> {
+                    assertThat(refusal.reason()).isEqualTo(RefusalReason.NO_AUTH);
+                    assertThat(refusal.message()).contains("ADMIN on /zookeeper", "duty OBSERVE");
+                });
         Query unknown = new Query.ListEphemerals(new SessionId(99), ZnodePath.ROOT, Page.FIRST);
         assertThat(((Reply.Refusal) QueryReader.read(KeptState.present(closed), unknown, STRANGER)).reason())
                 .isEqualTo(RefusalReason.SESSION_EXPIRED);

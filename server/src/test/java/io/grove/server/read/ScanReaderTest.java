@@ -97,14 +97,16 @@ class ScanReaderTest {
         assertThat(paths(state, shallow.at(new Page(0, new PageToken(1, 1, "/a/c/x")))))
                 .containsExactly("/a/d");
         for (String elsewhere : new String[] {"/a-b", "/", "none", "/a/"}) {
-            Reply reply = QueryReader.read(KeptState.present(state), shallow.at(new Page(0, new PageToken(1, 1, elsewhere))), ANYBODY);
+            Reply reply = QueryReader.read(
+                    KeptState.present(state), shallow.at(new Page(0, new PageToken(1, 1, elsewhere))), ANYBODY);
             assertThat(((Reply.Refusal) reply).reason()).isEqualTo(RefusalReason.BAD_ARGUMENTS);
         }
     }
 
     @Test
     void aMissingZnodeIsRefused() {
-        QueryReaderTest.assertNoNode(QueryReader.read(KeptState.present(state), scan("/none", OptionalInt.empty(), 0), ANYBODY), "/none");
+        QueryReaderTest.assertNoNode(
+                QueryReader.read(KeptState.present(state), scan("/none", OptionalInt.empty(), 0), ANYBODY), "/none");
     }
 
     /** Of all pages. */

@@ -100,7 +100,10 @@ class SessionsReaderTest {
     void theTokenOfAnotherQuestionIsRefused() {
         MachineState state = States.after(
                 MachineState.EMPTY, States.create("/a", null), States.create("/b", null), States.create("/c", null));
-        Reply.Children children = (Reply.Children) QueryReader.read(KeptState.present(state), new Query.ListChildren(ZnodePath.ROOT, Query.ChildSelection.ALL, Query.Detail.NAME, new Page(1, null)), VIEWER);
+        Reply.Children children = (Reply.Children) QueryReader.read(
+                KeptState.present(state),
+                new Query.ListChildren(ZnodePath.ROOT, Query.ChildSelection.ALL, Query.Detail.NAME, new Page(1, null)),
+                VIEWER);
         Page foreign = new Page(0, PageToken.parse(children.nextPageToken()));
 
         assertThat(QueryReader.read(KeptState.present(state), new Query.ListSessions(foreign, ""), VIEWER))

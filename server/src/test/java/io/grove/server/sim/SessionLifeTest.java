@@ -180,7 +180,8 @@ class SessionLifeTest {
         MemberCore member = ensemble.cores.get(0);
         // Ten at once, so that some are not applied yet when the next one is checked.
         for (int i = 0; i < 3 * SimEnsemble.SESSIONS_MAX; i++) {
-            var unused = member.pipeline().openSession(new OpenSessionParams(TIMEOUT_MS, "", Map.of()), Caller.ANONYMOUS, 500);
+            var unused = member.pipeline()
+                    .openSession(new OpenSessionParams(TIMEOUT_MS, "", Map.of()), Caller.ANONYMOUS, 500);
             ensemble.time.advance(i % 10 == 0 ? 10 : 0);
         }
         ensemble.time.advance(500);

@@ -83,7 +83,8 @@ public final class BenchCommand extends ConnectedCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-        BenchPlan plan = fromArguments(() -> new BenchPlan(workload, clients, outstanding, valueBytes, warmup, duration));
+        BenchPlan plan =
+                fromArguments(() -> new BenchPlan(workload, clients, outstanding, valueBytes, warmup, duration));
         Reachability.require(connection().servers(), connection().waiting());
         try {
             BenchResult result = new BenchRun(connection().clientConfig(), plan).run(output()::remark);

@@ -122,7 +122,10 @@ public final class Completion {
     }
 
     private List<String> optionNames() {
-        return command.getCommandSpec().options().stream().filter(option -> !option.hidden()).map(OptionSpec::longestName).toList();
+        return command.getCommandSpec().options().stream()
+                .filter(option -> !option.hidden())
+                .map(OptionSpec::longestName)
+                .toList();
     }
 
     private List<String> values(ArgSpec argument) {

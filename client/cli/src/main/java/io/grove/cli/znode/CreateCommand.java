@@ -91,11 +91,11 @@ public final class CreateCommand extends ClientCommand {
 
     private CreateOptions options() {
         return fromArguments(() -> new CreateOptions(
-                    mode(),
-                    Optional.ofNullable(acl),
-                    Optional.ofNullable(ttl),
-                    ifExists,
-                    withParents ? CreateParents.PERSISTENT : CreateParents.NO));
+                mode(),
+                Optional.ofNullable(acl),
+                Optional.ofNullable(ttl),
+                ifExists,
+                withParents ? CreateParents.PERSISTENT : CreateParents.NO));
     }
 
     private CreateMode mode() {

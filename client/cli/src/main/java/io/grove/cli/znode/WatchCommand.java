@@ -148,11 +148,11 @@ public final class WatchCommand extends ClientCommand {
 
     private WatchOptions options() {
         return fromArguments(() -> new WatchOptions(
-                    types,
-                    depth == null ? OptionalInt.empty() : OptionalInt.of(depth),
-                    withData ? WatchOptions.Detail.DATA : WatchOptions.Detail.PATH,
-                    Output.optional(fromZxid),
-                    false));
+                types,
+                depth == null ? OptionalInt.empty() : OptionalInt.of(depth),
+                withData ? WatchOptions.Detail.DATA : WatchOptions.Detail.PATH,
+                Output.optional(fromZxid),
+                false));
     }
 
     private final class Printer implements WatchListener {

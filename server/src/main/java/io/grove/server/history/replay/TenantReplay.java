@@ -57,8 +57,7 @@ public final class TenantReplay implements Replay.Listener {
     }
 
     /** Ends a replay that would begin long before the tenant. */
-    private static final class TooEarlyException extends IOException {
-    }
+    private static final class TooEarlyException extends IOException {}
 
     /** Writes to a stream, which should have a buffer. */
     public TenantReplay(Question question, Supplier<MachineState> present, OutputStream out) {

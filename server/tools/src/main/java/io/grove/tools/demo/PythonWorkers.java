@@ -13,7 +13,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param obstacle why no worker can run; null when one can
  */
-record PythonWorkers(Path examples, Path stubs, @Nullable String python, @Nullable String obstacle) {
+record PythonWorkers(
+        Path examples,
+        Path stubs,
+        @Nullable String python,
+        @Nullable String obstacle) {
     private static final String INSTALL =
             "Debian: apt-get install python3-grpcio protobuf-compiler protobuf-compiler-grpc libprotobuf-dev";
 

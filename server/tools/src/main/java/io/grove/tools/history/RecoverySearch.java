@@ -179,7 +179,10 @@ final class RecoverySearch implements Replay.Listener {
                 }
             }
         }
-        List<String> quotas = state.quotas().paths().stream().filter(limited -> limited.isWithin(top)).map(limited -> moved(limited, top, target)).toList();
+        List<String> quotas = state.quotas().paths().stream()
+                .filter(limited -> limited.isWithin(top))
+                .map(limited -> moved(limited, top, target))
+                .toList();
         return new Branch(znodes, quotas);
     }
 

@@ -76,7 +76,10 @@ public record ReplayedPast(History history, Runnable closer, Consumer<String> re
                 }
             }
         }
-        List<String> quotas = state.quotas().paths().stream().filter(limited -> limited.isWithin(top)).map(ZnodePath::value).toList();
+        List<String> quotas = state.quotas().paths().stream()
+                .filter(limited -> limited.isWithin(top))
+                .map(ZnodePath::value)
+                .toList();
         return new Then(
                 state.zxid(), Instant.ofEpochMilli(state.timeMs()), Subtree.of(top.value(), znodes), lists, quotas);
     }

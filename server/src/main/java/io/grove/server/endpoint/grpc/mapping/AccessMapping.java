@@ -179,7 +179,10 @@ public final class AccessMapping {
     }
 
     private static Duty duty(io.grove.api.v1.Duty duty) {
-        return Arrays.stream(Duty.values()).filter(known -> toProto(known) == duty).findFirst().orElseThrow(() -> RefusedException.badArguments("a duty is not one that this member knows"));
+        return Arrays.stream(Duty.values())
+                .filter(known -> toProto(known) == duty)
+                .findFirst()
+                .orElseThrow(() -> RefusedException.badArguments("a duty is not one that this member knows"));
     }
 
     private static io.grove.api.v1.Duty toProto(Duty duty) {

@@ -94,7 +94,8 @@ public enum ReadMapping {
     }
 
     Request.Read batchRead(BatchReadRequest request) {
-        List<Query> queries = request.getOperationsList().stream().map(QueryMapping::ofBatch).toList();
+        List<Query> queries =
+                request.getOperationsList().stream().map(QueryMapping::ofBatch).toList();
         return new Request.Read(new Query.Batch(queries), options(request.getRead()));
     }
 

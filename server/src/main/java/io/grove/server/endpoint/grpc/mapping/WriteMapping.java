@@ -147,7 +147,9 @@ final class WriteMapping {
     }
 
     private static Command.Multi multi(CommitRequest request) {
-        return new Command.Multi(request.getOperationsList().stream().map(WriteMapping::operation).toList());
+        return new Command.Multi(request.getOperationsList().stream()
+                .map(WriteMapping::operation)
+                .toList());
     }
 
     private static Command.Operation operation(CommitOperation operation) {
