@@ -7,20 +7,13 @@ import io.grove.client.MemberStatus;
 import io.grove.client.internal.EnsembleSurvey;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** A command that talks to an ensemble. Filled by picocli. */
-public abstract class ConnectedCommand implements Callable<Integer> {
+public abstract class ConnectedCommand extends BaseCommand {
     private static final Duration SURVEY_LIMIT = Duration.ofSeconds(1);
     private static final int FIRST_NUMBERS_LEVEL = 2;
-
-    @Spec
-    private CommandSpec spec;
 
     @Mixin
     private final ConnectionOptions connection = new ConnectionOptions();
@@ -29,7 +22,7 @@ public abstract class ConnectedCommand implements Callable<Integer> {
     private final OutputOptions output = new OutputOptions();
 
     public final ClientSource source() {
-        return (ClientSource) spec.root().userObject();
+        return (ClientSource) spec().root().userObject();
     }
 
     /** The options of this command. */
@@ -42,12 +35,8 @@ public abstract class ConnectedCommand implements Callable<Integer> {
         return source().effective(connection);
     }
 
-    public final CommandSpec spec() {
-        return spec;
-    }
-
     public final Output output() {
-        return new Output(spec.commandLine().getOut(), spec.commandLine().getErr(), source().effective(output));
+        return new Output(spec().commandLine().getOut(), spec().commandLine().getErr(), source().effective(output));
     }
 
     /** The same failure; if the state of the ensemble may be the cause, the message describes it. */
@@ -97,11 +86,6 @@ public abstract class ConnectedCommand implements Callable<Integer> {
             return program.folders().histories();
         }
         throw wrongUsage("this program does not contain the server, and can't replay the past");
-    }
-
-    /** A usage error that picocli cannot detect. */
-    public final ParameterException wrongUsage(String message) {
-        return new ParameterException(spec.commandLine(), message);
     }
 
     /** Creates a value from the arguments. If it rejects them as illegal, that is a usage error. */

@@ -1,8 +1,8 @@
 package io.grove.migration;
 
+import io.grove.cli.BaseCommand;
 import io.grove.cli.GroveCli;
 import io.grove.cli.JsonLine;
-import io.grove.cli.Output;
 import io.grove.cli.OutputOptions;
 import io.grove.cli.file.PartFile;
 import io.grove.cli.file.UserPath;
@@ -26,17 +26,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code grove import}: makes a backup of Grove out of what a ZooKeeper has, or out of an export. */
 @Command(
@@ -53,7 +49,7 @@ import picocli.CommandLine.Spec;
                     + " while it is read.",
             "Exit codes: 1 FROM can't be read or the backup not be written, 2 usage."
         })
-public final class ImportCommand implements Callable<Integer> {
+public final class ImportCommand extends BaseCommand {
     private static final int BUFFER_BYTES = 256 << 10;
     private static final String SERVER = "(\\[[^/\\],]+]|[^/:,]+):\\d{1,5}";
     private static final Pattern SERVERS = Pattern.compile(SERVER + "(," + SERVER + ")*");
@@ -91,9 +87,6 @@ public final class ImportCommand implements Callable<Integer> {
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
-    @Spec
-    private CommandSpec spec;
-
     @Override
     public Integer call() throws AccessDeniedException {
         if (Files.exists(file)) {
@@ -110,13 +103,13 @@ public final class ImportCommand implements Callable<Integer> {
             List<String> remarks = new ArrayList<>();
             MachineState state = !clientPort.isChosen() && isExport() ? ofExport(remarks) : ofZooKeeper(remarks);
             write(state);
-            remarks.forEach(this::progress);
+            remarks.forEach(this::printRemark);
             say(SnapshotSummary.of(state));
             return 0;
         } catch (AccessDeniedException e) {
             throw e; // Its message is only the path. All commands share the sentence for it.
         } catch (IOException | IllegalArgumentException e) {
-            progress("grove: " + e.getMessage());
+            printRemark("grove: " + e.getMessage());
             return GroveCli.REFUSED;
         }
     }
@@ -168,7 +161,7 @@ public final class ImportCommand implements Callable<Integer> {
             throw wrongUsage("with --client-port, FROM is HOST:PORT,...[/chroot]");
         }
         ZnodePath top = slash < 0 ? ZnodePath.ROOT : new ZnodePath(from.substring(slash));
-        return clientPort.read(addresses(servers), top, this::progress, remarks::add);
+        return clientPort.read(addresses(servers), top, this::printRemark, remarks::add);
     }
 
     private ForeignTree ofServers() throws IOException {
@@ -176,13 +169,13 @@ public final class ImportCommand implements Callable<Integer> {
         List<InetSocketAddress> servers = addresses(from);
         QuorumAccess access = config == null ? QuorumAccess.PLAIN : QuorumAccess.of(readConfig(config));
         try {
-            return RunningEnsemble.read(servers, access, this::progress);
+            return RunningEnsemble.read(servers, access, this::printRemark);
         } catch (IOException e) {
 
             boolean hasAnswered = Stream.of(e.getSuppressed())
                     .anyMatch(one -> !(one instanceof ConnectException || one instanceof UnknownHostException));
             if (config == null && hasAnswered) {
-                progress("servers that want TLS or SASL of each other need --config,"
+                printRemark("servers that want TLS or SASL of each other need --config,"
                         + " and a port for clients needs --client-port");
             }
             throw e;
@@ -222,11 +215,7 @@ public final class ImportCommand implements Callable<Integer> {
                 throw wrongUsage("there is no folder " + needed);
             }
         }
-        return DataFolder.read(folder, isSnapshotOnly ? null : logFolder, this::progress);
-    }
-
-    private ParameterException wrongUsage(String problem) {
-        return new ParameterException(spec.commandLine(), problem);
+        return DataFolder.read(folder, isSnapshotOnly ? null : logFolder, this::printRemark);
     }
 
     /** The file gets its name when it is complete and on the disk, so that no reader sees half of it. */
@@ -256,9 +245,5 @@ public final class ImportCommand implements Callable<Integer> {
                 .formatted(file, summary.znodes(), summary.dataBytes(), summary.quotas(), summary.zxid(), digest);
         String next = "Try it: grove up --data NEW-FOLDER --set restore.file=" + file.toAbsolutePath();
         output.output().result(fields, summary.zxid(), List.of(text, next));
-    }
-
-    private void progress(String line) {
-        Output.say(spec.commandLine().getErr(), line);
     }
 }

@@ -1,8 +1,8 @@
 package io.grove.migration;
 
 import io.grove.api.internal.text.SavedText;
+import io.grove.cli.BaseCommand;
 import io.grove.cli.GroveCli;
-import io.grove.cli.Output;
 import io.grove.cli.OutputOptions;
 import io.grove.server.config.ConfigException;
 import io.grove.server.config.ConfigLoader;
@@ -14,15 +14,11 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code grove move-check}: says what members need to replace a ZooKeeper. */
 @Command(
@@ -35,7 +31,7 @@ import picocli.CommandLine.Spec;
                     + " each setting without an equal, and each znode that members would refuse to write."
         },
         footer = {"", "Exit codes: 1 something needs a decision (DECIDE in the output), or can't be read; 2 usage."})
-public final class MoveCheckCommand implements Callable<Integer> {
+public final class MoveCheckCommand extends BaseCommand {
     private static final int ID_BYTES_MAX = 100;
 
     @Parameters(index = "0", paramLabel = "ZOO.CFG", description = "The configuration of a server of ZooKeeper.")
@@ -66,16 +62,13 @@ public final class MoveCheckCommand implements Callable<Integer> {
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
-    @Spec
-    private CommandSpec spec;
-
     @Override
     public Integer call() throws AccessDeniedException {
         if (!Files.isRegularFile(file)) {
-            throw new ParameterException(spec.commandLine(), "there is no file " + file);
+            throw wrongUsage("there is no file " + file);
         }
         if (isSettingsOnly && (data != null || logs != null)) {
-            throw new ParameterException(spec.commandLine(), "--settings-only reads neither --data nor --logs");
+            throw wrongUsage("--settings-only reads neither --data nor --logs");
         }
         try {
             MoveAdvice advice = new MoveAdvice();
@@ -83,13 +76,13 @@ public final class MoveCheckCommand implements Callable<Integer> {
             String heap = (heapBytes >> 20) + "m";
             output.output().result(advice.json(heap), heap, advice.lines(heap));
             if (advice.decisions() > 0) {
-                say("grove: points that need a decision: " + advice.decisions());
+                printRemark("grove: points that need a decision: " + advice.decisions());
             }
             return advice.decisions() == 0 ? 0 : GroveCli.REFUSED;
         } catch (AccessDeniedException e) {
             throw e; // Its message is only the path. All commands share the sentence for it.
         } catch (IOException | IllegalArgumentException e) {
-            say("grove: " + e.getMessage());
+            printRemark("grove: " + e.getMessage());
             return GroveCli.REFUSED;
         }
     }
@@ -145,7 +138,7 @@ public final class MoveCheckCommand implements Callable<Integer> {
                         "there is no folder " + needed + ": name it with --data or --logs, or say --settings-only");
             }
         }
-        return DataFolder.read(snapshots, logFolder, this::say);
+        return DataFolder.read(snapshots, logFolder, this::printRemark);
     }
 
     /** Reads the settings and the JAAS file as a member does. */
@@ -158,9 +151,5 @@ public final class MoveCheckCommand implements Callable<Integer> {
         } catch (SaslSetupException e) {
             advice.decide("a member would not start on this machine: " + e.getMessage());
         }
-    }
-
-    private void say(String line) {
-        Output.say(spec.commandLine().getErr(), line);
     }
 }

@@ -1,9 +1,9 @@
 package io.grove.migration;
 
+import io.grove.cli.BaseCommand;
 import io.grove.cli.ConnectionOptions;
 import io.grove.cli.GroveCli;
 import io.grove.cli.JsonLine;
-import io.grove.cli.Output;
 import io.grove.cli.OutputOptions;
 import io.grove.client.GroveException;
 import io.grove.server.time.SystemTicker;
@@ -18,14 +18,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code grove move}: moves the znodes and sessions of a ZooKeeper into an empty ensemble. */
 @Command(
@@ -43,7 +39,7 @@ import picocli.CommandLine.Spec;
                     + " the settings that the members need.",
             "Exit codes: 0 Grove serves, 1 refused, 2 usage, 3 no connection to Grove."
         })
-public final class MoveCommand implements Callable<Integer> {
+public final class MoveCommand extends BaseCommand {
     @Parameters(
             index = "0",
             paramLabel = "ZOO.CFG",
@@ -76,25 +72,19 @@ public final class MoveCommand implements Callable<Integer> {
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
-    @Spec
-    private CommandSpec spec;
-
     @Override
     public Integer call() throws AccessDeniedException, InterruptedException {
         if (!Files.isRegularFile(file)) {
-            throw new ParameterException(
-                    spec.commandLine(), file + " is no file: give the configuration of a server (zoo.cfg)");
+            throw wrongUsage(file + " is no file: give the configuration of a server (zoo.cfg)");
         }
         // A pod that starts again has another address under the same name.
         Security.setProperty("networkaddress.cache.ttl", "1");
         Ticker ticker = new SystemTicker();
-        try (MoveSteps steps = new MoveSteps(connection.configWithoutSession(), ticker, this::progress)) {
+        try (MoveSteps steps = new MoveSteps(connection.configWithoutSession(), ticker, this::printRemark)) {
             ZooCfg config = ZooCfg.read(file);
             Voters voters = Voters.of(config);
             if (!voters.servers().keySet().containsAll(stopped) || (voters.isLone() && !others.isEmpty())) {
-                throw new ParameterException(
-                        spec.commandLine(),
-                        "--stopped or a FOLDER is not of the voters in " + file + ": "
+                throw wrongUsage("--stopped or a FOLDER is not of the voters in " + file + ": "
                                 + voters.servers().keySet());
             }
             MoveCalls.Progress before = steps.ask(connection.waiting());
@@ -108,7 +98,7 @@ public final class MoveCommand implements Callable<Integer> {
                 return 0;
             }
             try (Source source = source(config, voters, ticker)) {
-                say(new Move(steps, voters, !isDigestIgnored, ticker, this::progress).run(source));
+                say(new Move(steps, voters, !isDigestIgnored, ticker, this::printRemark).run(source));
             }
             return 0;
         } catch (AccessDeniedException e) {
@@ -126,7 +116,7 @@ public final class MoveCommand implements Callable<Integer> {
     private void requireMoved(ZooCfg config, Voters voters, long zxid) throws IOException {
         String sign = "";
         if (voters.isLone()) {
-            long last = LoneServer.of(config, voters, this::progress).lastZxid();
+            long last = LoneServer.of(config, voters, this::printRemark).lastZxid();
             sign = last == zxid ? "" : "the server in %s is at 0x%x".formatted(file, last);
         } else {
             QuorumAccess access = QuorumAccess.of(config);
@@ -145,7 +135,7 @@ public final class MoveCommand implements Callable<Integer> {
 
     private Source source(ZooCfg config, Voters voters, Ticker ticker) throws IOException {
         if (voters.isLone()) {
-            return LoneServer.of(config, voters, this::progress);
+            return LoneServer.of(config, voters, this::printRemark);
         }
         List<ServerFolder> folders = new ArrayList<>();
         // Where the file is a copy, its folder is on another machine.
@@ -160,7 +150,7 @@ public final class MoveCommand implements Callable<Integer> {
             folders.add(ServerFolder.of(other));
         }
         return FollowedEnsemble.start(
-                voters, QuorumAccess.of(config), FolderProof.of(folders, voters), stopped, ticker, this::progress);
+                voters, QuorumAccess.of(config), FolderProof.of(folders, voters), stopped, ticker, this::printRemark);
     }
 
     private void say(Move.Done done) {
@@ -179,9 +169,5 @@ public final class MoveCommand implements Callable<Integer> {
                                 text,
                                 "It has all acknowledged writes: " + done.proof() + ".",
                                 "Make sure that ZooKeeper does not start again."));
-    }
-
-    private void progress(String line) {
-        Output.say(spec.commandLine().getErr(), line);
     }
 }

@@ -1,5 +1,6 @@
 package io.grove.migration;
 
+import io.grove.cli.BaseCommand;
 import io.grove.cli.GroveCli;
 import io.grove.cli.Output;
 import io.grove.cli.OutputOptions;
@@ -16,18 +17,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** A command that reads a whole snapshot file first. */
 @Command(mixinStandardHelpOptions = true)
-public abstract class SnapshotFileCommand implements Callable<Integer> {
+public abstract class SnapshotFileCommand extends BaseCommand {
     @Parameters(
             index = "0",
             paramLabel = "FILE",
@@ -36,9 +33,6 @@ public abstract class SnapshotFileCommand implements Callable<Integer> {
 
     @Mixin
     private final OutputOptions output = new OutputOptions();
-
-    @Spec
-    private CommandSpec spec;
 
     private @Nullable String ensemble;
 
@@ -105,10 +99,5 @@ public abstract class SnapshotFileCommand implements Callable<Integer> {
     /** The file. */
     protected final Path file() {
         return file;
-    }
-
-    /** The exception for an error in the arguments. */
-    protected final ParameterException wrongUsage(String message) {
-        return new ParameterException(spec.commandLine(), message);
     }
 }

@@ -1,5 +1,6 @@
 package io.grove.cli.access;
 
+import io.grove.cli.BaseCommand;
 import io.grove.cli.ClientVariables;
 import io.grove.cli.GroveCli;
 import io.grove.cli.JsonLine;
@@ -16,15 +17,11 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code grove certs}: makes the certificates of members and clients. */
 @Command(
@@ -50,10 +47,7 @@ public final class CertsCommand {
 
     /** A step that reports what is wrong in one line. */
     @Command(mixinStandardHelpOptions = true)
-    abstract static class Step implements Callable<Integer> {
-        @Spec
-        private CommandSpec spec;
-
+    abstract static class Step extends BaseCommand {
         @Mixin
         private final OutputOptions output = new OutputOptions();
 
@@ -75,11 +69,7 @@ public final class CertsCommand {
         }
 
         final boolean isGiven(String option) {
-            return spec.commandLine().getParseResult().hasMatchedOption(option);
-        }
-
-        final ParameterException wrongUsage(String message) {
-            return new ParameterException(spec.commandLine(), message);
+            return spec().commandLine().getParseResult().hasMatchedOption(option);
         }
 
         final void print(List<CertificateFile> files) {

@@ -1,26 +1,21 @@
 package io.grove.cli.shell;
 
+import io.grove.cli.BaseCommand;
 import io.grove.cli.ClientSource;
 import io.grove.cli.shell.Completion.Candidate;
 import io.grove.cli.shell.CompletionCommand.Shell;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code grove complete}: the scripts of {@code grove completion} run it at each Tab. It prints a candidate per line;
  * for bash as it has to stand on the line, for the others after a mark: {@code =} for a finished word, {@code +} else.
  */
 @Command(name = "complete", hidden = true, description = "Used by the scripts of 'grove completion'.")
-final class CompleteCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+final class CompleteCommand extends BaseCommand {
     @Parameters(index = "0")
     private Shell shell = Shell.BASH;
 
@@ -30,7 +25,7 @@ final class CompleteCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = spec().commandLine().getOut();
         if (shell == Shell.BASH && words.size() == 2) {
             BashLine line = BashLine.of(words.get(0));
             for (Candidate candidate : candidates(line.words())) {
@@ -50,8 +45,8 @@ final class CompleteCommand implements Callable<Integer> {
         return line.size() < 2
                 ? List.of()
                 : new Completion(
-                                spec.root().commandLine(),
-                                ((ClientSource) spec.root().userObject()).environment())
+                                spec().root().commandLine(),
+                                ((ClientSource) spec().root().userObject()).environment())
                         .of(line.subList(1, line.size()));
     }
 }

@@ -1,14 +1,12 @@
 package io.grove.cli.shell;
 
+import io.grove.cli.BaseCommand;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code grove completion}: prints what a shell needs to complete the words of {@code grove}. */
 @Command(
@@ -20,16 +18,13 @@ import picocli.CommandLine.Spec;
             "zsh: the same with zsh in ~/.zshrc, after compinit.",
             "fish: grove completion fish > ~/.config/fish/completions/grove.fish"
         })
-public final class CompletionCommand implements Callable<Integer> {
+public final class CompletionCommand extends BaseCommand {
     /** The shells with a script. */
     public enum Shell {
         BASH,
         ZSH,
         FISH
     }
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(index = "0", paramLabel = "SHELL", description = "bash, zsh or fish.")
     private Shell shell = Shell.BASH;
@@ -41,8 +36,8 @@ public final class CompletionCommand implements Callable<Integer> {
             if (script == null) {
                 throw new IOException("the program lacks its file " + name);
             }
-            spec.commandLine().getOut().print(new String(script.readAllBytes(), StandardCharsets.UTF_8));
-            spec.commandLine().getOut().flush();
+            spec().commandLine().getOut().print(new String(script.readAllBytes(), StandardCharsets.UTF_8));
+            spec().commandLine().getOut().flush();
         }
         return 0;
     }

@@ -1,5 +1,6 @@
 package io.grove.cli.shell;
 
+import io.grove.cli.BaseCommand;
 import io.grove.cli.ClientSource;
 import io.grove.cli.ConnectionOptions;
 import io.grove.cli.GroveCli;
@@ -20,15 +21,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code grove context}: names for the connections to several ensembles. */
 @Command(
@@ -52,10 +50,7 @@ final class ContextCommand {
 
     /** A step that reports what is wrong in one line. */
     @Command(mixinStandardHelpOptions = true)
-    abstract static class Step implements Callable<Integer> {
-        @Spec
-        private CommandSpec spec;
-
+    abstract static class Step extends BaseCommand {
         @Mixin
         private final OutputOptions output = new OutputOptions();
 
@@ -64,7 +59,7 @@ final class ContextCommand {
         @Override
         public Integer call() {
             try {
-                run(ContextFile.of(((ClientSource) spec.root().userObject()).environment()));
+                run(ContextFile.of(((ClientSource) spec().root().userObject()).environment()));
                 return 0;
             } catch (ContextException e) {
                 output().failure("BAD_CONTEXT", String.valueOf(e.getMessage()), Optional.empty());

@@ -1,0 +1,26 @@
+package io.grove.cli;
+
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** A command that knows its command line and returns an exit code. Filled by picocli. */
+public abstract class BaseCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
+    public final CommandSpec spec() {
+        return spec;
+    }
+
+    /** A usage error that picocli cannot detect. */
+    public final ParameterException wrongUsage(String message) {
+        return new ParameterException(spec.commandLine(), message);
+    }
+
+    /** Prints a line to the standard error stream. */
+    protected final void printRemark(String line) {
+        Output.say(spec.commandLine().getErr(), line);
+    }
+}
