@@ -16,13 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Refuses calls of those whose certificate is not that of a member, although a trusted authority has signed it. They
  * may make only the call that {@link PeerGreeter#isOpen is open}.
  */
-final class MembersOnly implements ServerInterceptor {
-    private final PeerTls tls;
-
-    MembersOnly(PeerTls tls) {
-        this.tls = tls;
-    }
-
+record MembersOnly(PeerTls tls) implements ServerInterceptor {
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {

@@ -17,14 +17,8 @@ import java.util.Optional;
  * Judges the greeting of each call at the peer port. This member's own greeting is in the headers of the answer, or in
  * the trailers of a refusal.
  */
-final class PeerGreeter implements ServerInterceptor {
+record PeerGreeter(Recognition recognition) implements ServerInterceptor {
     static final Metadata.Key<String> GREETING = Metadata.Key.of("grove-greeting", Metadata.ASCII_STRING_MARSHALLER);
-
-    private final Recognition recognition;
-
-    PeerGreeter(Recognition recognition) {
-        this.recognition = recognition;
-    }
 
     /**
      * Whether strangers may make the call, too. They may ask who the members are: so does a member that is to join, one

@@ -135,9 +135,7 @@ public final class ReadRequests {
 
     static Request batch(List<Read> reads, ReadOptions options) {
         BatchReadRequest.Builder batch = BatchReadRequest.newBuilder().setRead(read(options));
-        for (Read read : reads) {
-            batch.addOperations(operation(read));
-        }
+        reads.forEach(read -> batch.addOperations(operation(read)));
         return Request.newBuilder().setBatchRead(batch).build();
     }
 

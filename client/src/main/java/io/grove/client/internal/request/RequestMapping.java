@@ -122,9 +122,7 @@ public final class RequestMapping {
 
     public static Request commit(List<Operation> operations) {
         CommitRequest.Builder commit = CommitRequest.newBuilder();
-        for (Operation operation : operations) {
-            commit.addOperations(commitOperation(operation));
-        }
+        operations.forEach(operation -> commit.addOperations(commitOperation(operation)));
         return Request.newBuilder().setCommit(commit).build();
     }
 
