@@ -85,7 +85,7 @@ public final class MoveCommand extends BaseCommand {
             Voters voters = Voters.of(config);
             if (!voters.servers().keySet().containsAll(stopped) || (voters.isLone() && !others.isEmpty())) {
                 throw wrongUsage("--stopped or a FOLDER is not of the voters in " + file + ": "
-                                + voters.servers().keySet());
+                        + voters.servers().keySet());
             }
             MoveCalls.Progress before = steps.ask(connection.waiting());
             if (before.isFinished()) {
