@@ -627,6 +627,7 @@
                 </environmentVariables>
                 <systemPropertyVariables>
                   <jazzer.max_duration>${fuzz.seconds}s</jazzer.max_duration>
+                  <jazzer.hooks>${fuzz.mutates}</jazzer.hooks>
                   <jazzer.instrument>io.grove.**</jazzer.instrument>
                   <!-- Generated code would take half a minute to instrument, and halve the inputs per second. -->
                   <jazzer.instrumentation_excludes>io.grove.api.v1.**:io.grove.history.v1.**:io.grove.log.v1.**:io.grove.move.v1.**:io.grove.peer.v1.**</jazzer.instrumentation_excludes>
