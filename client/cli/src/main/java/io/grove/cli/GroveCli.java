@@ -136,7 +136,10 @@ public final class GroveCli implements ClientSource {
 
     private static CommandLine commandLine(GroveCli root, Object... more) {
         CommandLine line = new CommandLine(root);
-        commands(more).forEach(line::addSubcommand);
+        // A reference to a method of CommandLine would keep that class out of Java 25's class archive.
+        for (Object command : commands(more)) {
+            line.addSubcommand(command);
+        }
         return configured(line);
     }
 
