@@ -55,7 +55,7 @@ class CiRunTest {
         assertThat(shell("mkfifo \"$SCRATCH/meeting\"")).isZero();
         stage("reader 25 25 -", "read -r word <\"$SCRATCH/meeting\"; echo \"export WORD=$word\" >target/ci/reader.env");
         stage("writer 25 25 -", "echo hello >\"$SCRATCH/meeting\"");
-        stage("later 25 25 reader", "[[ $WORD == hello ]]");
+        stage("later 25 25 writer reader", "[[ $WORD == hello ]]");
 
         assertThat(run()).isZero();
     }
