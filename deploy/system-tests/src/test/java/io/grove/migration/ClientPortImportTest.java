@@ -241,6 +241,28 @@ final class ClientPortImportTest {
     }
 
     @Test
+    void aWrappedCounterIsFoundByTheNamesOfChildren() throws Exception {
+        DataTree tree = new DataTree();
+        tree.createNode("/wrapped", null, Ids.OPEN_ACL_UNSAFE, 0, -1, 1, 1);
+        tree.createNode("/wrapped/n--2147483642", null, Ids.OPEN_ACL_UNSAFE, 0, -1, 2, 1);
+        tree.getNode("/wrapped").stat.setCversion(-2_147_483_641);
+        tree.createNode("/high", null, Ids.OPEN_ACL_UNSAFE, 0, -1, 3, 1);
+        tree.createNode("/high/n-2147483642", null, Ids.OPEN_ACL_UNSAFE, 0, 2_147_483_643, 4, 1);
+        tree.createNode("/empty", null, List.of(), 0, -1, 5, 1);
+        Path files = Files.createDirectories(folder.resolve("wrapped/version-2"));
+        new FileSnap(files.toFile())
+                .serialize(tree, Map.of(), files.resolve("snapshot.5").toFile(), false);
+
+        try (EmbeddedZooKeeper old = EmbeddedZooKeeper.start(files.getParent())) {
+            assertThat(run(0, "127.0.0.1:" + old.port(), "--client-port")).contains("/empty has a lost or empty ACL");
+        }
+
+        assertThat(imported().tree().find(new ZnodePath("/wrapped")).createCount())
+                .isEqualTo(2_147_483_655L);
+        assertThat(imported().tree().find(new ZnodePath("/high")).createCount()).isEqualTo(2_147_483_643L);
+    }
+
+    @Test
     void optionsThatDoNotFitAreRefused() throws IOException {
         assertThat(run(2, address, "--allow-changes")).contains("need --client-port");
         assertThat(run(2, "zk1", "--client-port")).contains("HOST:PORT");

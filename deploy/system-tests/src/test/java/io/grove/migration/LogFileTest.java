@@ -51,7 +51,7 @@ final class LogFileTest {
 
     private List<Long> read(byte[] content) throws IOException {
         List<Long> zxids = new ArrayList<>();
-        LogFile.read(Files.write(folder.resolve("log.1"), content), (header, body) -> zxids.add(header.getZxid()));
+        LogFile.readFrom(Files.write(folder.resolve("log.1"), content), 0, entry -> zxids.add(LogFile.zxid(entry)));
         return zxids;
     }
 
@@ -67,6 +67,32 @@ final class LogFileTest {
             assertThat(read(Arrays.copyOf(cut, 1_000)))
                     .as("zeros from %s", length)
                     .containsExactly(1L);
+        }
+    }
+
+    private long readWhole(byte[] content) throws IOException {
+        Files.write(folder.resolve("log.1"), content);
+        return DataFolder.readLogs(folder, 0, entry -> {});
+    }
+
+    @Test
+    void onlyACrashMayCutATransactionOff() throws IOException {
+        for (int length = lastBegin + 1; length < bytes.size(); length++) {
+            byte[] cut = Arrays.copyOf(bytes.toByteArray(), length);
+
+            assertThat(readWhole(Arrays.copyOf(cut, 1_000))).isOne();
+            assertThatThrownBy(() -> readWhole(cut))
+                    .hasMessageContaining("truncated or damaged after byte " + lastBegin);
+        }
+    }
+
+    @Test
+    void noDamagedByteHidesATransaction() {
+        for (int at = LogFile.HEADER_BYTES; at < bytes.size(); at++) {
+            byte[] damaged = Arrays.copyOf(bytes.toByteArray(), 1_000);
+            damaged[at] ^= 1;
+
+            assertThatThrownBy(() -> readWhole(damaged), "byte %s", at).isInstanceOf(IOException.class);
         }
     }
 

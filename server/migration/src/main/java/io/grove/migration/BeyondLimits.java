@@ -39,7 +39,9 @@ final class BeyondLimits {
                     shown(path) + " has " + bytes + " bytes of data, too many for the default settings", true));
         }
         checkPath(path);
-        if (!ForeignTree.OPEN.equals(znode.acl)) {
+        if (znode.acl.isEmpty()) {
+            refuse(path, "has a lost or empty ACL, so only a superuser can use it: give it one with 'grove acl set'");
+        } else if (!ForeignTree.OPEN.equals(znode.acl)) {
             checkList(path, ImportedState.acl(znode.acl).entries());
         }
     }

@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.jute.Record;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
@@ -44,6 +46,7 @@ final class ClientCopy {
     private static final int NAME_BYTES = 40;
     private static final int PROGRESS_ZNODES = 100_000;
     private static final String KEEPER = "/keeper";
+    private static final Pattern NEGATIVE_SEQUENCE = Pattern.compile("-(\\d{9,10})$");
 
     /** Stands for every owner, since some ids of sessions look like times to live. */
     private static final long SOME_SESSION = 1;
@@ -205,7 +208,7 @@ final class ClientCopy {
                 }
                 entry.getId().setId(Objects.requireNonNullElse(entry.getId().getId(), ""));
             }
-            boolean isOpen = list.isEmpty() || list.equals(ForeignTree.OPEN);
+            boolean isOpen = (isKeeper && list.isEmpty()) || list.equals(ForeignTree.OPEN);
             ForeignZnode znode = new ForeignZnode(null, isOpen ? ForeignTree.OPEN : list, persisted(stat));
             if (Owners.isSession(znode.stat.getEphemeralOwner()) && !path.equals("/")) {
                 tree.load(path, znode); // It is only counted.
@@ -318,9 +321,23 @@ final class ClientCopy {
         return isKeeper ? stat.getCversion() : (stat.getCversion() + stat.getNumChildren()) >>> 1;
     }
 
+    /**
+     * Whether a child has a negative sequence number that the counter has passed. The doubled counter in a Stat lacks
+     * its top bit, so only names show that it has wrapped. A dash before a number below the counter is no minus.
+     */
+    private static boolean showsWrap(String name, int lowBits) {
+        Matcher negative = NEGATIVE_SEQUENCE.matcher(name);
+        long digits = negative.find() ? Long.parseLong(negative.group(1)) : 0;
+        long sinceWrap = (1L << 31) - digits;
+        return digits >= lowBits && sinceWrap >= 0 && sinceWrap < lowBits;
+    }
+
     /** Makes the counter cover the children, except those that every tree begins with. */
     private void convert(String path, ForeignZnode znode) {
         StatPersisted stat = znode.stat;
+        if (!isKeeper && znode.children.keySet().stream().anyMatch(name -> showsWrap(name, stat.getCversion()))) {
+            stat.setCversion(stat.getCversion() | Integer.MIN_VALUE);
+        }
         int least = path.equals(SystemPaths.ZOOKEEPER.value()) ? 0 : znode.children.size();
         least -= path.isEmpty() && znode.children.containsKey(SystemPaths.ZOOKEEPER.name()) ? 1 : 0;
         least = Math.max(least, stat.getPzxid() == stat.getCzxid() ? 0 : 1);

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -17,11 +18,13 @@ final class DataFolder {
     /** The folder in which ZooKeeper keeps its files. */
     private static final String INNER = "version-2";
 
+    private static final long FIRST_OF_ENSEMBLE = 1L << 32 | 1;
+
     private DataFolder() {}
 
     /**
      * Reads the newest complete snapshot, and the later transactions from the logs. Logs that begin with the first
-     * transaction need no snapshot.
+     * transaction need no snapshot. The caller decides what a doubt in the tree's {@link TreeDigest} means.
      *
      * @param snapshots {@code dataDir}
      * @param logs {@code dataLogDir}, the same by default; null for the snapshot only
@@ -42,15 +45,57 @@ final class DataFolder {
         }
         long begin = tree.zxid();
         Transactions transactions = new Transactions(tree, begin);
-        if (files(logs, LOG).isEmpty()) {
-            throw new IOException("there are no logs in " + logs + ": name the dataLogDir with --logs, or say"
-                    + " --snapshot-only if all that came after the snapshot may be missing");
+        // The logs must have the zxid of each skipped snapshot. They do not if the leader sent that snapshot.
+        TreeSet<Long> skipped = new TreeSet<>();
+        files(snapshots, SNAPSHOT).forEach(file -> skipped.add(zxid(file, SNAPSHOT)));
+        long last = readLogs(logs, begin, entry -> {
+            long zxid = LogFile.zxid(entry);
+            if (zxid > tree.zxid() + 1 && !(tree.zxid() == 0 && zxid == FIRST_OF_ENSEMBLE)) {
+                tree.digest().changedEpoch(zxid);
+            }
+            LogFile.take(entry, transactions);
+            skipped.removeIf(one -> one == zxid || (isEpochStart(one) && one < zxid));
+        });
+        if (last == 0 || last < begin) {
+            throw new IOException("there are no logs in " + logs + " that reach the snapshot: name the dataLogDir"
+                    + " (--logs, or in zoo.cfg), or import with --snapshot-only if all later writes may be missing");
         }
-        for (Path file : logsAfter(logs, begin)) {
-            LogFile.read(file, transactions);
-            progress.accept("read " + file + ": " + transactions.count() + " transactions so far");
+        if (skipped.higher(begin) != null) {
+            throw new IOException("the snapshot at zxid 0x" + Long.toHexString(skipped.higher(begin)) + " is damaged,"
+                    + " and the logs cannot replace it: restore it, or use another server's directory");
         }
+        progress.accept("read the logs in " + logs + " up to zxid 0x" + Long.toHexString(tree.zxid()));
         return tree;
+    }
+
+    /** Whether an epoch begins with this zxid, which no transaction has. */
+    static boolean isEpochStart(long zxid) {
+        return (int) zxid == 0;
+    }
+
+    /** Reads the logs that may have transactions after a zxid, and returns their last zxid; 0 without one. */
+    static long readLogs(Path logs, long afterZxid, LogFile.EntryReader reader) throws IOException {
+        List<Path> files = logsAfter(logs, afterZxid);
+        long[] last = {0};
+        for (int i = 0; i < files.size(); i++) {
+            Path file = files.get(i);
+            long first = zxid(file, LOG);
+            boolean[] hasFirst = {false};
+            long end = LogFile.readFrom(file, 0, entry -> {
+                hasFirst[0] |= LogFile.zxid(entry) == first;
+                last[0] = Math.max(last[0], LogFile.zxid(entry));
+                reader.take(entry);
+            });
+            if (i + 1 == files.size() || zxid(files.get(i + 1), LOG) != last[0] + 1) {
+                LogFile.requireEnd(file, end);
+            }
+            // A crash can leave the next log without transactions.
+            boolean isNext = first == Math.max(last[0], afterZxid) + 1 || isEpochStart(first - 1);
+            if (!hasFirst[0] && !(isNext && end == LogFile.HEADER_BYTES)) {
+                throw new IOException(file + " lacks its first transaction: restore it, or remove it if it is a copy");
+            }
+        }
+        return last[0];
     }
 
     /** The logs that may have transactions after a zxid, in their order. */
@@ -59,7 +104,7 @@ final class DataFolder {
         List<Path> later = new ArrayList<>();
         for (int i = 0; i < files.size(); i++) {
             boolean isBefore = i + 1 < files.size() && zxid(files.get(i + 1), LOG) <= zxid + 1;
-            if (!isBefore && Files.size(files.get(i)) > 0) {
+            if (!isBefore) {
                 later.add(files.get(i));
             }
         }
@@ -87,7 +132,7 @@ final class DataFolder {
         long first = zxid(files.get(0), LOG);
         // Only the dataDir has this file. In a dataLogDir alone, epoch 1 may continue the data of a single server.
         return first == 1
-                || (first == (1L << 32 | 1) && Files.exists(inner(snapshots).resolve("currentEpoch")));
+                || (first == FIRST_OF_ENSEMBLE && Files.exists(inner(snapshots).resolve("currentEpoch")));
     }
 
     private static @Nullable ForeignTree newest(Path folder, Consumer<String> progress) throws IOException {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.grove.machine.MachineState;
 import io.grove.server.endpoint.zookeeper.AclMapping;
+import io.grove.tree.Acl;
 import io.grove.tree.NodeKind;
 import io.grove.tree.Quota;
 import io.grove.tree.SystemPaths;
@@ -69,7 +70,8 @@ final class ExportedTree {
     }
 
     private static ForeignZnode znode(Znode znode) {
-        return new ForeignZnode(znode.data(), AclMapping.toJute(znode.acl()), stat(znode));
+        Acl acl = znode.acl().entries().isEmpty() ? ImportedState.NOBODY : znode.acl();
+        return new ForeignZnode(znode.data(), AclMapping.toJute(acl), stat(znode));
     }
 
     private static StatPersisted stat(Znode znode) {

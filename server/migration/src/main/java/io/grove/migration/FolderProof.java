@@ -1,9 +1,9 @@
 package io.grove.migration;
 
+import io.grove.migration.ServerFolder.Extent;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -26,7 +26,10 @@ record FolderProof(SortedMap<Long, ServerFolder> folders) {
                 throw new IOException("the file myid in " + folder + " is missing, or names none of the voters "
                         + voters.servers().keySet());
             }
-            folders.put(number, folder);
+            ServerFolder other = folders.put(number, folder);
+            if (other != null && !Files.isSameFile(other.path(), folder.path())) {
+                throw new IOException(other + " and " + folder + " both belong to server " + number + ": give one");
+            }
         }
         return new FolderProof(folders);
     }
@@ -40,15 +43,21 @@ record FolderProof(SortedMap<Long, ServerFolder> folders) {
      *
      * @param epoch that of the leader which sent this zxid; -1 if there is no tree yet
      */
-    List<Source.Item> rest(long epoch, long zxid, Consumer<String> progress) throws IOException {
-        List<Place> places = new ArrayList<>();
+    List<Source.Item> rest(Voters voters, long epoch, long zxid, Consumer<String> progress) throws IOException {
+        List<Extent> extents = new ArrayList<>();
         for (ServerFolder folder : folders.values()) {
-            places.add(new Place(folder, folder.epoch(), folder.lastZxid()));
+            try {
+                extents.add(folder.extent());
+            } catch (IOException damaged) {
+                progress.accept("not using " + folder + ": " + damaged.getMessage());
+            }
         }
-        Place best =
-                Collections.max(places, Comparator.comparingLong(Place::epoch).thenComparingLong(Place::zxid));
+        List<Extent> newest = newest(extents);
+        SortedMap<Long, Extent> agreeing = agreeing(newest, extents, voters);
+        List<Extent> usable = newest.stream().filter(agreeing::containsValue).toList();
+        Extent best = usable.get(0);
         // The zxid with which an epoch begins is in no log.
-        if (best.epoch() < epoch || (best.zxid() < zxid && (int) zxid != 0)) {
+        if (best.epoch() < epoch || (best.zxid() < zxid && !DataFolder.isEpochStart(zxid))) {
             throw new IOException(
                     "the folders end at zxid 0x" + Long.toHexString(best.zxid()) + ", but ZooKeeper has committed 0x"
                             + Long.toHexString(zxid) + ": they are old copies, or of other servers");
@@ -60,12 +69,60 @@ record FolderProof(SortedMap<Long, ServerFolder> folders) {
         if (best.epoch() == epoch && entries.size() == missing) {
             entries.forEach(entry -> items.add(new Source.Transaction(entry)));
         } else {
-            items.add(new Source.Tree(best.folder().tree(progress)));
+            items.add(new Source.Tree(soundTree(usable, progress)));
         }
         items.add(new Source.End(
-                "the logs of the servers " + folders.keySet() + " were read to their end", best.epoch()));
+                "the logs of the servers " + agreeing.keySet() + " were read to their end", best.epoch()));
         return items;
     }
 
-    private record Place(ServerFolder folder, long epoch, long zxid) {}
+    /** The directories that have the last epoch and the last transaction. An older one never replaces them. */
+    private static List<Extent> newest(List<Extent> extents) {
+        long epoch = extents.stream().mapToLong(Extent::epoch).max().orElse(0);
+        long zxid = extents.stream()
+                .mapToLong(Extent::zxid)
+                .filter(last -> !DataFolder.isEpochStart(last))
+                .max()
+                .orElse(0);
+        return extents.stream()
+                .filter(extent -> extent.epoch() == epoch && extent.zxid() >= zxid)
+                .toList();
+    }
+
+    /** Enough servers whose last transaction is in one of the newest logs: zxids alone do not tell ensembles apart. */
+    private static SortedMap<Long, Extent> agreeing(List<Extent> newest, List<Extent> all, Voters voters)
+            throws IOException {
+        for (Extent one : newest) {
+            SortedMap<Long, Extent> servers = new TreeMap<>();
+            for (Extent other : all) {
+                if (other.last().equals(one.last())
+                        || one.folder().has(other.last().array())) {
+                    servers.put(other.folder().number().orElseThrow(), other);
+                }
+            }
+            if (!voters.mayCommitWithout(servers.keySet())) {
+                return servers;
+            }
+        }
+        throw new IOException("too few directories agree on one history; the others are damaged, outdated or from"
+                + " another ensemble. Start ZooKeeper and repeat the command");
+    }
+
+    /** The first tree without a doubt, or else one whose doubt the move reports or is told to ignore. */
+    private static ForeignTree soundTree(List<Extent> newest, Consumer<String> progress) throws IOException {
+        ServerFolder fallback = newest.get(0).folder();
+        for (Extent extent : newest) {
+            try {
+                extent.folder().requireLogs();
+                ForeignTree tree = extent.folder().tree(progress);
+                fallback = extent.folder();
+                tree.digest().requireNoDoubt();
+                return tree;
+            } catch (IOException damaged) {
+                progress.accept("cannot verify " + extent.folder() + ": " + damaged.getMessage());
+            }
+        }
+        fallback.requireLogs();
+        return fallback.tree(line -> {}); // It is read again because the heap may hold only one tree.
+    }
 }

@@ -162,7 +162,7 @@ final class FollowedEnsemble implements Source, ServerMonitor.Listener, LeaderLi
             last.commitUpTo(Long.MAX_VALUE, (proposed, entry) -> backlog.add(new Transaction(entry)));
             backlog.add(new End("the leader has sent all its proposals after it had lost its quorum", epoch));
         } else if (folders.isEnoughFor(voters)) {
-            folders.rest(zxid == 0 ? -1 : epoch, zxid, progress).forEach(backlog::add);
+            folders.rest(voters, zxid == 0 ? -1 : epoch, zxid, progress).forEach(backlog::add);
         } else {
             throw new IOException(
                     "ZooKeeper has stopped, but its last acknowledged writes may not have arrived, so Grove does"

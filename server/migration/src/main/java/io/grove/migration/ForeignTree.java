@@ -34,6 +34,7 @@ final class ForeignTree {
     /** The timeouts of the sessions in milliseconds, by their ids. */
     private final Map<Long, Integer> sessions = new HashMap<>();
 
+    private final TreeDigest digest = new TreeDigest();
     private Listener listener = new Listener() {};
 
     /** Learns what transactions change. The path of the root is empty. */
@@ -51,6 +52,7 @@ final class ForeignTree {
     static ForeignTree initial() {
         ForeignTree tree = new ForeignTree();
         tree.addSystemZnodes();
+        tree.walk(tree.digest::update);
         tree.count = SystemPaths.all().size();
         return tree;
     }
@@ -73,6 +75,10 @@ final class ForeignTree {
 
     void seen(long upTo) {
         zxid = Math.max(zxid, upTo);
+    }
+
+    TreeDigest digest() {
+        return digest;
     }
 
     void tell(Listener other) {
@@ -127,6 +133,7 @@ final class ForeignTree {
     /** Sets the root from a snapshot, before all other znodes. */
     void loadRoot(ForeignZnode znode) {
         root = znode;
+        digest.update("", znode);
     }
 
     /** Adds a znode from a snapshot; parents come first. */
@@ -137,6 +144,7 @@ final class ForeignTree {
         }
         parent.children.put(name(path), znode);
         added(path, znode);
+        digest.update(path, znode);
     }
 
     private void added(String path, ForeignZnode znode) {
@@ -169,8 +177,13 @@ final class ForeignTree {
         } else {
             existing.acl = created.acl;
         }
-        listener.changed(parent(path), parent);
-        listener.changed(path, existing == null ? created : existing);
+        changed(parent(path), parent);
+        changed(path, existing == null ? created : existing);
+    }
+
+    private void changed(String path, ForeignZnode znode) {
+        digest.update(path, znode);
+        listener.changed(path, znode);
     }
 
     /** Deletes a znode. The parent's pzxid changes even if the snapshot was written after the deletion. */
@@ -181,14 +194,18 @@ final class ForeignTree {
         }
         parent.stat.setPzxid(Math.max(at, parent.stat.getPzxid()));
         ForeignZnode deleted = parent.children.remove(name(path));
-        listener.changed(parent(path), parent);
+        changed(parent(path), parent);
         if (deleted != null) {
             listener.deleted(path, deleted);
-            count--;
-            ephemerals
-                    .getOrDefault(deleted.stat.getEphemeralOwner(), new HashSet<>())
-                    .remove(path);
+            // The snapshot may have a later znode of this name, with children. Later transactions create them again.
+            walk(path, deleted, this::removed, false);
         }
+    }
+
+    private void removed(String path, ForeignZnode znode) {
+        count--;
+        digest.remove(znode);
+        ephemerals.getOrDefault(znode.stat.getEphemeralOwner(), new HashSet<>()).remove(path);
     }
 
     void setData(String path, byte @Nullable [] data, int version, long at, long timeMs) {
@@ -198,7 +215,7 @@ final class ForeignTree {
             znode.stat.setVersion(version);
             znode.stat.setMzxid(at);
             znode.stat.setMtime(timeMs);
-            listener.changed(path.equals("/") ? "" : path, znode);
+            changed(path.equals("/") ? "" : path, znode);
         }
     }
 
@@ -207,7 +224,7 @@ final class ForeignTree {
         if (znode != null) {
             znode.acl = acl;
             znode.stat.setAversion(version);
-            listener.changed(path.equals("/") ? "" : path, znode);
+            changed(path.equals("/") ? "" : path, znode);
         }
     }
 
@@ -226,18 +243,19 @@ final class ForeignTree {
 
     /** Visits every znode with its path, parents first. The path of the root is empty. */
     <E extends Exception> void walk(Visitor<E> visitor) throws E {
-        walk(visitor, false);
+        walk("", root, visitor, false);
     }
 
     /** The same, but removes each znode before the next, so that a large tree and its copy do not need memory twice. */
     <E extends Exception> void drain(Visitor<E> visitor) throws E {
-        walk(visitor, true);
+        walk("", root, visitor, true);
     }
 
-    private <E extends Exception> void walk(Visitor<E> visitor, boolean isLast) throws E {
+    private static <E extends Exception> void walk(String topPath, ForeignZnode top, Visitor<E> visitor, boolean isLast)
+            throws E {
         ArrayDeque<Level> levels = new ArrayDeque<>();
-        visitor.visit("", root);
-        levels.push(new Level("", root.children.entrySet().iterator()));
+        visitor.visit(topPath, top);
+        levels.push(new Level(topPath, top.children.entrySet().iterator()));
         while (!levels.isEmpty()) {
             Level level = levels.peek();
             if (!level.rest.hasNext()) {

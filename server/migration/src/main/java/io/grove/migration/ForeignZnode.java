@@ -15,10 +15,16 @@ final class ForeignZnode {
     final TreeMap<String, ForeignZnode> children = new TreeMap<>();
     final StatPersisted stat;
     byte @Nullable [] data;
+    /** Empty if ZooKeeper has lost it. */
     List<ACL> acl;
 
-    /** Its terms of the digests when a {@link Mirror} last sent it; null before. */
-    Mirror.@Nullable Terms sent;
+    /** Its terms in the {@link TreeDigest}, with either encoding of its path. */
+    long term;
+
+    long asciiTerm;
+
+    /** Its term in Grove's digest when a {@link Mirror} last sent it; null before. */
+    @Nullable Long sent;
 
     ForeignZnode(byte @Nullable [] data, List<ACL> acl, StatPersisted stat) {
         this.data = data;

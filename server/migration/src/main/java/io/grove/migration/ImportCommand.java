@@ -9,6 +9,8 @@ import io.grove.cli.file.UserPath;
 import io.grove.file.PrivateFiles;
 import io.grove.machine.MachineState;
 import io.grove.server.time.SystemTicker;
+import io.grove.snapshot.BackupInput;
+import io.grove.snapshot.SnapshotReader;
 import io.grove.snapshot.SnapshotSummary;
 import io.grove.snapshot.SnapshotWriter;
 import io.grove.tree.ZnodePath;
@@ -47,7 +49,7 @@ import picocli.CommandLine.Parameters;
             "",
             "What ZooKeeper writes later is missing. A folder may be a copy; that of a running server can change"
                     + " while it is read.",
-            "Exit codes: 1 FROM can't be read or the backup not be written, 2 usage."
+            "Exit codes: 1 FROM is unreadable or incomplete, or the backup can't be written, 2 usage."
         })
 public final class ImportCommand extends BaseCommand {
     private static final int BUFFER_BYTES = 256 << 10;
@@ -76,6 +78,12 @@ public final class ImportCommand extends BaseCommand {
     private boolean isSnapshotOnly;
 
     @Option(
+            names = "--ignore-digest",
+            description = "Continues although ZooKeeper's digests differ from the tree, or are missing where the logs"
+                    + " change to another epoch. Data may then be missing.")
+    private boolean isDigestIgnored;
+
+    @Option(
             names = "--config",
             paramLabel = "ZOO.CFG",
             description = "The configuration of a server, for servers that want TLS or SASL of each other.")
@@ -101,10 +109,11 @@ public final class ImportCommand extends BaseCommand {
         }
         try {
             List<String> remarks = new ArrayList<>();
-            MachineState state = !clientPort.isChosen() && isExport() ? ofExport(remarks) : ofZooKeeper(remarks);
-            write(state);
+            SnapshotSummary source =
+                    write(!clientPort.isChosen() && isExport() ? ofExport(remarks) : ofZooKeeper(remarks));
+            compareBackup(source);
             remarks.forEach(this::printRemark);
-            say(SnapshotSummary.of(state));
+            say(source);
             return 0;
         } catch (AccessDeniedException e) {
             throw e; // Its message is only the path. All commands share the sentence for it.
@@ -141,6 +150,9 @@ public final class ImportCommand extends BaseCommand {
             tree = ofClientPort(remarks);
         } else {
             tree = SERVERS.matcher(from).matches() ? ofServers() : ofFolder();
+        }
+        if (!isDigestIgnored) {
+            tree.digest().requireNoDoubt();
         }
         long nowMs = new SystemTicker().wallMillis();
         remarks.addAll(Remarks.about(tree, nowMs).lines());
@@ -215,11 +227,15 @@ public final class ImportCommand extends BaseCommand {
                 throw wrongUsage("there is no folder " + needed);
             }
         }
-        return DataFolder.read(folder, isSnapshotOnly ? null : logFolder, this::printRemark);
+        ForeignTree tree = DataFolder.read(folder, isSnapshotOnly ? null : logFolder, this::printRemark);
+        if (isSnapshotOnly && tree.zxid() < DataFolder.newestSnapshotZxid(folder)) {
+            throw new IOException("the newest snapshot is damaged: remove it from " + folder + " to use an older one");
+        }
+        return tree;
     }
 
     /** The file gets its name when it is complete and on the disk, so that no reader sees half of it. */
-    private void write(MachineState state) throws IOException {
+    private SnapshotSummary write(MachineState state) throws IOException {
         Path parent = file.toAbsolutePath().getParent();
         if (parent != null && !Files.isDirectory(parent)) {
             throw new IOException("there is no folder " + parent);
@@ -229,6 +245,19 @@ public final class ImportCommand extends BaseCommand {
             SnapshotWriter.write(state, out);
             out.flush();
             part.moveTo(file);
+        }
+        return SnapshotSummary.of(state);
+    }
+
+    /** Reads the backup as a member would. The source's tree is no longer in the heap by then, only its summary. */
+    private void compareBackup(SnapshotSummary source) throws IOException {
+        try (InputStream in = BackupInput.open(file.toAbsolutePath())) {
+            if (!SnapshotSummary.of(SnapshotReader.read(in)).equals(source)) {
+                throw new IOException("it differs from the source");
+            }
+        } catch (IOException e) {
+            Files.delete(file);
+            throw new IOException("the backup could not be restored, and was deleted: " + e.getMessage(), e);
         }
     }
 

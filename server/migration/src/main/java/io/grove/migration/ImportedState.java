@@ -24,6 +24,9 @@ import org.apache.zookeeper.data.ACL;
  * ephemerals are left out, as after every restore; their clients open new sessions.
  */
 final class ImportedState {
+    /** Allows nothing, in Grove and in ZooKeeper, which treats an empty ACL as open. */
+    static final Acl NOBODY = new Acl(List.of(new AclEntry(Identity.ANYONE, 0)));
+
     private static final ZnodeTree INITIAL = ZnodeTree.initial();
 
     private final TreeLoader loader = new TreeLoader();
@@ -66,6 +69,9 @@ final class ImportedState {
     }
 
     static Acl acl(List<ACL> entries) {
+        if (entries.isEmpty()) {
+            return NOBODY;
+        }
         return new Acl(entries.stream()
                         .map(entry -> new AclEntry(
                                 new Identity(

@@ -1,13 +1,17 @@
 package io.grove.migration;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.zip.Adler32;
 import org.apache.jute.BinaryInputArchive;
 import org.apache.jute.InputArchive;
@@ -21,7 +25,10 @@ final class LogFile {
     /** Follows each complete transaction. */
     private static final byte END_MARK = 'B';
 
-    private static final int HEADER_BYTES = 16;
+    static final int HEADER_BYTES = 16;
+
+    /** The checksum and the length before each transaction. */
+    private static final int PREFIX_BYTES = Long.BYTES + Integer.BYTES;
 
     /** Where the zxid is in the header of a transaction. */
     private static final int ZXID_PLACE = Long.BYTES + Integer.BYTES;
@@ -46,13 +53,10 @@ final class LogFile {
      * Passes all transactions to a reader, in order. The file ends at a truncated transaction, as after a crash, or at
      * zeros, because ZooKeeper allocates space in advance.
      *
+     * @param from a position that an earlier call returned, or 0
+     * @return the position behind the last transaction
      * @throws IOException if a transaction is damaged, or the file has another format
      */
-    static void read(Path file, Reader reader) throws IOException {
-        readFrom(file, 0, entry -> take(entry, reader));
-    }
-
-    /** The same from a position that an earlier call returned, or from 0. Returns the position behind the last one. */
     static long readFrom(Path file, long from, EntryReader reader) throws IOException {
         long position = Math.max(from, HEADER_BYTES);
         try (DataInputStream data = new DataInputStream(new BufferedInputStream(Files.newInputStream(file), 1 << 16))) {
@@ -75,14 +79,40 @@ final class LogFile {
                     throw new IOException(file + " is damaged: the checksum of a transaction is wrong");
                 }
                 reader.take(entry);
-                position += Long.BYTES + Integer.BYTES + entry.length + 1;
+                position += PREFIX_BYTES + entry.length + 1;
             }
         } catch (EOFException end) {
-            // The last transaction was never acknowledged. If it was another one, the next log does not continue from
-            // there.
             return position;
         } catch (RuntimeException e) {
             throw new IOException(file + " is damaged: " + e, e);
+        }
+    }
+
+    /**
+     * Rejects a log that may have acknowledged transactions behind the position at which reading ended. A crash leaves
+     * at most the beginning of one transaction there, followed by the zeros that ZooKeeper has allocated.
+     */
+    static void requireEnd(Path file, long position) throws IOException {
+        long left = Files.size(file) - position;
+        byte[] block = new byte[1 << 16];
+        byte[] zeros = new byte[block.length];
+        boolean isLost = left < 0;
+        try (InputStream in = Files.newInputStream(file)) {
+            in.skipNBytes(isLost ? 0 : position);
+            byte[] prefix = Arrays.copyOf(in.readNBytes(PREFIX_BYTES), PREFIX_BYTES);
+            int length = ByteBuffer.wrap(prefix).getInt(Long.BYTES);
+            isLost |= left > 0 && left <= PREFIX_BYTES + (long) length;
+            // A damaged length may cover later transactions. Then the bytes before the zeros end with a mark.
+            String covered = new String(in.readNBytes(Math.max(0, length)), ISO_8859_1).trim();
+            isLost |= covered.endsWith(Character.toString(END_MARK));
+            for (int count = in.read(block); count > 0 && !isLost; count = in.read(block)) {
+                isLost = !Arrays.equals(block, 0, count, zeros, 0, count);
+            }
+        }
+        // A running server may have written more meanwhile.
+        if (isLost && readFrom(file, position, entry -> {}) == position) {
+            throw new IOException(file + " is truncated or damaged after byte " + Math.min(position, position + left)
+                    + ": copy it again, or use another server's directory");
         }
     }
 

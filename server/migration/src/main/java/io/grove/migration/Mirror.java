@@ -1,8 +1,5 @@
 package io.grove.migration;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.grove.command.MoveEdit;
 import io.grove.machine.StateDigest;
 import io.grove.server.endpoint.zookeeper.QuotaZnodes;
@@ -52,13 +49,6 @@ final class Mirror implements ForeignTree.Listener {
     private final Map<Long, Long> sessionTerms = new HashMap<>();
     private final Map<ZnodePath, Long> quotaTerms = new HashMap<>();
     private long groveDigest;
-    private long zooKeeperDigest;
-    private long asciiDigest;
-
-    /** The terms of a znode in Grove's digest, and in ZooKeeper's with either encoding of paths. */
-    record Terms(long ofGrove, long ofZooKeeper, long ofAscii) {
-        static final Terms NONE = new Terms(0, 0, 0);
-    }
 
     /** Receives the edits. */
     interface Target {
@@ -75,14 +65,6 @@ final class Mirror implements ForeignTree.Listener {
     /** The digest that Grove's copy has after all edits up to now. */
     long groveDigest() {
         return groveDigest;
-    }
-
-    /**
-     * Whether the same znodes have this digest by ZooKeeper's method. That encodes paths as its JVM does by default:
-     * before Java 18 in ASCII, if the process has no locale.
-     */
-    boolean hasZooKeeperDigest(long digest) {
-        return digest == zooKeeperDigest || digest == asciiDigest;
     }
 
     /** Gives all sessions and znodes. Comes before the first transaction is applied. */
@@ -130,7 +112,7 @@ final class Mirror implements ForeignTree.Listener {
         changed.remove(path);
         if (znode.sent != null) {
             deleted.add(path);
-            count(znode, Terms.NONE);
+            count(znode, 0);
         }
     }
 
@@ -155,9 +137,7 @@ final class Mirror implements ForeignTree.Listener {
                 ForeignTree.OPEN.equals(znode.acl) ? Acl.OPEN : ImportedState.acl(znode.acl),
                 znode.data);
         try {
-            long term = TreeDigest.term(path, UTF_8, znode);
-            long ascii = path.chars().allMatch(c -> c < 0x80) ? term : TreeDigest.term(path, US_ASCII, znode);
-            count(znode, new Terms(StateDigest.moved(put, znode.children.size()), term, ascii));
+            count(znode, StateDigest.moved(put, znode.children.size()));
         } catch (IllegalArgumentException e) {
             throw new IOException(put.path() + " can't be moved: " + e.getMessage(), e);
         }
@@ -165,12 +145,9 @@ final class Mirror implements ForeignTree.Listener {
         putQuota(path, znode.data, target);
     }
 
-    private void count(ForeignZnode znode, Terms terms) {
-        Terms old = Objects.requireNonNullElse(znode.sent, Terms.NONE);
-        groveDigest += terms.ofGrove() - old.ofGrove();
-        zooKeeperDigest += terms.ofZooKeeper() - old.ofZooKeeper();
-        asciiDigest += terms.ofAscii() - old.ofAscii();
-        znode.sent = terms;
+    private void count(ForeignZnode znode, long term) {
+        groveDigest += term - Objects.requireNonNullElse(znode.sent, 0L);
+        znode.sent = term;
     }
 
     private void putQuota(String path, byte @Nullable [] data, Target target) throws IOException {

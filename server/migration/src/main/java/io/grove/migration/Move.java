@@ -5,7 +5,6 @@ import io.grove.server.time.Ticker;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
-import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -69,6 +68,8 @@ final class Move {
 
     private void begin(ForeignTree tree) throws IOException {
         voters.requireThoseOf(tree);
+        verify(tree);
+        Remarks.aboutMove(tree).forEach(progress);
         progress.accept("copying %,d znodes and %,d sessions"
                 .formatted(tree.count(), tree.sessions().size()));
 
@@ -96,15 +97,14 @@ final class Move {
             throw new IOException(
                     "a reconfig has changed ZooKeeper's voters: repeat the command with the current configuration");
         }
+        verify(current.tree());
         steps.at(current.tree().zxid());
         current.mirror().update(steps);
-        OptionalLong digest = current.transactions().digest();
-        if (isDigestChecked && digest.isPresent() && !current.mirror().hasZooKeeperDigest(digest.getAsLong())) {
-            throw new IOException(
-                    "at zxid 0x" + Long.toHexString(current.tree().zxid()) + " the copy differs from the digest that"
-                            + " ZooKeeper has of its tree. If its servers report the same"
-                            + " (digest_mismatches_count), restart them"
-                            + " one by one, or say --ignore-digest");
+    }
+
+    private void verify(ForeignTree tree) throws IOException {
+        if (isDigestChecked) {
+            tree.digest().requireNoDoubt();
         }
     }
 
@@ -133,7 +133,7 @@ final class Move {
     }
 
     private String state(Copy current, int transactions, long lagMs) {
-        boolean isCompared = isDigestChecked && current.transactions().digest().isPresent();
+        boolean isCompared = isDigestChecked && current.transactions().hasDigest();
         return "zxid 0x%x, %,d znodes, %,d sessions; lag: %,d transactions, %,d ms; Grove's tree equals %s"
                 .formatted(
                         current.tree().zxid(),

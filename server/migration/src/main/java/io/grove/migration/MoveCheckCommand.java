@@ -101,7 +101,10 @@ public final class MoveCheckCommand extends BaseCommand {
         if (isSettingsOnly) {
             advice.remark("the data was not read, so heap and sizes may be too small");
         } else {
-            needs.measure(read(snapshots, logs != null ? logs : data != null ? data : named.logs()));
+            ForeignTree tree = read(snapshots, logs != null ? logs : data != null ? data : named.logs());
+            tree.digest().doubt().ifPresent(doubt -> advice.decide("a move from this directory would fail: " + doubt));
+            Remarks.aboutAdministrators(tree).ifPresent(advice::step);
+            needs.measure(tree);
         }
         long heapBytes = needs.advise(translation.number("jute.maxbuffer").orElse(0), advice);
         translation.rest();

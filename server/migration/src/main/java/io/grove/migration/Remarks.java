@@ -4,6 +4,7 @@ import io.grove.access.AccessTable;
 import io.grove.machine.MachineState;
 import io.grove.tree.Identity;
 import io.grove.tree.NodeKind;
+import io.grove.tree.SystemPaths;
 import io.grove.tree.TreeWalk;
 import io.grove.tree.ZnodePath;
 import java.time.Instant;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Information for the user who migrates a tree.
@@ -18,6 +20,11 @@ import java.util.Set;
  * @param lines one sentence each
  */
 record Remarks(List<String> lines) {
+    /** How commands get an identity that passes every check. */
+    static final String SUPERUSER = "Commands such as 'grove move' and 'grove backup' cannot use SASL. Unless they have"
+            + " another identity, give every member super.digest=root:HASH, where HASH is from 'printf root:PASSWORD |"
+            + " openssl sha1 -binary | base64', and run them with GROVE_AUTH=digest:root:PASSWORD";
+
     private static final String SASL = "sasl";
     private static final Set<String> OWN_SCHEMES = Set.of(Identity.USER, Identity.JWT);
 
@@ -52,8 +59,24 @@ record Remarks(List<String> lines) {
             lines.add("znodes with times in the future, which become " + Instant.ofEpochMilli(nowMs) + ", the time of"
                     + " this machine: " + counts[2]);
         }
+        aboutAdministrators(tree).ifPresent(lines::add);
         lines.addAll(large.lines());
         return new Remarks(lines);
+    }
+
+    /** The znodes that a move leaves unusable or unwritable, and who may administer Grove afterwards. */
+    static List<String> aboutMove(ForeignTree tree) {
+        BeyondLimits limits = new BeyondLimits();
+        tree.walk((path, znode) -> limits.check(path.isEmpty() ? "/" : path, znode));
+        return Stream.concat(limits.decisions().stream(), aboutAdministrators(tree).stream())
+                .toList();
+    }
+
+    /** That the ACL of {@code /zookeeper} restricts Grove's administration; empty if it is open. */
+    static Optional<String> aboutAdministrators(ForeignTree tree) {
+        return Optional.ofNullable(tree.find(SystemPaths.ZOOKEEPER.value()))
+                .filter(system -> !system.acl.equals(ForeignTree.OPEN))
+                .map(system -> "the ACL of /zookeeper will decide who is an administrator of Grove. " + SUPERUSER);
     }
 
     /** That an export lacks the policy; empty if there is none. */

@@ -59,6 +59,7 @@ final class SecurityTranslation {
         }
         if (needsSasl || needsAny) {
             advice.remark("authentication.required accepts each kind of proof: SASL, a certificate, a token or a user");
+            advice.step("authentication.required applies to administrators, too. " + Remarks.SUPERUSER);
             advice.set(
                     Settings.AUTHENTICATION_REQUIRED,
                     true,

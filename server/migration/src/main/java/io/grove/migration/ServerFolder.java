@@ -2,9 +2,11 @@ package io.grove.migration;
 
 import io.grove.api.internal.text.SavedText;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -30,10 +32,14 @@ final class ServerFolder {
             throw new IOException("there is no folder " + folder + ", or none for its logs");
         }
         // Without its logs, a folder would pass for that of a server that has missed everything.
-        if (!Files.isRegularFile(path) && DataFolder.logsAfter(path, 0).isEmpty()) {
-            throw new IOException("there are no logs in " + folder + ": give the zoo.cfg that names its dataLogDir");
+        if (!Files.isRegularFile(path)) {
+            folder.requireLogs();
         }
         return folder;
+    }
+
+    Path path() {
+        return paths.snapshots();
     }
 
     boolean exists() {
@@ -58,13 +64,37 @@ final class ServerFolder {
         return text.matches("\\d{1,18}") ? OptionalLong.of(Long.parseLong(text)) : OptionalLong.empty();
     }
 
+    /** How far the files of a server reach. The last transaction is empty if its logs have none. */
+    record Extent(ServerFolder folder, long epoch, long zxid, ByteBuffer last) {}
+
+    Extent extent() throws IOException {
+        long snapshot = DataFolder.newestSnapshotZxid(paths.snapshots());
+        byte[][] last = {{}};
+        long zxid = Math.max(snapshot, DataFolder.readLogs(paths.logs(), snapshot, entry -> last[0] = entry));
+        return new Extent(this, Math.max(epoch(), zxid >>> Integer.SIZE), zxid, ByteBuffer.wrap(last[0]));
+    }
+
     /** The newest zxid in its files. */
     long lastZxid() throws IOException {
-        long[] last = {DataFolder.newestSnapshotZxid(paths.snapshots())};
-        for (Path file : DataFolder.logsAfter(paths.logs(), last[0])) {
-            LogFile.readFrom(file, 0, entry -> last[0] = Math.max(last[0], LogFile.zxid(entry)));
+        return extent().zxid();
+    }
+
+    /** Whether its logs have this very transaction, with the same time and session. */
+    boolean has(byte[] transaction) throws IOException {
+        boolean[] isFound = {false};
+        if (transaction.length > 0) {
+            DataFolder.readLogs(
+                    paths.logs(), LogFile.zxid(transaction) - 1, one -> isFound[0] |= Arrays.equals(one, transaction));
         }
-        return last[0];
+        return isFound[0];
+    }
+
+    /** Rejects a server without logs: it never had a client, or its logs are elsewhere. */
+    void requireLogs() throws IOException {
+        if (DataFolder.logsAfter(paths.logs(), 0).isEmpty()) {
+            throw new IOException("there are no logs in " + paths.logs() + ": give the zoo.cfg that names the"
+                    + " dataLogDir. If ZooKeeper never had a client, there is nothing to move");
+        }
     }
 
     /** All that it has. A server that never had a client has no logs. */

@@ -40,6 +40,9 @@ final class SnapshotFile {
     /** The path after the last znode. */
     private static final String END = "/";
 
+    /** The number of the open ACL, which is not in a snapshot's table. */
+    private static final long OPEN_ACL = -1;
+
     private SnapshotFile() {}
 
     /**
@@ -87,7 +90,7 @@ final class SnapshotFile {
     }
 
     private static Map<Long, List<ACL>> readLists(InputArchive in) throws IOException {
-        Map<Long, List<ACL>> lists = new HashMap<>();
+        Map<Long, List<ACL>> lists = new HashMap<>(Map.of(OPEN_ACL, ForeignTree.OPEN));
         for (int left = in.readInt(""); left > 0; left--) {
             long number = in.readLong("");
             List<ACL> list = new ArrayList<>();
@@ -105,7 +108,8 @@ final class SnapshotFile {
     private static void readZnodes(InputArchive in, ForeignTree tree, Map<Long, List<ACL>> lists) throws IOException {
         for (String path = in.readString(""); !END.equals(path); path = in.readString("")) {
             byte[] data = in.readBuffer("");
-            List<ACL> acl = lists.getOrDefault(in.readLong(""), ForeignTree.OPEN);
+            // The table is written first, so it lacks newer ACLs. The logs restore those, unless ZooKeeper lost them.
+            List<ACL> acl = lists.getOrDefault(in.readLong(""), List.of());
             StatPersisted stat = new StatPersisted();
             stat.deserialize(in, "");
             if (path.isEmpty()) {

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
-import java.util.OptionalLong;
 import org.apache.jute.BinaryInputArchive;
 import org.apache.jute.Record;
 import org.apache.zookeeper.data.ACL;
@@ -27,17 +26,16 @@ import org.apache.zookeeper.txn.Txn;
 import org.apache.zookeeper.txn.TxnHeader;
 import org.jspecify.annotations.Nullable;
 
-/** Applies ZooKeeper's transactions to a tree. */
+/** Applies ZooKeeper's transactions to a tree, rejects gaps, and compares their digests with the tree's. */
 final class Transactions implements LogFile.Reader {
     private static final int ERROR = -1;
 
     private final ForeignTree tree;
     private long lastZxid;
-    private long count;
     /** The bytes behind the record that was read last. */
     private int unread;
 
-    private OptionalLong digest = OptionalLong.empty();
+    private boolean hasDigest;
 
     /** Applies the transactions after a zxid. */
     Transactions(ForeignTree tree, long afterZxid) {
@@ -45,37 +43,31 @@ final class Transactions implements LogFile.Reader {
         lastZxid = afterZxid;
     }
 
-    /** Number of applied transactions. */
-    long count() {
-        return count;
-    }
-
-    /** The digest that ZooKeeper's tree had after the last transaction. Servers from 3.6 on send it by default. */
-    OptionalLong digest() {
-        return digest;
-    }
-
-    private OptionalLong digest(byte[] body) {
-        ByteBuffer end = ByteBuffer.wrap(body, body.length - unread, unread);
-        return unread == Integer.BYTES + Long.BYTES && end.getInt() == TreeDigest.VERSION
-                ? OptionalLong.of(end.getLong())
-                : OptionalLong.empty();
+    /** Whether the last transaction had a digest. Servers from 3.6 on send it by default. */
+    boolean hasDigest() {
+        return hasDigest;
     }
 
     @Override
     public void take(TxnHeader header, byte[] body) throws IOException {
-        if (header.getZxid() <= lastZxid) {
+        long zxid = header.getZxid();
+        if (zxid < lastZxid) {
             return;
         }
-        if (header.getZxid() != lastZxid + 1 && !isFirstOfEpoch(header.getZxid())) {
+        if (zxid > lastZxid + 1 && !isFirstOfEpoch(zxid)) {
             throw new IOException("the transactions between zxid 0x" + Long.toHexString(lastZxid) + " and 0x"
-                    + Long.toHexString(header.getZxid()) + " are missing");
+                    + Long.toHexString(zxid) + " are missing: restore their log, or use another server's directory");
         }
-        lastZxid = header.getZxid();
-        apply(header, header.getType(), body);
-        digest = digest(body);
-        tree.seen(header.getZxid());
-        count++;
+        // The tree has the last transaction already, but its digest shows whether the snapshot belongs to these logs.
+        Transactions target = zxid == lastZxid ? new Transactions(new ForeignTree(), zxid) : this;
+        target.apply(header, header.getType(), body);
+        ByteBuffer end = ByteBuffer.wrap(body, body.length - target.unread, target.unread);
+        hasDigest = end.remaining() == Integer.BYTES + Long.BYTES && end.getInt() == TreeDigest.VERSION;
+        if (hasDigest) {
+            tree.digest().compare(zxid, end.getLong());
+        }
+        lastZxid = zxid;
+        tree.seen(zxid);
     }
 
     /** Each leader has an epoch, in the upper half, and counts from 1 in the lower half. */

@@ -1,19 +1,71 @@
 package io.grove.migration;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.grove.tree.SystemPaths;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
+import java.util.Optional;
 import java.util.zip.CRC32;
 import org.apache.zookeeper.data.StatPersisted;
 
-/** The digest of ZooKeeper's tree, as its servers compute it: the sum of one term for each znode. */
+/**
+ * The digest of ZooKeeper's tree as its servers compute it, the sum of one term for each znode, and its comparison with
+ * theirs. Only the latest comparison counts: a snapshot already has parts of the first transactions after it.
+ */
 final class TreeDigest {
     /** The number with which transactions name this method. */
     static final int VERSION = 2;
 
     private static final int STAT_BYTES = 6 * Long.BYTES + 3 * Integer.BYTES;
 
-    private TreeDigest() {}
+    private long sum;
+    /** Before Java 18, a server without a locale encodes paths in ASCII. */
+    private long asciiSum;
+
+    private Optional<String> doubt = Optional.empty();
+
+    /** Counts a new or changed znode. */
+    void update(String path, ForeignZnode znode) {
+        remove(znode);
+        znode.term = term(path, UTF_8, znode);
+        znode.asciiTerm = path.chars().allMatch(c -> c < 0x80) ? znode.term : term(path, US_ASCII, znode);
+        sum += znode.term;
+        asciiSum += znode.asciiTerm;
+    }
+
+    void remove(ForeignZnode znode) {
+        sum -= znode.term;
+        asciiSum -= znode.asciiTerm;
+    }
+
+    /** Compares the tree with the digest that ZooKeeper had at a zxid. */
+    void compare(long zxid, long digest) {
+        doubt = digest == sum || digest == asciiSum
+                ? Optional.empty()
+                : Optional.of("at zxid 0x" + Long.toHexString(zxid) + " the tree differs from ZooKeeper's digest: data"
+                        + " is missing, or from another ensemble. Use another server's directory. If the servers count"
+                        + " digest_mismatches_count too, restart them one by one, or pass --ignore-digest");
+    }
+
+    /** The logs continue in a later epoch. Only a digest can show that the end of the earlier one is not missing. */
+    void changedEpoch(long zxid) {
+        doubt = doubt.or(() -> Optional.of("no digest shows that the logs are complete before the election at zxid 0x"
+                + Long.toHexString(zxid) + ". Use the running ensemble, or pass --ignore-digest if no file is lost"));
+    }
+
+    /** Why the tree may differ from ZooKeeper's, and what to do. */
+    Optional<String> doubt() {
+        return doubt;
+    }
+
+    void requireNoDoubt() throws IOException {
+        if (doubt.isPresent()) {
+            throw new IOException(doubt.get());
+        }
+    }
 
     /** The term of a znode; the path of the root is empty. Servers change their own znodes without transactions. */
     static long term(String path, Charset encoding, ForeignZnode znode) {
@@ -21,12 +73,12 @@ final class TreeDigest {
             return 0;
         }
         StatPersisted stat = znode.stat;
-        CRC32 sum = new CRC32();
-        sum.update(path.getBytes(encoding));
+        CRC32 crc = new CRC32();
+        crc.update(path.getBytes(encoding));
         if (znode.data != null) {
-            sum.update(znode.data);
+            crc.update(znode.data);
         }
-        sum.update(ByteBuffer.allocate(STAT_BYTES)
+        crc.update(ByteBuffer.allocate(STAT_BYTES)
                 .putLong(stat.getCzxid())
                 .putLong(stat.getMzxid())
                 .putLong(stat.getPzxid())
@@ -37,6 +89,6 @@ final class TreeDigest {
                 .putInt(stat.getAversion())
                 .putLong(stat.getEphemeralOwner())
                 .array());
-        return sum.getValue();
+        return crc.getValue();
     }
 }
