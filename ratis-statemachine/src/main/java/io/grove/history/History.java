@@ -3,6 +3,7 @@ package io.grove.history;
 import io.grove.tree.ZnodePath;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -25,7 +26,7 @@ public interface History {
     Optional<UUID> ensemble();
 
     /**
-     * The state at a moment, proven by a later digest (PAST_EQUALS_THEN).
+     * The state at a moment by the log's clock, proven by a later digest (PAST_EQUALS_THEN).
      *
      * @param progress receives each state on the way
      * @throws HistoryException also if the history ends before the zxid of the moment
@@ -33,23 +34,25 @@ public interface History {
     default StateAt.Found stateAt(Moment moment, Replay.Progress progress) throws IOException {
         StateAt search = new StateAt(moment);
         read(moment, new Replay(search, progress));
-        return accepted(search.found(), moment);
+        return search.found();
     }
 
-    /** Whether its end has all acknowledged writes. Files, and members that may be behind, can't know that. */
-    default boolean reachesThePresent() {
-        return false;
+    /** What the last read has learned about the log's clock. */
+    default LogTime logTime() {
+        return LogTime.endingAt(0);
     }
 
-    /** The state that a replay has found, unless writes after the end of this history may belong to the moment. */
-    default StateAt.Found accepted(StateAt.Found found, Moment moment) throws HistoryException {
-        Mark end = found.provenBy();
-        if (!reachesThePresent() && moment.timeMs() != Long.MAX_VALUE && end.timeMs() < moment.timeMs()) {
-            throw new HistoryException(
-                    "this history ends at " + end + ", and can't tell what happened until " + moment + "; --at "
-                            + end.zxid() + " takes its end",
-                    null);
+    /**
+     * The evidence for resolving a time; all in milliseconds since 1970.
+     *
+     * @param endMs the time of the last command in the history, also if a replay has stopped before it; 0 if unknown
+     * @param presentMs if the history had all acknowledged writes, when that was by the reader's clock; else 0
+     * @param jumps the periods in which the log's clock was unreliable: the end of each by its start
+     */
+    record LogTime(long endMs, long presentMs, Map<Long, Long> jumps) {
+        /** For files, which cannot know what happened after their end. */
+        public static LogTime endingAt(long endMs) {
+            return new LogTime(endMs, 0, Map.of());
         }
-        return found;
     }
 }

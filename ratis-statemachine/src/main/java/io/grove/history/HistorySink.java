@@ -17,4 +17,13 @@ public interface HistorySink {
 
     /** The state after the entries so far. Returns whether the sink wants more. */
     boolean mark(Mark mark) throws IOException;
+
+    /** A sink that by default ignores all but the marks. */
+    interface Marks extends HistorySink {
+        @Override
+        default void begin(Mark base, InputStream snapshot) {}
+
+        @Override
+        default void entry(long index, ByteBuffer batch) throws IOException {}
+    }
 }

@@ -1,5 +1,6 @@
 package io.grove.history;
 
+import io.grove.command.MoveProgress;
 import io.grove.machine.Applied;
 import io.grove.machine.MachineState;
 import java.io.IOException;
@@ -15,8 +16,9 @@ public final class StateAt implements Replay.Listener {
      * A proven state.
      *
      * @param provenBy the mark that proves it. If that is not after the moment, the history ends there
+     * @param laterMove how far a move from ZooKeeper is at that mark, or after it
      */
-    public record Found(MachineState state, Mark provenBy) {}
+    public record Found(MachineState state, Mark provenBy, MoveProgress laterMove) {}
 
     /** Searches for this moment. */
     public StateAt(Moment moment) {
@@ -38,7 +40,7 @@ public final class StateAt implements Replay.Listener {
 
     @Override
     public boolean proven(Mark mark, MachineState state) {
-        found = new Found(candidate, mark);
+        found = new Found(candidate, mark, state.move());
         return mark.isWithin(moment) && mark.zxid() != moment.zxid();
     }
 

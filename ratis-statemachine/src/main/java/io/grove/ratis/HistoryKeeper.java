@@ -1,6 +1,6 @@
 package io.grove.ratis;
 
-import io.grove.codec.LogCodec;
+import io.grove.file.Retention;
 import io.grove.history.HistorySink;
 import io.grove.history.KeptHistory;
 import io.grove.history.Mark;
@@ -8,9 +8,8 @@ import io.grove.history.Moment;
 import io.grove.ratis.folder.HistoryFiles.Base;
 import io.grove.ratis.folder.HistoryFolder;
 import io.grove.ratis.folder.HistoryWalk;
+import io.grove.ratis.folder.RatisSettings;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -19,28 +18,28 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
 
 /** The history of a running member: reads it, and keeps it within its limits on a thread of its own. */
 final class HistoryKeeper implements KeptHistory, AutoCloseable {
     private static final long PRUNE_MS = 2_000;
 
-    /** The first command of an ensemble is among this many entries, unless it had as many leaders before. */
-    private static final long FIRST_ENTRIES = 100;
-
     private final MemberDisk member;
     private final RatisStateMachine machine;
     private final HistoryFolder folder;
+    private final Retention retention;
     private final ScheduledExecutorService thread = Timers.named("grove-history");
     private volatile @Nullable Reach reach;
 
     /** The time of the ensemble's first command; 0 while unknown. For the thread of the keeper. */
     private long firstTimeMs;
 
-    HistoryKeeper(MemberDisk member, RatisStateMachine machine) {
+    HistoryKeeper(MemberDisk member, RatisStateMachine machine, RatisSettings.History limits) {
         this.member = member;
         this.machine = machine;
         this.folder = member.snapshots().history();
+        this.retention = new Retention(limits.ageMs(), limits.clock(), Timestamp::currentTimeNanos);
     }
 
     void start() {
@@ -49,7 +48,7 @@ final class HistoryKeeper implements KeptHistory, AutoCloseable {
 
     private void tend() {
         try {
-            long bytes = folder.prune();
+            long bytes = folder.prune(retention.cutoffMs());
             Base oldest = folder.files().list().oldestConnected();
             long timeMs = oldest == null ? 0 : timeOf(oldest.mark());
             reach = oldest == null || timeMs == 0
@@ -63,26 +62,10 @@ final class HistoryKeeper implements KeptHistory, AutoCloseable {
     }
 
     private long timeOf(Mark base) throws IOException {
-        if (base.zxid() == 0 && firstTimeMs == 0) {
-            long last = Math.min(machine.mark().index(), base.index() + FIRST_ENTRIES);
-            new HistoryWalk(folder.files(), last, this::entry, new FirstTime()).after(base.index());
+        if (HistoryWalk.isInitial(base) && firstTimeMs == 0) {
+            firstTimeMs = HistoryWalk.firstTimeMs(folder.files(), machine.mark().index(), this::entry, base);
         }
-        return base.zxid() == 0 ? firstTimeMs : base.timeMs();
-    }
-
-    private final class FirstTime implements HistorySink {
-        @Override
-        public void begin(Mark base, InputStream snapshot) {}
-
-        @Override
-        public void entry(long index, ByteBuffer batch) throws IOException {
-            firstTimeMs = firstTimeMs == 0 ? LogCodec.decode(batch).timeMs() : firstTimeMs;
-        }
-
-        @Override
-        public boolean mark(Mark mark) {
-            return true;
-        }
+        return HistoryWalk.isInitial(base) ? firstTimeMs : base.timeMs();
     }
 
     @Override

@@ -92,7 +92,7 @@ record MemberDisk(
     @Override
     public void pruneHistory() {
         try {
-            snapshots.history().prune();
+            snapshots.history().prune(Long.MIN_VALUE);
         } catch (IOException e) {
             snapshots.history().failed(e);
         }

@@ -86,7 +86,7 @@ final class RunningLog implements LocalLog {
         membership = new RatisMembership(division.getRaftServer(), division, settings.members());
         succession = new RatisSuccession(division.getRaftServer(), division, membership, settings.route());
         memory = new MemberDisk(division, membership, snapshots, timing, guard.memory());
-        history = new HistoryKeeper(memory, machine);
+        history = new HistoryKeeper(memory, machine, settings.storage().history());
         chores = new Chores(settings, guard.standing(), memory, contact, majority, collaborators);
     }
 

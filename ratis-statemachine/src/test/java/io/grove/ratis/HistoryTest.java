@@ -68,7 +68,7 @@ class HistoryTest {
         return new HistoryFolder(
                         group.settings("n1", false).storage(),
                         new HistoryFiles(group.folder("n1"), raft, () -> ensemble))
-                .prune();
+                .prune(nowMs.get() - DAY_MS);
     }
 
     @Test
@@ -134,6 +134,21 @@ class HistoryTest {
         assertThat(prune(Files.getFileStore(folder).getUsableSpace())).isZero();
         assertThat(keptFiles()).isEmpty();
         past.assertRight(history, 60);
+    }
+
+    @Test
+    void aClockThatJumpsAheadDeletesNothing() throws Exception {
+        start(DAY_MS, 1L << 30);
+        nowMs.addAndGet(2 * DAY_MS);
+        past.fill(member, 4);
+
+        await().atMost(TestGroup.LIMIT)
+                .until(() -> member.node
+                        .history()
+                        .reach()
+                        .filter(reach -> reach.bytes() > 2L << 20)
+                        .isPresent());
+        past.assertRight(TestHistory.of(member), 1);
     }
 
     @Test

@@ -199,7 +199,8 @@ public final class GroveCli implements ClientSource {
     }
 
     private static int exitCode(Exception failure, CommandLine command) {
-        if (failure instanceof ParameterException) {
+        if (failure instanceof ParameterException
+                || (failure instanceof PastException past && past.reason().equals(PastException.FUTURE))) {
             Output.say(command.getErr(), "grove: " + failure.getMessage());
             return USAGE;
         }

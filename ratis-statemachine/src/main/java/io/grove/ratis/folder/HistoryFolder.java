@@ -112,8 +112,8 @@ public final class HistoryFolder {
         }
     }
 
-    /** Deletes what is needless, too old or too much, the oldest first. Returns the size of the rest, in bytes. */
-    public synchronized long prune() throws IOException {
+    /** Deletes what is needless, too much or before this time, the oldest first. Returns the bytes of the rest. */
+    public synchronized long prune(long oldestMs) throws IOException {
         long bytes = bytes();
         if (bytes == 0) {
             return 0;
@@ -121,8 +121,6 @@ public final class HistoryFolder {
         Listing listing = files.list();
         long allowed = allowedBytes(bytes, listing);
         List<Base> bases = thin(listing);
-        long oldestMs =
-                storage.history().clock().getAsLong() - storage.history().ageMs();
         for (int at = 0; at < bases.size(); at++) {
             deleteBefore(bases.get(at).mark().index());
             bytes = bytes();

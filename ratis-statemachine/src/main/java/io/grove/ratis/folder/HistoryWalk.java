@@ -1,5 +1,6 @@
 package io.grove.ratis.folder;
 
+import io.grove.codec.LogCodec;
 import io.grove.history.HistoryException;
 import io.grove.history.HistorySink;
 import io.grove.history.Mark;
@@ -20,11 +21,15 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.jspecify.annotations.Nullable;
 
 /** One read of a member's history, up to an entry that is known to be committed. */
 public final class HistoryWalk {
+    /** The first command of an ensemble is among this many entries, unless it had as many leaders before. */
+    private static final long FIRST_ENTRIES = 100;
+
     private final HistoryFiles files;
     private final long lastIndex;
     private final @Nullable OpenLog open;
@@ -56,14 +61,58 @@ public final class HistoryWalk {
     /** Begins with the newest base that is not after the moment. Returns whether the sink wants more at the end. */
     public boolean from(Moment moment) throws IOException {
         listing = files.check();
-        Base base = listing.bases().stream()
+        Optional<Base> newest = listing.bases().stream()
                 .filter(other -> other.mark().isWithin(moment) && other.mark().index() <= lastIndex)
-                .reduce((older, newer) -> newer)
-                .orElseThrow(() -> gap("the history does not reach back to " + moment, -1));
+                .reduce((older, newer) -> newer);
+        Base nearest = newest.or(() -> listing.bases().stream().findFirst()).orElse(null);
+        if (nearest != null && nearest.mark().zxid() > 0 && isInitial(nearest.mark())) {
+            requireTimeline(nearest.mark(), moment);
+        }
+        Base base = newest.orElseThrow(() -> gap("the history does not reach back to " + moment, -1));
         try (InputStream snapshot = open(base)) {
             sink.begin(base.mark(), snapshot);
         }
         return after(base.mark().index());
+    }
+
+    /** A restored state has the time of its backup, but this ensemble knows nothing until its own first command. */
+    private void requireTimeline(Mark restored, Moment moment) throws IOException {
+        long firstMs = firstTimeMs(files, lastIndex, open, restored);
+        Mark start = new Mark(restored.index(), restored.zxid(), firstMs, restored.digest());
+        if (!start.isWithin(moment)) {
+            throw new HistoryException(
+                    "the history does not reach back to " + moment + ": this ensemble was restored or imported, and"
+                            + " its timeline begins at " + start + ". Use --from with a backup of that time",
+                    start);
+        }
+    }
+
+    /** Whether this is the state before an ensemble's first command: the empty state, or a restored backup. */
+    public static boolean isInitial(Mark base) {
+        return base.zxid() == 0 || base.index() == 0;
+    }
+
+    /** The time of the first command after the initial state; 0 if there is none yet. */
+    public static long firstTimeMs(HistoryFiles files, long lastIndex, @Nullable OpenLog open, Mark initial)
+            throws IOException {
+        FirstTime first = new FirstTime();
+        new HistoryWalk(files, Math.min(lastIndex, initial.index() + FIRST_ENTRIES), open, first)
+                .after(initial.index());
+        return first.timeMs;
+    }
+
+    private static final class FirstTime implements HistorySink.Marks {
+        private long timeMs;
+
+        @Override
+        public void entry(long index, ByteBuffer batch) throws IOException {
+            timeMs = timeMs == 0 ? LogCodec.decode(batch).timeMs() : timeMs;
+        }
+
+        @Override
+        public boolean mark(Mark mark) {
+            return true;
+        }
     }
 
     private InputStream open(Base base) throws IOException {

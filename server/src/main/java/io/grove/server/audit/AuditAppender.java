@@ -1,7 +1,9 @@
 package io.grove.server.audit;
 
 import io.grove.file.PrivateFiles;
+import io.grove.file.Retention;
 import io.grove.server.audit.AuditFiles.AuditFile;
+import io.grove.server.time.Ticker;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -25,6 +27,7 @@ final class AuditAppender implements AutoCloseable {
 
     private final AuditFiles files;
     private final Limits limits;
+    private final Retention retention;
     private @Nullable OpenFile open;
     private long lastBegin;
 
@@ -44,9 +47,10 @@ final class AuditAppender implements AutoCloseable {
             FileChannel channel,
             @Nullable Object key) {}
 
-    AuditAppender(AuditFiles files, Limits limits) {
+    AuditAppender(AuditFiles files, Limits limits, Ticker ticker) {
         this.files = files;
         this.limits = limits;
+        this.retention = new Retention(limits.ageMsMax(), ticker::wallMillis, ticker::nanos);
     }
 
     /** Adds complete lines at the end. */
@@ -81,7 +85,7 @@ final class AuditAppender implements AutoCloseable {
         close();
         long begin = Math.max(lastBegin + 1, TimeUnit.MILLISECONDS.toSeconds(nowMs));
         OpenFile next = opened(PrivateFiles.createFile(files.path(begin)), begin);
-        prune(nowMs);
+        prune();
         return next;
     }
 
@@ -131,9 +135,9 @@ final class AuditAppender implements AutoCloseable {
     }
 
     /** Deletes what is too much or too old. */
-    void prune(long nowMs) throws IOException {
+    void prune() throws IOException {
         // One file may still grow to its full size.
-        files.prune(limits.bytesMax() - limits.bytesMax() / FILES, nowMs - limits.ageMsMax());
+        files.prune(limits.bytesMax() - limits.bytesMax() / FILES, retention.cutoffMs());
     }
 
     @Override

@@ -36,7 +36,7 @@ final class AuditWriter {
         this.folder = folder;
         this.ticker = ticker;
         this.queue = queue;
-        this.appender = new AuditAppender(new AuditFiles(folder), limits);
+        this.appender = new AuditAppender(new AuditFiles(folder), limits, ticker);
         this.prunedNanos = ticker.nanos();
     }
 
@@ -57,7 +57,7 @@ final class AuditWriter {
         try {
             if (ticker.nanos() - prunedNanos > PRUNE_NANOS) {
                 prunedNanos = ticker.nanos();
-                appender.prune(ticker.wallMillis());
+                appender.prune();
             }
             // Not without end, because the records that were lost are reported behind those that filled the queue.
             for (int i = 0; i <= AuditLog.QUEUE_RECORDS / BATCH && !queue.isEmpty(); i++) {

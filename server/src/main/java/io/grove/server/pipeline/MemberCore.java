@@ -320,6 +320,11 @@ public final class MemberCore {
         return clock.aheadMs();
     }
 
+    /** See {@link LogClock#jumps}. */
+    public Map<Long, Long> logClockJumps() {
+        return clock.jumps();
+    }
+
     /** Number of exceeded soft quotas. */
     public int softQuotasExceeded() {
         return duties.softQuotas().exceededCount();

@@ -36,6 +36,9 @@ public final class LogClock {
     /** Above this number, the two oldest skips are merged. */
     private static final int SKIPS_MAX = 100;
 
+    /** Smaller skips also result from entries that a member applies late. */
+    private static final long JUMP_MS_MIN = 5_000;
+
     private final Ticker ticker;
     /** Time of this clock at {@link #baseNanos}. */
     private long baseMs;
@@ -46,6 +49,8 @@ public final class LogClock {
 
     private @Nullable Long aheadSinceNanos;
     private long shownMs;
+    /** The time of the last command that was stamped ahead of the machine's clock. */
+    private long lastAheadMs;
     /** Skipped milliseconds, by the time before the skip. */
     private final TreeMap<Long, Long> skips = new TreeMap<>();
 
@@ -92,6 +97,9 @@ public final class LogClock {
      */
     public synchronized void applied(long timeMs, boolean isNew) {
         long nanos = ticker.nanos();
+        if (!skips.isEmpty() && timeMs - ticker.wallMillis() > TOLERANCE_MS) {
+            lastAheadMs = timeMs;
+        }
         if (!isFollowing && !isNew) {
             set(timeMs, nanos);
         } else if (!isFollowing) {
@@ -153,6 +161,21 @@ public final class LogClock {
         return skips.tailMap(timeMs, true).values().stream()
                 .mapToLong(Long::longValue)
                 .sum();
+    }
+
+    /**
+     * The periods in which times in the log are unreliable, as the end of each by its start: skipped time, and the time
+     * that this clock needed to fall back if the machine's clock returned.
+     */
+    public synchronized Map<Long, Long> jumps() {
+        Map<Long, Long> jumps = new TreeMap<>();
+        skips.forEach((startMs, skippedMs) -> {
+            if (skippedMs >= JUMP_MS_MIN) {
+                long recoveredMs = Math.min(lastAheadMs, startMs + (SLOWNESS + 1) * skippedMs);
+                jumps.put(startMs, Math.max(startMs + skippedMs, recoveredMs));
+            }
+        });
+        return jumps;
     }
 
     /** Milliseconds by which this clock is ahead of the machine's, negative if behind; 0 while they agree. */

@@ -131,6 +131,9 @@ class AuditLogTest {
             clock.setWall(writtenMs - time.wallMillis() + 11 * 86_400_000L);
             time.advance(11 * 60_000);
             log.find(CLIENT, all("", "")).join();
+            assertThat(files()).as("the clock may have jumped a second ago").hasSize(1);
+            time.advance(11 * 60_000);
+            log.find(CLIENT, all("", "")).join();
 
             assertThat(files()).isEmpty();
         }

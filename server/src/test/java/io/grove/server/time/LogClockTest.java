@@ -51,6 +51,24 @@ class LogClockTest {
     }
 
     @Test
+    void aJumpIsRememberedWithTheTimeThatTheLogNeededToFallBack() {
+        long startMs = clock.nowMs() + 10_000;
+        machine.setWall(60_000);
+        clock.nowMs();
+        time.advance(10_000);
+        clock.applied(clock.nowMs(), true);
+        assertThat(clock.jumps()).containsOnlyKeys(startMs).containsValue(startMs + 60_000);
+
+        machine.setWall(0);
+        for (int seconds = 0; seconds < 2_000; seconds++) {
+            time.advance(1_000);
+            clock.applied(clock.nowMs(), true);
+        }
+
+        assertThat(clock.jumps().get(startMs) - startMs).isBetween(900_000L, 1_020_000L);
+    }
+
+    @Test
     void continuesWhenTheMachineIsSetBackUntilTheyAgree() {
         clock.nowMs();
         machine.setWall(-HOUR_MS);

@@ -1,8 +1,6 @@
 package io.grove.cli.past;
 
 import io.grove.cli.time.PastTime;
-import java.time.Duration;
-import java.time.Instant;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -21,8 +19,6 @@ public record PastPoint(long zxid, long timeMs) {
 
     /** Converts an option: a number is a zxid, as commands print it, or with 0x as ZooKeeper does. */
     public static final class Text implements ITypeConverter<PastPoint> {
-        private static final Duration CLOCKS_DIFFER = Duration.ofSeconds(1);
-
         @Override
         public PastPoint convert(String given) {
             String value = given.strip();
@@ -33,11 +29,7 @@ public record PastPoint(long zxid, long timeMs) {
                 long zxid = value.matches("[0-9]+") ? Long.parseLong(value) : Long.decode(value);
                 return new PastPoint(zxid, Long.MAX_VALUE);
             }
-            Instant time = new PastTime().convert(given);
-            if (time.isAfter(Instant.now().plus(CLOCKS_DIFFER))) {
-                throw new TypeConversionException("'" + value + "' is " + time + ", which is in the future");
-            }
-            return new PastPoint(Long.MAX_VALUE, time.toEpochMilli());
+            return new PastPoint(Long.MAX_VALUE, new PastTime().convert(given).toEpochMilli());
         }
     }
 }

@@ -76,6 +76,8 @@ final class HistoryGrpcService extends HistoryServiceGrpc.HistoryServiceImplBase
     private Origin.Builder origin() {
         return Origin.newBuilder()
                 .setEnsemble(services.ensemble().get().map(UUID::toString).orElse(""))
+                .setTimeMs(services.core().state().timeMs())
+                .putAllClockJumps(services.core().logClockJumps())
                 .setInContact(services.core().isInContact());
     }
 

@@ -6,9 +6,11 @@ import io.grove.client.MemberAddress;
 import io.grove.client.internal.BlockingStream;
 import io.grove.client.internal.InternalCalls;
 import io.grove.client.internal.StreamedBytes;
+import io.grove.history.History;
 import io.grove.history.Mark;
 import io.grove.history.Moment;
 import io.grove.history.v1.HistoryServiceGrpc;
+import io.grove.history.v1.Origin;
 import io.grove.history.v1.PurgeHistoryRequest;
 import io.grove.history.v1.ReadHistoryRequest;
 import io.grove.history.v1.ReadHistoryResponse;
@@ -74,6 +76,12 @@ public final class HistoryCalls implements AutoCloseable {
         /** Whether the member sends only the subtrees of the interest. */
         public boolean hasOnlySubtrees() {
             return first.getOrigin().getOnlySubtrees();
+        }
+
+        /** What the member says about the log's clock. */
+        History.LogTime logTime(long presentMs) {
+            Origin origin = first.getOrigin();
+            return new History.LogTime(origin.getTimeMs(), presentMs, origin.getClockJumpsMap());
         }
 
         /** Whether the member has heard from a leader recently. */

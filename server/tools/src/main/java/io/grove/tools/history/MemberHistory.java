@@ -49,6 +49,7 @@ public final class MemberHistory implements History, AutoCloseable {
     private List<MemberAddress> silent = List.of();
 
     private Optional<UUID> ensemble = Optional.empty();
+    private LogTime logTime = LogTime.endingAt(0);
     private boolean isExpected;
     private HistoryCalls.Interest interest = new HistoryCalls.Interest(List.of(), false);
 
@@ -75,8 +76,8 @@ public final class MemberHistory implements History, AutoCloseable {
     }
 
     @Override
-    public boolean reachesThePresent() {
-        return freshness == Freshness.LINEARIZABLE;
+    public LogTime logTime() {
+        return logTime;
     }
 
     /** Applies to the reads from now on. */
@@ -94,6 +95,11 @@ public final class MemberHistory implements History, AutoCloseable {
 
     @Override
     public void read(Moment from, Replay replay) throws IOException {
+        read(from, replay, freshness);
+    }
+
+    /** The same with another freshness. */
+    void read(Moment from, Replay replay, Freshness wanted) throws IOException {
         if (members.isEmpty()) {
             MemberRoutes routes = MemberRoutes.of(config.withLearnMembers(false));
             routes.problems().forEach(problem -> remarks.accept("grove: " + problem));
@@ -106,7 +112,7 @@ public final class MemberHistory implements History, AutoCloseable {
             MemberAddress member = members.get(0);
             Optional<Mark> before = replay.proven();
             try {
-                readAt(member, from, replay);
+                readAt(member, from, replay, wanted);
                 return;
             } catch (HistoryException | FormatException | GroveException e) {
                 if (e instanceof GroveException refused && SAME_AT_ALL_MEMBERS.contains(refused.reason())) {
@@ -130,11 +136,12 @@ public final class MemberHistory implements History, AutoCloseable {
         fail(failures);
     }
 
-    private void readAt(MemberAddress member, Moment from, Replay replay) throws IOException {
+    private void readAt(MemberAddress member, Moment from, Replay replay, Freshness wanted) throws IOException {
+        long presentMs = wanted == Freshness.LINEARIZABLE ? System.currentTimeMillis() : 0;
         HistoryCalls call = calls.computeIfAbsent(member, address -> new HistoryCalls(config, address));
         try (HistoryCalls.Answer answer =
-                call.read(from, replay.proven(), freshness != Freshness.LINEARIZABLE, interest)) {
-            if (freshness == Freshness.IN_CONTACT && !answer.isInContact()) {
+                call.read(from, replay.proven(), wanted != Freshness.LINEARIZABLE, interest)) {
+            if (wanted == Freshness.IN_CONTACT && !answer.isInContact()) {
                 throw new GroveException(Reason.NO_LEADER, member + " has no contact with a leader");
             }
             if ((isExpected || replay.proven().isPresent())
@@ -143,6 +150,7 @@ public final class MemberHistory implements History, AutoCloseable {
                 throw new HistoryException("the member belongs to another ensemble than " + ensemble.get(), null);
             }
             ensemble = answer.ensemble();
+            logTime = answer.logTime(presentMs);
             if (answer.hasOnlySubtrees()) {
                 SubtreeReader.read(answer, replay);
             } else {

@@ -68,7 +68,8 @@ final class RecoverySearch implements Replay.Listener {
                 from = Moment.ofZxid(next.zxid());
             }
         }
-        then = history.accepted(search.found(), moment).state();
+        StateAt.Found found = search.found();
+        then = Resolver.resolve(history, moment, new StateAt.Found(found.state(), found.provenBy(), end.move()));
         Branch old = branch(then, source);
         noteEnd(old);
         return new Recovery(

@@ -44,7 +44,7 @@ final class ReplayedBackups implements PastBackups {
     private static State state(History history, Wanted wanted) {
         Moment moment = ReplayedPast.moment(wanted.at());
         try (ReplayProgress progress = new ReplayProgress(wanted.remarks())) {
-            MachineState then = history.stateAt(moment, progress).state();
+            MachineState then = Resolver.resolve(history, moment, history.stateAt(moment, progress));
             MachineState state = Restoration.above(then, wanted.above());
             return new State(
                     then.zxid(),

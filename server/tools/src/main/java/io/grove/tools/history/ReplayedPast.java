@@ -14,6 +14,7 @@ import io.grove.history.HistoryException;
 import io.grove.history.Mark;
 import io.grove.history.Moment;
 import io.grove.history.Replay;
+import io.grove.history.StateAt;
 import io.grove.machine.MachineState;
 import io.grove.tree.TreeWalk;
 import io.grove.tree.ZnodePath;
@@ -50,12 +51,9 @@ public record ReplayedPast(History history, Runnable closer, Consumer<String> re
     @Override
     public Then subtree(String path, int depth, PastPoint at) {
         try (ReplayProgress progress = new ReplayProgress(remarks)) {
-            return then(
-                    history.about(List.of(new ZnodePath(path)), true)
-                            .stateAt(moment(at), progress)
-                            .state(),
-                    new ZnodePath(path),
-                    depth);
+            ZnodePath top = new ZnodePath(path);
+            StateAt.Found found = history.about(List.of(top), true).stateAt(moment(at), progress);
+            return then(Resolver.resolve(history, moment(at), found), top, depth);
         } catch (IOException e) {
             throw failure(e);
         }
@@ -100,11 +98,12 @@ public record ReplayedPast(History history, Runnable closer, Consumer<String> re
         ChangeList list = new ChangeList(
                 new ZnodePath(path), depth, from, moment(until), timeline, after == null ? remarks : null);
         try (ReplayProgress progress = new ReplayProgress(remarks)) {
+            Replay replay;
             while (true) {
+                replay = new Replay(list, progress);
                 try {
-                    history.about(List.of(new ZnodePath(path)), false).read(from, new Replay(list, progress));
-                    list.requireZxids();
-                    return;
+                    history.about(List.of(new ZnodePath(path)), false).read(from, replay);
+                    break;
                 } catch (HistoryException gap) {
                     Moment failed = from;
                     Mark next = gap.resumesAt()
@@ -113,6 +112,11 @@ public record ReplayedPast(History history, Runnable closer, Consumer<String> re
                     list.resumeAt(next, gap);
                     from = Moment.ofZxid(next.zxid());
                 }
+            }
+            list.requireZxids();
+            Mark end = replay.proven().orElse(Mark.of(-1, MachineState.EMPTY));
+            for (PastPoint point : after == null ? List.of(until) : List.of(after, until)) {
+                Resolver.requireReliable(history, moment(point), end);
             }
         } catch (IOException e) {
             throw failure(e);
