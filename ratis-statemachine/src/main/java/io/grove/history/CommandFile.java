@@ -5,6 +5,7 @@ import io.grove.codec.NewerVersionException;
 import io.grove.snapshot.ChunkInputStream;
 import io.grove.snapshot.ChunkOutputStream;
 import java.io.Closeable;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -59,6 +60,14 @@ public final class CommandFile implements Closeable {
     public static UUID ensemble(InputStream in) throws IOException {
         try (ChunkInputStream chunks = chunks(in)) {
             return label(chunks, chunks.read());
+        }
+    }
+
+    /** The log index after which a file begins. Only the first chunk is read and checked. */
+    public static long after(InputStream in) throws IOException {
+        try (DataInputStream parts = new DataInputStream(chunks(in))) {
+            parts.skipNBytes(1);
+            return parts.readLong();
         }
     }
 

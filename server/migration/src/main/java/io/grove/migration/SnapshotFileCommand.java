@@ -45,7 +45,7 @@ public abstract class SnapshotFileCommand extends BaseCommand {
     protected abstract int run(MachineState state, long bytes) throws IOException;
 
     @Override
-    public final Integer call() throws IOException {
+    public Integer call() throws IOException {
         if (BackupInput.isStandardInput(file) && Terminals.isInput()) {
             throw wrongUsage("a backup is not read from a terminal: name a file, or redirect the input");
         }

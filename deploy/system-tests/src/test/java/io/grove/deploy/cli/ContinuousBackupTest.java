@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
@@ -213,6 +214,66 @@ class ContinuousBackupTest {
         Path foreign = Files.copy(fulls.get(1), own.resolve("9" + fulls.get(1).getFileName()));
         assertThat(refusal(own)).contains(foreign.toString());
         assertThat(refusal(Files.move(own, folder.resolve("copy")))).contains("different ensembles");
+    }
+
+    @Test
+    void theBackupContinuesOnANewTimelineWhenTheVolumeIsRolledBack() throws Exception {
+        start();
+        ensemble.stopMember("m1");
+        Path volume = ensemble.folder("m1");
+        Path snapshot = folder.resolve("snapshot");
+        for (Path path : named(volume, "")) {
+            Files.copy(path, snapshot.resolve(volume.relativize(path)), StandardCopyOption.COPY_ATTRIBUTES);
+        }
+        ensemble.startMember("m1");
+        ensemble.awaitReady();
+        try (Following following = follow(OFTEN, DAY, 1)) {
+            following.awaitZxid(write(30));
+            ensemble.stopMember("m1");
+            Files.move(volume, folder.resolve("abandoned"));
+            Files.move(snapshot, volume);
+            ensemble.startMember("m1");
+            following.awaitLine("a new timeline begins");
+            written = 0;
+            write(1);
+        }
+
+        List<Path> timelines =
+                named(files, ".grove").stream().map(Path::getParent).sorted().toList();
+        assertThat(List.of(restored(timelines.get(0)), restored(timelines.get(1))))
+                .containsExactly(30, 1);
+        assertThat(OFFLINE.ok("snapshot", "verify", files.toString()).lines())
+                .filteredOn(line -> line.contains("covers zxid"))
+                .hasSize(2);
+        Files.write(named(timelines.get(1), ".commands").get(0), new byte[0]);
+        Outcome damaged = OFFLINE.run("snapshot", "verify", files.toString(), "--json");
+        assertThat(damaged.exitCode()).isOne();
+        assertThat(damaged.out()).contains("\"ok\":true", "\"ok\":false", "can't be used");
+    }
+
+    @Test
+    void aRestoredEnsembleDoesNotAnswerForTheTimeThatItLost() throws Exception {
+        start();
+        write(1);
+        Commands live = Commands.at(address);
+        Path night = backup(live);
+        write(1);
+        String lost = Instant.now().toString();
+        ensemble.stopMember("m1");
+        Files.move(ensemble.folder("m1"), folder.resolve("old"));
+        ensemble.startMember("m1", "--restore.file=" + night);
+        ensemble.awaitReady();
+
+        for (Outcome outcome : List.of(
+                live.run("history", "show", "/1", "--at=" + lost),
+                live.run("history", "list", "/", "--since=" + lost),
+                live.run("history", "list", "/", "--until=" + lost),
+                live.run("history", "restore", "/", "--at=" + lost, "--prune", "--yes"),
+                live.run("backup", folder + "/morning.grove", "--at=" + lost))) {
+            assertThat(outcome.exitCode()).as("%s", outcome).isOne();
+            assertThat(outcome.err()).contains("was restored or imported");
+        }
+        live.ok("history", "show", "/1", "--at=" + Instant.now());
     }
 
     @Test

@@ -26,14 +26,15 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
- * The files of one ensemble in a continuous backup, each list in the order of the log. Names begin with a log index.
+ * The files of one timeline in a continuous backup, each list in the order of the log. Names begin with a log index.
  *
  * @param strangers files whose names only end like those of the others
  */
 record BackupChain(Path folder, List<Full> fulls, List<Commands> commands, List<Path> strangers) {
     private static final Pattern FULL = Pattern.compile("([0-9]{12,18})-[0-9]{8}T[0-9]{6}Z-[0-9a-f]{8}\\.grove");
     private static final Pattern COMMANDS = Pattern.compile("([0-9]{12,18})-([0-9]{12,18})\\.commands");
-    private static final Pattern ID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+    private static final Pattern TIMELINE = Pattern.compile(
+            "(?<ensemble>[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})(\\.(?<number>[0-9]{1,9})-[0-9a-f]{8})?");
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -114,9 +115,28 @@ record BackupChain(Path folder, List<Full> fulls, List<Commands> commands, List<
 
     /** The ensemble after which a folder is named. */
     static Optional<UUID> ensembleOf(Path folder) {
-        return Optional.of(String.valueOf(folder.getFileName()))
-                .filter(ID.asMatchPredicate())
-                .map(UUID::fromString);
+        Matcher name = TIMELINE.matcher(String.valueOf(folder.getFileName()));
+        return name.matches() ? Optional.of(UUID.fromString(name.group("ensemble"))) : Optional.empty();
+    }
+
+    /** The number of a directory's timeline within its ensemble. The first has none in its name. */
+    static int timelineOf(Path folder) {
+        Matcher name = TIMELINE.matcher(String.valueOf(folder.getFileName()));
+        return name.matches() && name.group("number") != null ? Integer.parseInt(name.group("number")) : 1;
+    }
+
+    /** The directory of an ensemble's newest timeline, which may not exist yet. */
+    static Path newestTimeline(Path root, UUID ensemble) throws IOException {
+        return entries(root).stream()
+                .filter(folder -> ensembleOf(folder).equals(Optional.of(ensemble)))
+                .max(Comparator.comparingInt(BackupChain::timelineOf))
+                .orElse(root.resolve(ensemble.toString()));
+    }
+
+    /** The directory of the next timeline. The digest keeps equal numbers apart in a copy that outlives the root. */
+    Path nextTimeline(UUID ensemble, Mark first) {
+        return folder.resolveSibling(
+                String.format(Locale.ROOT, "%s.%d-%08x", ensemble, timelineOf(folder) + 1, (int) first.digest()));
     }
 
     /** The name of a full backup. Its format has no place for the index, so a checksum ties it to the content. */
@@ -146,19 +166,22 @@ record BackupChain(Path folder, List<Full> fulls, List<Commands> commands, List<
         return fulls.isEmpty() && commands.isEmpty();
     }
 
-    /** The last log index in the files of this ensemble; 0 if there are none. */
-    long end(UUID ensemble) {
-        long end = fulls.stream()
-                .filter(full -> full.markIfOf(ensemble).isPresent())
-                .mapToLong(Full::index)
-                .max()
-                .orElse(0);
-        for (int i = commands.size() - 1; i >= 0 && commands.get(i).last() > end; i--) {
-            if (commands.get(i).isOf(ensemble)) {
-                end = commands.get(i).last();
-            }
+    /** The first file with entries after this index, also one that is unusable or was renamed. */
+    Optional<Path> firstAfter(long index) {
+        return Stream.of(
+                        fulls.stream().filter(full -> full.index() > index).map(Full::path),
+                        commands.stream().filter(file -> file.last() > index).map(Commands::path),
+                        strangers.stream().filter(file -> beginning(file) >= index))
+                .flatMap(paths -> paths)
+                .min(Comparator.naturalOrder());
+    }
+
+    private static long beginning(Path file) {
+        try (InputStream in = open(file)) {
+            return CommandFile.after(in);
+        } catch (IOException notCommands) {
+            return Long.MIN_VALUE;
         }
-        return end;
     }
 
     /** Deletes what precedes the newest full backups. A file that is foreign, or damaged at its beginning, stays. */

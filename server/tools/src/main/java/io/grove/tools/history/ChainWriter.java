@@ -23,10 +23,11 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes what a replay proves into the folder of one ensemble: files of commands that follow each other without a gap,
+ * Writes what a replay proves into the folder of one timeline: files of commands that follow each other without a gap,
  * and full backups at their boundaries. A second thread writes the full backups, so that the commands do not wait.
  */
 final class ChainWriter implements Replay.Listener, AutoCloseable {
@@ -41,8 +42,11 @@ final class ChainWriter implements Replay.Listener, AutoCloseable {
 
     private final Plan plan;
     private final UUID ensemble;
-    private final Path folder;
     private final Consumer<String> lines;
+    private volatile Path folder;
+
+    /** Whether a state after a gap is on the timeline of the files. */
+    private Predicate<MachineState> isSameTimeline = state -> true;
 
     private boolean isLoading;
     private boolean isProven;
@@ -72,21 +76,26 @@ final class ChainWriter implements Replay.Listener, AutoCloseable {
     ChainWriter(Plan plan, UUID ensemble, Consumer<String> lines) throws IOException {
         this.plan = plan;
         this.ensemble = ensemble;
-        this.folder = plan.folder().resolve(ensemble.toString());
         this.lines = lines;
-        Files.createDirectories(folder, OwnerOnly.folder());
-        DurableFiles.force(plan.folder());
+        this.folder = created(
+                BackupChain.newestTimeline(Files.createDirectories(plan.folder(), OwnerOnly.folder()), ensemble));
         Files.deleteIfExists(folder.resolve("full" + PartFile.SUFFIX));
         Files.deleteIfExists(folder.resolve("commands" + PartFile.SUFFIX));
+    }
+
+    private Path created(Path timeline) throws IOException {
+        Files.createDirectories(timeline, OwnerOnly.folder());
+        DurableFiles.force(plan.folder());
+        return timeline;
     }
 
     /** A replay that writes here. It continues after the files if they can be read, and else needs a snapshot. */
     Replay resume() throws IOException {
         BackupChain files = BackupChain.list(folder);
+        Replay replay = restart(isSameTimeline);
         if (files.isEmpty()) {
-            return restart();
+            return replay;
         }
-        Replay replay = restart();
         isLoading = true;
         try {
             new BackupChainHistory(folder, lines).read(Moment.LATEST, replay);
@@ -98,14 +107,15 @@ final class ChainWriter implements Replay.Listener, AutoCloseable {
             return replay;
         } catch (HistoryException | FormatException e) {
             lines.accept("the files can't be continued, so a full backup follows: " + e.getMessage());
-            return restart();
+            return restart(isSameTimeline);
         } finally {
             isLoading = false;
         }
     }
 
-    /** A replay that begins with a snapshot, and leaves a gap after the files. */
-    Replay restart() {
+    /** A replay that begins with a snapshot, and leaves a gap after the files or begins a new timeline. */
+    Replay restart(Predicate<MachineState> continuesFiles) {
+        isSameTimeline = continuesFiles;
         written = null;
         base = null;
         return new Replay(this, Replay.Progress.NONE);
@@ -135,12 +145,14 @@ final class ChainWriter implements Replay.Listener, AutoCloseable {
                 base = new Base(mark, Files.size(folder.resolve(BackupChain.name(mark))), 0);
             }
             written = mark;
+            isSameTimeline = TimelineEnd.of(mark, state)::precedes;
             return true;
         }
         if (written == null) {
-            if (mark.index() < BackupChain.list(folder).end(ensemble)) {
-                // The member is behind the files. It has not counted as an answer, and a later mark begins the chain.
-                return true;
+            BackupChain files = BackupChain.list(folder);
+            if (!files.isEmpty() && (files.firstAfter(mark.index() - 1).isPresent() || !isSameTimeline.test(state))) {
+                folder = created(files.nextTimeline(ensemble, mark));
+                lines.accept("the ensemble was rolled back, so a new timeline begins in " + folder);
             }
             written = mark;
         } else if (pending != null) {
@@ -151,6 +163,7 @@ final class ChainWriter implements Replay.Listener, AutoCloseable {
             written = mark;
         }
         isProven = true;
+        isSameTimeline = TimelineEnd.of(mark, state)::precedes;
         if (backup.isDone() && isBackupDue(written)) {
             Mark at = written;
             long bytes = commandBytes;
@@ -223,6 +236,11 @@ final class ChainWriter implements Replay.Listener, AutoCloseable {
         boolean was = isProven;
         isProven = false;
         return was;
+    }
+
+    /** The test for {@link #restart} after a gap that follows the last proof. */
+    Predicate<MachineState> sameTimeline() {
+        return isSameTimeline;
     }
 
     /** The newest state that the files can restore. */

@@ -10,6 +10,7 @@ import io.grove.history.HistoryException;
 import io.grove.history.Mark;
 import io.grove.history.Moment;
 import io.grove.history.Replay;
+import io.grove.machine.MachineState;
 import io.grove.ratis.folder.FileFault;
 import io.grove.snapshot.HeapTooSmallException;
 import java.io.IOException;
@@ -28,6 +29,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,8 +52,10 @@ final class ContinuousBackup {
     private boolean wasAdmitted;
     private long snapshotAtNanos = System.nanoTime();
 
-    /** The ensemble whose history does not continue its files. */
-    private @Nullable UUID broken;
+    private @Nullable Break broken;
+
+    /** An ensemble whose history does not continue its files, and the test for staying on their timeline. */
+    private record Break(UUID ensemble, Predicate<MachineState> isSameTimeline) {}
 
     private record Chain(MemberHistory members, UUID ensemble, ChainWriter writer, Replay replay) {}
 
@@ -120,9 +124,6 @@ final class ContinuousBackup {
                 }
             }
             ChainWriter writer = Objects.requireNonNull(chain).writer();
-            if (!writer.takeProof()) {
-                throw new IOException("the member that answers is behind the files");
-            }
             broken = null;
             writer.restorable().ifPresent(end -> metrics.reached(end, begin));
             if (trouble != null) {
@@ -160,7 +161,7 @@ final class ContinuousBackup {
             throw new IOException(trouble);
         }
         try {
-            now.members().read(Moment.LATEST, now.replay());
+            readNew(now);
             return true;
         } catch (IOException e) {
             now.replay().rewind();
@@ -170,7 +171,10 @@ final class ContinuousBackup {
                 lines.accept("there is a gap after " + now.replay().proven().orElseThrow()
                         + ", so a full backup follows: " + e.getMessage());
                 metrics.gap();
-                broken = now.ensemble();
+                // After a missing part, the next state decides. A log that contradicts the files is another timeline.
+                broken = new Break(
+                        now.ensemble(),
+                        e instanceof HistoryException ? now.writer().sameTimeline() : state -> false);
                 return false;
             }
             throw e;
@@ -179,6 +183,20 @@ final class ContinuousBackup {
                 // Another ensemble may answer next time.
                 drop();
             }
+        }
+    }
+
+    /** A member may be behind the files because it lags. Only a linearizable read shows that the ensemble is. */
+    private static void readNew(Chain now) throws IOException {
+        if (now.replay().proven().isPresent()) {
+            now.members().read(Moment.LATEST, now.replay());
+            if (now.writer().takeProof()) {
+                return;
+            }
+        }
+        now.members().read(Moment.LATEST, now.replay(), MemberHistory.Freshness.LINEARIZABLE);
+        if (!now.writer().takeProof()) {
+            throw new FormatException("the ensemble's log ends before the files do");
         }
     }
 
@@ -195,7 +213,10 @@ final class ContinuousBackup {
                     .orElseThrow(() -> new IOException("the ensemble has no id yet; it gets one during the upgrade"));
             members.expect(ensemble);
             ChainWriter writer = new ChainWriter(plan, ensemble, lines);
-            return new Chain(members, ensemble, writer, ensemble.equals(broken) ? writer.restart() : writer.resume());
+            Replay replay = broken != null && broken.ensemble().equals(ensemble)
+                    ? writer.restart(broken.isSameTimeline())
+                    : writer.resume();
+            return new Chain(members, ensemble, writer, replay);
         } catch (IOException | RuntimeException e) {
             members.close();
             throw e;

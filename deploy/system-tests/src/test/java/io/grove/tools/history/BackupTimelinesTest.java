@@ -1,0 +1,156 @@
+package io.grove.tools.history;
+
+import static io.grove.tools.history.ModelTimeline.ENSEMBLE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import io.grove.cli.past.PastBackups;
+import io.grove.cli.past.PastPoint;
+import io.grove.client.ClientConfig;
+import io.grove.history.HistoryException;
+import io.grove.history.HistoryWriter;
+import io.grove.history.v1.HistoryServiceGrpc;
+import io.grove.history.v1.Origin;
+import io.grove.history.v1.ReadHistoryRequest;
+import io.grove.history.v1.ReadHistoryResponse;
+import io.grpc.Server;
+import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.StreamObserver;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** When a continuous backup begins a new timeline, at a member that serves a model's log. */
+class BackupTimelinesTest {
+    @TempDir
+    private Path root;
+
+    private final Random random = new Random(1);
+    private final ModelTimeline first = ModelTimeline.EMPTY.restartedAt(0, 20, random);
+    private volatile ModelTimeline log = first;
+    private volatile int appliedWhenStale = Integer.MAX_VALUE;
+    private volatile boolean hasHistory = true;
+    private Server server;
+
+    private final class Member extends HistoryServiceGrpc.HistoryServiceImplBase {
+        @Override
+        public void readHistory(ReadHistoryRequest request, StreamObserver<ReadHistoryResponse> answer) {
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            try {
+                write(request, new HistoryWriter(bytes));
+            } catch (IOException e) {
+                throw new AssertionError(e);
+            }
+            Origin.Builder origin =
+                    Origin.newBuilder().setEnsemble(ENSEMBLE.toString()).setInContact(true);
+            answer.onNext(ReadHistoryResponse.newBuilder().setOrigin(origin).build());
+            answer.onNext(ReadHistoryResponse.newBuilder()
+                    .setData(ByteString.copyFrom(bytes.toByteArray()))
+                    .build());
+            answer.onCompleted();
+        }
+
+        private void write(ReadHistoryRequest request, HistoryWriter writer) throws IOException {
+            int applied = request.getStale() ? Math.min(appliedWhenStale, log.last()) : log.last();
+            if (!request.hasAfterIndex()) {
+                writer.begin(log.mark(applied), new ByteArrayInputStream(log.full(applied)));
+                writer.mark(log.mark(applied));
+            } else if (request.getAfterIndex() < applied && !hasHistory) {
+                writer.gap(new HistoryException("the log was purged", null));
+            } else if (request.getAfterIndex() <= applied) {
+                for (int index = (int) request.getAfterIndex() + 1; index <= applied; index++) {
+                    writer.entry(index, log.entry(index));
+                }
+                writer.mark(log.mark(applied));
+            }
+            writer.end();
+        }
+    }
+
+    @BeforeEach
+    void start() throws IOException {
+        server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                .addService(new Member())
+                .build()
+                .start();
+        poll();
+    }
+
+    @AfterEach
+    void stop() throws InterruptedException {
+        server.shutdownNow().awaitTermination();
+    }
+
+    /** Starts a backup process that is stopped already, so that it polls twice. It keeps one full backup. */
+    private void poll() throws IOException {
+        PastBackups.Plan plan = new PastBackups.Plan(root, Duration.ZERO, Duration.ofDays(1), 1, null, null);
+        new ContinuousBackup(ClientConfig.of("127.0.0.1:" + server.getPort()), plan, line -> {})
+                .run(CompletableFuture.completedFuture(null));
+    }
+
+    private List<Path> timelines() throws IOException {
+        return BackupChain.entries(root).stream().filter(Files::isDirectory).toList();
+    }
+
+    private static long newest(Path directory) {
+        PastBackups.Wanted wanted = new PastBackups.Wanted(PastPoint.LATEST, 0, remark -> {});
+        return Long.parseUnsignedLong(
+                new ReplayedBackups().ofFiles(directory, wanted).digest(), 16);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"12,true", "20,true", "30,true", "30,false"})
+    void aRollbackBeginsATimelineWhetherOrNotItHasOvertakenTheFiles(int last, boolean isHistoryKept) throws Exception {
+        log = first.restartedAt(10, last, random);
+        hasHistory = isHistoryKept;
+        poll();
+        hasHistory = true;
+        log = log.restartedAt(last, last + 5, random);
+        poll();
+
+        assertThat(timelines())
+                .map(BackupTimelinesTest::newest)
+                .containsExactly(first.mark(20).digest(), log.mark(last + 5).digest());
+        assertThat(BackupSurvey.verify(root))
+                .allMatch(timeline -> timeline.problems().isEmpty());
+        assertThatThrownBy(() -> newest(root))
+                .hasMessageContainingAll("timelines", timelines().get(1).toString());
+    }
+
+    @Test
+    void neitherALaggingMemberNorAGapBeginsATimeline() throws Exception {
+        log = first.restartedAt(20, 25, random);
+        appliedWhenStale = 15;
+        poll();
+        assertThat(newest(root)).isEqualTo(log.mark(25).digest());
+
+        log = log.restartedAt(25, 30, random);
+        hasHistory = false;
+        poll();
+        assertThat(newest(root)).isEqualTo(log.mark(30).digest());
+    }
+
+    @Test
+    void aRenamedLastFileIsNotTakenForTheEnd() throws Exception {
+        Files.write(
+                timelines().get(0).resolve("last.commands"),
+                first.restartedAt(20, 25, random).commands(20, 25));
+
+        assertThatThrownBy(() -> newest(root)).hasMessageContaining("last.commands");
+    }
+}

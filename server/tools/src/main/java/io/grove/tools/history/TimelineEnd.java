@@ -1,0 +1,47 @@
+package io.grove.tools.history;
+
+import io.grove.command.MoveProgress;
+import io.grove.history.Mark;
+import io.grove.machine.MachineState;
+import io.grove.session.Session;
+import io.grove.session.SessionTable;
+import io.grove.tree.TreeWalk;
+import io.grove.tree.Znode;
+import io.grove.tree.ZnodePath;
+
+/** The last state before a gap, without its tree, because the heap may have room for one tree only. */
+record TimelineEnd(Mark mark, SessionTable sessions, MoveProgress move) {
+    static TimelineEnd of(Mark mark, MachineState state) {
+        return new TimelineEnd(mark, state.sessions(), state.move());
+    }
+
+    /**
+     * Whether a state after the gap can descend from this one. No digest links them, but an ensemble that was rolled
+     * back uses zxids again: for the sessions of its restarted members, and for writes with later times.
+     */
+    boolean precedes(MachineState later) {
+        if (later.zxid() < mark.zxid() || later.timeMs() < mark.timeMs()) {
+            return false;
+        }
+        if (move.isRunning() || !move.equals(later.move())) {
+            return true; // A move brings the zxids and sessions of ZooKeeper.
+        }
+        for (Session session : later.sessions()) {
+            Session known = sessions.find(session.id());
+            if (session.id().value() <= mark.zxid() && (known == null || !known.hasSecretHash(session.secretHash()))) {
+                return false;
+            }
+        }
+        for (TreeWalk walk = later.tree().walk(ZnodePath.ROOT); walk.advance(); ) {
+            Znode znode = walk.znode();
+            if (isReused(znode.czxid(), znode.ctimeMs()) || isReused(znode.mzxid(), znode.mtimeMs())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean isReused(long zxid, long timeMs) {
+        return zxid <= mark.zxid() && timeMs > mark.timeMs();
+    }
+}
