@@ -152,7 +152,7 @@ public final class MoveCheck {
                 SERVERS.forEach(n -> processes.get("zookeeper" + n).destroy());
             } else if (line.startsWith("next: do not stop the rest")) {
                 startServers();
-            } else if (line.startsWith("next: ")) {
+            } else if (line.startsWith("next: ") && !line.startsWith("next: do not stop ZooKeeper: the servers")) {
                 throw new IllegalStateException("a script can't follow this instruction: " + line);
             }
         }

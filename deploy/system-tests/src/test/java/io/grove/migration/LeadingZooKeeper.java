@@ -18,13 +18,13 @@ final class LeadingZooKeeper extends QuorumPeerMain implements AutoCloseable {
         System.setProperty("zookeeper.admin.enableServer", "false");
     }
 
-    private LeadingZooKeeper(Path folder) throws IOException, QuorumPeerConfig.ConfigException {
+    private LeadingZooKeeper(Path folder, String others) throws IOException, QuorumPeerConfig.ConfigException {
         Files.createDirectories(folder);
         Files.writeString(folder.resolve("myid"), "1");
         Path members = Files.writeString(
                 folder.resolve("members"),
-                "server.1=127.0.0.1:%d:%d:participant;127.0.0.1:%d%n"
-                        .formatted(quorumPort, FreePorts.next(), clientPort));
+                "server.1=127.0.0.1:%d:%d:participant;127.0.0.1:%d%n%s"
+                        .formatted(quorumPort, FreePorts.next(), clientPort, others));
         Path file = Files.writeString(folder.resolve("zoo.cfg"), """
                 dataDir=%s
                 dynamicConfigFile=%s
@@ -41,7 +41,12 @@ final class LeadingZooKeeper extends QuorumPeerMain implements AutoCloseable {
 
     /** Starts one; clients wait until it leads. */
     static LeadingZooKeeper start(Path folder) throws IOException, QuorumPeerConfig.ConfigException {
-        return new LeadingZooKeeper(folder);
+        return start(folder, "");
+    }
+
+    /** The same with more lines {@code server.N}. It does not lead while it lacks a quorum among them. */
+    static LeadingZooKeeper start(Path folder, String others) throws IOException, QuorumPeerConfig.ConfigException {
+        return new LeadingZooKeeper(folder, others);
     }
 
     private void run(QuorumPeerConfig config) {

@@ -6,12 +6,15 @@ import static org.awaitility.Awaitility.await;
 import io.grove.cli.GroveCli;
 import io.grove.differential.EmbeddedZooKeeper;
 import io.grove.server.testing.TestEnsemble;
+import io.grove.testing.FreePorts;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -32,16 +35,16 @@ final class LoneMoveTest {
     private final StringWriter output = new StringWriter();
     private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
 
-    private int move(TestEnsemble grove) {
+    private int move(TestEnsemble grove, String... options) {
+        List<String> arguments =
+                new ArrayList<>(List.of("move", folder.resolve("zoo.cfg").toString()));
+        arguments.addAll(List.of("--timeout=60s", "--servers=127.0.0.1:" + grove.clientPort("m1")));
+        arguments.addAll(List.of(options));
         PrintWriter writer = new PrintWriter(output, true);
         return GroveCli.commandLine(new MoveCommand())
                 .setOut(writer)
                 .setErr(writer)
-                .execute(
-                        "move",
-                        folder.resolve("zoo.cfg").toString(),
-                        "--timeout=60s",
-                        "--servers=127.0.0.1:" + grove.clientPort("m1"));
+                .execute(arguments.toArray(String[]::new));
     }
 
     @Test
@@ -93,7 +96,9 @@ final class LoneMoveTest {
                 client.readAt(second.clientPort());
             }
 
-            assertThat(move(grove)).as(output.toString()).isZero();
+            assertThat(move(grove)).as("it was not seen to stop").isOne();
+            assertThat(output.toString()).contains("--stopped", "to restore service");
+            assertThat(move(grove, "--stopped")).as(output.toString()).isZero();
 
             assertThat(output.toString()).contains("zxid 0x200000000.");
             client.readAt(grove.zookeeperPort("m1"));
@@ -103,6 +108,34 @@ final class LoneMoveTest {
                 assertThat(move(grove)).isOne();
                 assertThat(output.toString()).contains("or it has started again");
             }
+        }
+    }
+
+    @Test
+    void aRepeatedRunComparesGroveWithTheGivenData() throws Exception {
+        for (String name : List.of("moved", "other")) {
+            try (EmbeddedZooKeeper old = EmbeddedZooKeeper.start(folder.resolve(name));
+                    Client client = new Client("127.0.0.1:" + old.port())) {
+                client.zk.create(
+                        "/a", name.getBytes(StandardCharsets.UTF_8), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            }
+        }
+        try (TestEnsemble grove = TestEnsemble.start(folder.resolve("grove"), 1)) {
+            String port = "\nclientPort=" + FreePorts.next();
+            Files.writeString(folder.resolve("zoo.cfg"), "dataDir=moved" + port);
+            assertThat(move(grove, "--stopped")).as(output.toString()).isZero();
+            assertThat(move(grove)).as(output.toString()).isZero();
+
+            Files.writeString(folder.resolve("zoo.cfg"), "dataDir=other" + port);
+            assertThat(move(grove)).as("the same zxid, but other data").isOne();
+            assertThat(output.toString()).contains("/a differs");
+
+            String line = "server.%d=127.0.0.1:1:%d\n";
+            Files.writeString(
+                    folder.resolve("zoo.cfg"),
+                    line.formatted(1, FreePorts.next()) + line.formatted(2, FreePorts.next()));
+            assertThat(move(grove)).as("an ensemble of which nothing is known").isOne();
+            assertThat(output.toString()).contains("data directories of a majority");
         }
     }
 

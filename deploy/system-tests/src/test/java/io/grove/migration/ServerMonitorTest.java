@@ -63,6 +63,9 @@ final class ServerMonitorTest implements ServerMonitor.Listener {
     }
 
     @Override
+    public void names(Voters.Server watched, Voters named) {}
+
+    @Override
     public boolean look(ServerMonitor monitor) {
         return false;
     }

@@ -64,7 +64,7 @@ class VotersTest {
 
     @Test
     void aPortThatWasNeverOpenProvesNothing() throws IOException {
-        Standing standing = new Standing(voters(THREE), Set.of(), Set.of());
+        Standing standing = new Standing(voters(THREE), Set.of(1L), Set.of());
         standing.is(3, ServerMonitor.State.RUNS);
         standing.linked(3, true);
         standing.is(1, ServerMonitor.State.STOPPED);
@@ -91,6 +91,7 @@ class VotersTest {
         assertThat(standing.isProven()).isTrue();
         standing.committed(11);
         assertThat(standing.isProven()).isFalse();
+        assertThat(standing.stopped()).isEmpty();
     }
 
     @Test
@@ -119,6 +120,16 @@ class VotersTest {
     }
 
     @Test
+    void aCommandThatStartsDuringTheOutageSaysHowToEndIt() throws IOException {
+        Standing standing = new Standing(voters(THREE), Set.of(), Set.of());
+        standing.is(1, ServerMonitor.State.STOPPED);
+        standing.is(2, ServerMonitor.State.STOPPED);
+        standing.is(3, ServerMonitor.State.RUNS);
+
+        assertThat(standing.instruction()).endsWith("Start the other servers again");
+    }
+
+    @Test
     void aDeposedLeaderIsNotFollowed() throws IOException {
         Standing standing = new Standing(voters(THREE), Set.of(), Set.of());
 
@@ -134,14 +145,14 @@ class VotersTest {
     }
 
     @Test
-    void aLoneServerMayHaveBeenInAnEnsemble() throws IOException {
+    void aStoppedEnsembleNeedsAProofForTheVotersOfItsTree() throws IOException {
         ForeignTree tree = ForeignTree.initial();
         tree.setData("/zookeeper/config", THREE.getBytes(StandardCharsets.UTF_8), -1, 1, 1);
 
-        voters("").requireThoseOf(tree);
-        voters(THREE).requireThoseOf(tree);
+        Voters.requireProofFor(ForeignTree.initial(), Set.of(1L));
+        Voters.requireProofFor(tree, Set.of(1L, 2L));
         assertThatIOException()
-                .isThrownBy(() -> voters(THREE + "server.5=zk5:1:2").requireThoseOf(tree))
+                .isThrownBy(() -> Voters.requireProofFor(tree, Set.of(1L, 5L)))
                 .withMessageContaining("has the voters [1, 2, 3]");
     }
 

@@ -44,6 +44,10 @@ final class Backlog {
         notifyAll();
     }
 
+    synchronized boolean hasFailed() {
+        return failure != null;
+    }
+
     /** Takes all items; waits a moment if there are none. */
     @SuppressWarnings("WaitNotInLoop") // The caller takes an empty list.
     synchronized List<Source.Item> take() throws IOException, InterruptedException {

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -37,6 +36,9 @@ final class FollowedEnsemble implements Source, ServerMonitor.Listener, LeaderLi
     /** The last link that has caught up, also when it has ended. */
     private volatile @Nullable LeaderLink link;
 
+    /** Whether a server runs ZooKeeper 3.4. */
+    private volatile boolean hasOldVersion;
+
     // For the thread that reads.
     private long zxid;
     private long epoch = -1;
@@ -45,7 +47,8 @@ final class FollowedEnsemble implements Source, ServerMonitor.Listener, LeaderLi
 
     private final Set<String> problems = new HashSet<>();
 
-    private FollowedEnsemble(
+    /** The operator has declared that some servers are stopped. */
+    FollowedEnsemble(
             Voters voters,
             QuorumAccess access,
             FolderProof folders,
@@ -60,26 +63,19 @@ final class FollowedEnsemble implements Source, ServerMonitor.Listener, LeaderLi
         standing = new Standing(voters, folders.folders().keySet(), declared);
     }
 
-    /** Begins to follow. The operator has declared that some servers are stopped. */
-    static FollowedEnsemble start(
-            Voters voters,
-            QuorumAccess access,
-            FolderProof folders,
-            Set<Long> declared,
-            Ticker ticker,
-            Consumer<String> progress) {
-        FollowedEnsemble ensemble = new FollowedEnsemble(voters, access, folders, declared, ticker, progress);
-        voters.servers().values().forEach(server -> ensemble.monitors.add(new ServerMonitor(server, access, ensemble)));
-        ensemble.monitors.forEach(ServerMonitor::start);
-        Thread reader = new Thread(ensemble::run, "grove-follow");
+    /** Begins to follow. */
+    FollowedEnsemble start() {
+        voters.servers().values().forEach(server -> monitors.add(new ServerMonitor(server, access, this)));
+        monitors.forEach(ServerMonitor::start);
+        Thread reader = new Thread(this::run, "grove-follow");
         reader.setDaemon(true);
-        reader.setUncaughtExceptionHandler((thread, defect) -> ensemble.backlog.fail(new IOException(
+        reader.setUncaughtExceptionHandler((thread, defect) -> backlog.fail(new IOException(
                 defect instanceof OutOfMemoryError
                         ? "the tree does not fit into the heap: GROVE_JAVA_OPTS=-Xmx4g gives a command more memory"
                         : "ZooKeeper sent something that can't be read: " + defect,
                 defect)));
         reader.start();
-        return ensemble;
+        return this;
     }
 
     private void run() {
@@ -117,18 +113,27 @@ final class FollowedEnsemble implements Source, ServerMonitor.Listener, LeaderLi
     private void follow(ServerMonitor monitor) throws AccessRefused, InterruptedException {
         hasBegun = false;
         Voters.Server server = monitor.server();
-        boolean isOld = standing.isOldVersion(server.number());
+        // With weights or an oracle, proposals prove nothing. A follower would keep the leader from asking the oracle.
+        boolean observes = hasOldVersion || !voters.isMajority();
         try (LeaderLink opened = LeaderLink.open(monitor.quorumAddress(), access, ServerMonitor.ANSWER_MS)) {
             ForeignTree tree = opened.catchUp(
-                    isOld ? LeaderLink.Role.OBSERVER : LeaderLink.Role.FOLLOWER_WITHOUT_VOTE, zxid, this);
+                    observes ? LeaderLink.Role.OBSERVER : LeaderLink.Role.FOLLOWER_WITHOUT_VOTE, zxid, this);
             if (tree != null) {
                 zxid = tree.zxid();
                 backlog.add(new Tree(tree));
             }
+            // A reconfig that was committed before the link began shows in no transaction.
+            ServerMonitor.votersOf(server, access).ifPresent(named -> names(server, named));
+            if (link == null && folders.isEnoughFor(voters)) {
+                checkFolders();
+            }
+            if (backlog.hasFailed()) {
+                return;
+            }
             epoch = opened.epoch();
             link = opened;
             problems.clear();
-            standing.linked(server.number(), !isOld);
+            standing.linked(server.number(), !observes);
             progress.accept("following " + server + ", which leads");
             markIfDue();
             while (!backlog.isFull()) {
@@ -149,10 +154,20 @@ final class FollowedEnsemble implements Source, ServerMonitor.Listener, LeaderLi
             } else if (hasBegun) {
                 closed.await(AFTER_REPEATED_FAILURE_MS, TimeUnit.MILLISECONDS);
             }
-
         } finally {
             standing.unlinked();
         }
+    }
+
+    /** A majority has logged each commit. Old copies would otherwise be noticed only after the outage has begun. */
+    private void checkFolders() throws IOException {
+        for (ServerFolder folder : folders.folders().values()) {
+            if (folder.lastZxid() >= zxid || DataFolder.isEpochStart(zxid)) {
+                return;
+            }
+        }
+        backlog.fail(new IOException("the data directories " + folders.folders().values() + " lack writes that"
+                + " ZooKeeper has committed: give those in which the servers write, not copies"));
     }
 
     /** ZooKeeper has stopped. Proposals that it has not committed are kept, as a restart of its leader would do. */
@@ -162,13 +177,19 @@ final class FollowedEnsemble implements Source, ServerMonitor.Listener, LeaderLi
             last.commitUpTo(Long.MAX_VALUE, (proposed, entry) -> backlog.add(new Transaction(entry)));
             backlog.add(new End("the leader has sent all its proposals after it had lost its quorum", epoch));
         } else if (folders.isEnoughFor(voters)) {
-            folders.rest(voters, zxid == 0 ? -1 : epoch, zxid, progress).forEach(backlog::add);
+            List<Item> rest = folders.rest(voters, zxid == 0 ? -1 : epoch, zxid, progress);
+            if (last == null && rest.get(0) instanceof Tree whole) {
+                Set<Long> proven = standing.stopped();
+                proven.retainAll(folders.folders().keySet());
+                Voters.requireProofFor(whole.tree(), proven);
+            }
+            rest.forEach(backlog::add);
         } else {
             throw new IOException(
                     "ZooKeeper has stopped, but its last acknowledged writes may not have arrived, so Grove does"
                             + " not serve. Start ZooKeeper and this command again, and stop the servers"
                             + " in the order that it names;"
-                            + " or give it the folders of a majority of the servers");
+                            + " or give it the folders of a majority of the servers, and --stopped");
         }
     }
 
@@ -216,6 +237,18 @@ final class FollowedEnsemble implements Source, ServerMonitor.Listener, LeaderLi
         }
     }
 
+    @Override
+    public void names(Voters.Server server, Voters named) {
+        if (named.servers().isEmpty()) {
+            hasOldVersion = true;
+        }
+        try {
+            voters.requireNamedBy(server.number(), named);
+        } catch (IOException e) {
+            backlog.fail(e);
+        }
+    }
+
     /** Two servers lead for a while when the old one is cut off or paused. Then its link proves nothing. */
     @Override
     public boolean look(ServerMonitor monitor) {
@@ -245,34 +278,7 @@ final class FollowedEnsemble implements Source, ServerMonitor.Listener, LeaderLi
 
     @Override
     public String instruction() {
-        long leader = standing.leader();
-        if (standing.isProven()) {
-            return "stop the rest of ZooKeeper now: it can no longer write, and all its writes are here";
-        }
-        if (leader < 0) {
-            if (link == null || !standing.isAnyRunning() || voters.mayCommitWithout(standing.stopped())) {
-                return "";
-            }
-            return folders.isEnoughFor(voters)
-                    ? "stop the rest of ZooKeeper now: it can no longer write"
-                    : "do not stop the rest of ZooKeeper: the leader gave up before it had answered."
-                            + " Start the other servers again";
-        }
-        if (folders.isEnoughFor(voters)) {
-            return "stop all servers of ZooKeeper, at once or with the leader " + leader + " last";
-        }
-        return standing.canProve()
-                ? "stop the servers " + standing.followers() + ", but not yet the leader " + leader
-                : "do not stop ZooKeeper: for this ensemble, the command has to be repeated with the"
-                        + " folders of its servers";
-    }
-
-    @Override
-    public Optional<String> doubt() {
-        return Optional.of(standing.unknown())
-                .filter(unknown -> !unknown.isEmpty())
-                .map(unknown ->
-                        "the servers " + unknown + " do not answer, which does not count as stopped; see --stopped");
+        return standing.instruction();
     }
 
     @Override

@@ -9,49 +9,62 @@ import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A ZooKeeper that stands alone. It takes no observers, so its files are read while it writes them. It acknowledges
- * nothing before that is in its log, and it has stopped when its client port is closed.
+ * nothing before that is in its log, and it has stopped when its client port, which was seen open, is closed.
  */
 final class LoneServer implements Source {
     private static final int LOOK_EVERY_MS = 100;
-    private static final int ANSWER_MS = 2_000;
     private static final byte[] QUESTION = "srvr".getBytes(StandardCharsets.US_ASCII);
+    private static final Pattern REPORT = Pattern.compile("Zxid: 0x(\\p{XDigit}{1,16})\\s+Mode: (\\S+)");
 
-    private final InetSocketAddress address;
+    private final ZooCfg config;
+    private final VoterSurvey survey;
+    private final boolean isDeclaredStopped;
     private final ServerFolder folder;
+    private final InetSocketAddress address;
     private final Consumer<String> progress;
     private final CountDownLatch closed = new CountDownLatch(1);
     private long zxid = -1;
     private boolean wasStopped;
     private boolean hasFailed;
 
-    private LoneServer(InetSocketAddress address, ServerFolder folder, Consumer<String> progress) {
-        this.address = address;
-        this.folder = folder;
-        this.progress = progress;
-    }
+    // What the server has said of itself.
+    private boolean wasSeenRunning;
+    private boolean isStandalone;
+    private long reportedZxid;
 
     /** The server with this configuration, which has to be on this machine. */
-    static LoneServer of(ZooCfg config, Voters voters, Consumer<String> progress) throws IOException {
-        ServerFolder folder = new ServerFolder(ServerConfig.of(config));
+    LoneServer(ZooCfg config, VoterSurvey survey, boolean isDeclaredStopped, Consumer<String> progress)
+            throws IOException {
+        this.config = config;
+        this.survey = survey;
+        this.isDeclaredStopped = isDeclaredStopped;
+        this.progress = progress;
+        folder = new ServerFolder(ServerConfig.of(config));
         if (!folder.exists()) {
             throw new IOException(config.file() + " is of a server that stands alone, whose folder " + folder
                     + " is not here: run this command on its machine");
         }
+        address = clientAddress(config, survey.voters());
+    }
+
+    private static InetSocketAddress clientAddress(ZooCfg config, Voters voters) throws IOException {
         for (Voters.Server server : voters.servers().values()) {
             if (server.clientPort() != 0) {
-                return new LoneServer(address(server.clientHost(), server.clientPort()), folder, progress);
+                return address(server.clientHost(), server.clientPort());
             }
         }
         for (String key : List.of("clientPort", "secureClientPort")) {
             if (config.get(key).matches("[1-9]\\d{0,4}")) {
-                return new LoneServer(
-                        address(config.get(key + "Address"), Integer.parseInt(config.get(key))), folder, progress);
+                return address(config.get(key + "Address"), Integer.parseInt(config.get(key)));
             }
         }
         throw new IOException(config.file() + " names no clientPort, which would show whether the server runs");
@@ -66,8 +79,15 @@ final class LoneServer implements Source {
     @Override
     public List<Item> next() throws IOException, InterruptedException {
         if (zxid < 0) {
-            ForeignTree tree = folder.tree(progress);
+            wasStopped = isStopped();
+            if (!wasSeenRunning && !isDeclaredStopped) {
+                throw new IOException("ZooKeeper does not answer at " + address + ", but may run out of reach, as in a"
+                        + " container. Run this command where it reaches that port, or add --stopped if you know that"
+                        + " the server is stopped");
+            }
+            ForeignTree tree = tree();
             zxid = tree.zxid();
+            requireSameServer(false);
             return List.of(new Tree(tree));
         }
         if (closed.await(LOOK_EVERY_MS, TimeUnit.MILLISECONDS)) {
@@ -89,6 +109,7 @@ final class LoneServer implements Source {
             hasFailed = true;
             return List.of();
         }
+        requireSameServer(!items.isEmpty());
         // A server that ends in order closes its port first, and its connections a moment later.
         if (isStopped && wasStopped && items.isEmpty()) {
             items.add(end());
@@ -97,21 +118,57 @@ final class LoneServer implements Source {
         return items;
     }
 
+    /** The directory has to have all that the server has reported, and grow only while the server is seen to run. */
+    private void requireSameServer(boolean hasGrown) throws IOException {
+        if (hasGrown && !wasSeenRunning) {
+            throw new IOException("the logs in " + folder + " grow, so the server is not stopped. Run this command"
+                    + " where it reaches the server's client port");
+        }
+        if (reportedZxid > zxid && !DataFolder.isEpochStart(reportedZxid)) {
+            throw new IOException(folder + " lacks writes of the server at " + address
+                    + ": give the configuration with the directory in which that server writes");
+        }
+    }
+
+    /** Reads the directory, unless it may be that of one server among several. */
+    private ForeignTree tree() throws IOException {
+        ForeignTree tree = folder.tree(progress);
+        Voters stored = Voters.in(tree);
+        Set<Long> self = Set.of(folder.number().orElse(-1));
+        boolean isOnlyVoter = survey.voters().servers().keySet().equals(self)
+                && (survey.isConfirmed() || stored.servers().keySet().equals(self));
+        // Only servers of an ensemble have an epoch. One that stands alone now may have been in an ensemble before.
+        if (!isStandalone && !isOnlyVoter && (folder.epoch() > 0 || !stored.isLone())) {
+            throw partOfEnsemble(folder + " is from an ensemble, and no running server says otherwise");
+        }
+        return tree;
+    }
+
+    private IOException partOfEnsemble(String sign) {
+        return new IOException(config.file() + " names no other voters, but " + sign + ". Give the configuration with"
+                + " which a voter runs. If the server is standalone, start it with a clientPort so that it can say so");
+    }
+
     private End end() throws IOException {
         return new End("the server has stopped, and its logs were read to their end", folder.epoch());
     }
 
-    /** The zxid at which a move would end now. */
-    long lastZxid() throws IOException {
-        return end().seenZxid(folder.lastZxid());
+    /** The whole tree and the end, for the comparison with a move that has finished. */
+    List<Item> whole() throws IOException {
+        if (!isStopped()) {
+            throw new IOException(address + " is open: that is another ZooKeeper, or it has started again");
+        }
+        return List.of(new Tree(tree()), end());
     }
 
     private boolean isStopped() throws IOException {
-        try (Socket socket = QuorumAccess.PLAIN.connect(address, ANSWER_MS)) {
+        String answer;
+        try (Socket socket = QuorumAccess.PLAIN.connect(address, ServerMonitor.ANSWER_MS)) {
+            // A port with TLS does not answer this question.
+            wasSeenRunning |= config.get("secureClientPort").equals(String.valueOf(address.getPort()));
             // It would log a connection that asks nothing as a fault.
             socket.getOutputStream().write(QUESTION);
-            socket.getInputStream().readNBytes(1 << 12);
-            return false;
+            answer = new String(socket.getInputStream().readNBytes(1 << 12), StandardCharsets.US_ASCII);
         } catch (ConnectException closedPort) {
             return true;
         } catch (UnknownHostException e) {
@@ -119,6 +176,19 @@ final class LoneServer implements Source {
         } catch (IOException busy) {
             return false;
         }
+        if (answer.contains("-grove,")) {
+            return true; // A member has taken over the port.
+        }
+        wasSeenRunning |= answer.matches("(?is).*zookeeper.*");
+        Matcher report = REPORT.matcher(answer);
+        if (report.find()) {
+            reportedZxid = Long.parseUnsignedLong(report.group(1), 16);
+            isStandalone = report.group(2).equals("standalone");
+            if (!isStandalone && !(survey.isConfirmed() && report.group(2).equals("leader"))) {
+                throw partOfEnsemble("the server at " + address + " is in the mode " + report.group(2));
+            }
+        }
+        return false;
     }
 
     @Override

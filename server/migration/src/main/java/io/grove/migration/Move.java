@@ -2,6 +2,7 @@ package io.grove.migration;
 
 import io.grove.command.MoveEdit;
 import io.grove.server.time.Ticker;
+import io.grove.tree.SystemPaths;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -16,11 +17,14 @@ final class Move {
     private static final long CAUGHT_UP_MS = 500;
 
     private final MoveSteps steps;
-    private final Voters voters;
     private final boolean isDigestChecked;
     private final Ticker ticker;
     private final Consumer<String> progress;
     private @Nullable Copy copy;
+    /** The voters that the first tree names, and its zxid. */
+    private @Nullable Voters firstVoters;
+
+    private long firstZxid;
     private String instruction = "";
     /** Whether Grove has caught up since the tree was copied. */
     private boolean isReady;
@@ -29,14 +33,13 @@ final class Move {
     private long copiedZnodes;
 
     /** One tree on its way. */
-    private record Copy(ForeignTree tree, Voters voters, Transactions transactions, Mirror mirror) {}
+    private record Copy(ForeignTree tree, Transactions transactions, Mirror mirror) {}
 
     /** What has moved. */
     record Done(long znodes, int sessions, long zxid, String proof) {}
 
-    Move(MoveSteps steps, Voters voters, boolean isDigestChecked, Ticker ticker, Consumer<String> progress) {
+    Move(MoveSteps steps, boolean isDigestChecked, Ticker ticker, Consumer<String> progress) {
         this.steps = steps;
-        this.voters = voters;
         this.isDigestChecked = isDigestChecked;
         this.ticker = ticker;
         this.progress = progress;
@@ -67,20 +70,19 @@ final class Move {
     }
 
     private void begin(ForeignTree tree) throws IOException {
-        voters.requireThoseOf(tree);
         verify(tree);
         Remarks.aboutMove(tree).forEach(progress);
+        if (copy == null) {
+            firstVoters = Voters.in(tree);
+            firstZxid = tree.zxid();
+        }
         progress.accept("copying %,d znodes and %,d sessions"
                 .formatted(tree.count(), tree.sessions().size()));
 
         instruction = "";
         isReady = false;
         copiedZnodes = 0;
-        copy = new Copy(
-                tree,
-                Voters.in(tree),
-                new Transactions(tree, tree.zxid()),
-                new Mirror(tree, steps.isQuotaEnforced(), ticker));
+        copy = new Copy(tree, new Transactions(tree, tree.zxid()), new Mirror(tree, steps.isQuotaEnforced(), ticker));
         steps.at(tree.zxid());
         steps.begin();
         copy.mirror().copy(edit -> {
@@ -93,7 +95,11 @@ final class Move {
     }
 
     private void update(Copy current) throws IOException {
-        if (!Voters.in(current.tree()).equals(current.voters())) {
+        // Without a reconfig, this znode is outdated at some servers, and so may differ between two trees.
+        ForeignZnode config = current.tree().find(SystemPaths.CONFIG.value());
+        if (config != null
+                && config.stat.getMzxid() > firstZxid
+                && !Voters.in(current.tree()).equals(firstVoters)) {
             throw new IOException(
                     "a reconfig has changed ZooKeeper's voters: repeat the command with the current configuration");
         }
@@ -120,15 +126,20 @@ final class Move {
     private void report(Source source, int transactions, long lagMs) {
         String now = source.instruction();
         instruction = now.isEmpty() ? "" : instruction;
-        if (copy != null && !now.isEmpty() && !now.equals(instruction) && (isReady || lagMs < CAUGHT_UP_MS)) {
-            isReady = true;
-            instruction = now;
-            progress.accept(state(copy, transactions, lagMs));
-            source.doubt().ifPresent(progress);
-            progress.accept("next: " + now);
-        } else if (isReportDue()) {
+        boolean isDue = isReportDue();
+        boolean isStop = now.startsWith("stop");
+        // A server that starts or stops is silent for a moment, so only a warning during an outage comes at once.
+        boolean isTime = isStop
+                ? copy != null && (isReady || lagMs < CAUGHT_UP_MS)
+                : isDue || (isReady && now.startsWith("do not stop the rest"));
+        boolean isNew = isTime && !now.isEmpty() && !now.equals(instruction);
+        if (isNew || isDue) {
             progress.accept(copy == null || now.isEmpty() ? "waiting for ZooKeeper" : state(copy, transactions, lagMs));
-            source.doubt().ifPresent(progress);
+        }
+        if (isNew) {
+            isReady |= isStop;
+            instruction = now;
+            progress.accept("next: " + now);
         }
     }
 

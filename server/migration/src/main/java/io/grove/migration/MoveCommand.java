@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -50,16 +50,17 @@ public final class MoveCommand extends BaseCommand {
             index = "1..*",
             paramLabel = "FOLDER",
             description = "The dataDir of another server, or the zoo.cfg that names it. With the folders of a majority,"
-                    + " the servers may stop at the same time, or be stopped already.")
+                    + " the servers may stop at the same time, or be stopped already (--stopped).")
     private List<Path> others = new ArrayList<>();
 
     @Option(
             names = "--stopped",
             paramLabel = "N",
             split = ",",
-            description =
-                    "The numbers of servers that you know to be stopped for good, although their ports do not show it.")
-    private Set<Long> stopped = new TreeSet<>();
+            arity = "0..1",
+            description = "The numbers of servers that you know to be stopped for good, although the command has not"
+                    + " seen them stop. A standalone server needs no number.")
+    private @Nullable Set<Long> stopped;
 
     @Option(
             names = "--ignore-digest",
@@ -82,23 +83,23 @@ public final class MoveCommand extends BaseCommand {
         Ticker ticker = new SystemTicker();
         try (MoveSteps steps = new MoveSteps(connection.configWithoutSession(), ticker, this::printRemark)) {
             ZooCfg config = ZooCfg.read(file);
-            Voters voters = Voters.of(config);
-            if (!voters.servers().keySet().containsAll(stopped) || (voters.isLone() && !others.isEmpty())) {
-                throw wrongUsage("--stopped or a FOLDER is not of the voters in " + file + ": "
-                        + voters.servers().keySet());
-            }
+            VoterSurvey survey = VoterSurvey.take(config);
+            requireUsage(survey.voters());
             MoveCalls.Progress before = steps.ask(connection.waiting());
             if (before.isFinished()) {
-                requireMoved(config, voters, before.sourceZxid());
+                requireMoved(config, survey, before.sourceZxid());
                 String text = "A move into this ensemble has finished already, at ZooKeeper's zxid 0x%x;"
-                        + " nothing was copied now.";
+                        + " nothing was copied now. Grove agrees with the given data.";
                 JsonLine fields =
                         new JsonLine().put("zxid", before.sourceZxid()).put("finished_before", true);
                 output.output().result(fields, before.sourceZxid(), text.formatted(before.sourceZxid()));
                 return 0;
             }
-            try (Source source = source(config, voters, ticker)) {
-                say(new Move(steps, voters, !isDigestIgnored, ticker, this::printRemark).run(source));
+            try (Source source = source(config, survey, ticker)) {
+                say(new Move(steps, !isDigestIgnored, ticker, this::printRemark).run(source));
+            } catch (IOException | GroveException | IllegalArgumentException e) {
+                printRemark(steps.recovery());
+                throw e;
             }
             return 0;
         } catch (AccessDeniedException e) {
@@ -112,31 +113,53 @@ public final class MoveCommand extends BaseCommand {
         }
     }
 
-    /** A move has finished. That is no success for another ZooKeeper, or for one that has started again. */
-    private void requireMoved(ZooCfg config, Voters voters, long zxid) throws IOException {
-        String sign = "";
-        if (voters.isLone()) {
-            long last = LoneServer.of(config, voters, this::printRemark).lastZxid();
-            sign = last == zxid ? "" : "the server in %s is at 0x%x".formatted(file, last);
-        } else {
-            QuorumAccess access = QuorumAccess.of(config);
-            sign = voters.servers().values().stream()
-                    .filter(server -> ServerMonitor.answers(server, access))
-                    .findFirst()
-                    .map(server -> server + " runs")
-                    .orElse("");
-        }
-        if (!sign.isEmpty()) {
-            throw new IOException(
-                    "a move into this ensemble has finished at ZooKeeper's zxid 0x" + Long.toHexString(zxid) + ", but "
-                            + sign + ": that is another ZooKeeper, or it has started again. Nothing was copied");
+    private void requireUsage(Voters voters) {
+        Set<Long> numbers = voters.servers().keySet();
+        boolean isUnfit = stopped != null && (stopped.isEmpty() || !numbers.containsAll(stopped));
+        if (voters.isLone() ? !others.isEmpty() : isUnfit) {
+            throw wrongUsage("--stopped and each FOLDER have to name some of the voters " + numbers);
         }
     }
 
-    private Source source(ZooCfg config, Voters voters, Ticker ticker) throws IOException {
-        if (voters.isLone()) {
-            return LoneServer.of(config, voters, this::printRemark);
+    /** A move has finished. That is no success for another ZooKeeper, or for one that has started again. */
+    private void requireMoved(ZooCfg config, VoterSurvey survey, long zxid) throws IOException {
+        printRemark("Grove serves since an earlier move. Do not start the ZooKeeper from which it has moved");
+        try {
+            FinishedMove.compare(connection.configWithoutSession(), zxid, stoppedData(config, survey));
+        } catch (IOException e) {
+            throw new IOException(
+                    "a move into this ensemble has finished at ZooKeeper's zxid 0x" + Long.toHexString(zxid) + ", but "
+                            + e.getMessage() + ". Nothing was copied",
+                    e);
         }
+    }
+
+    private List<Source.Item> stoppedData(ZooCfg config, VoterSurvey survey) throws IOException {
+        if (survey.isAnyRunning()) {
+            throw new IOException("a server runs: that is another ZooKeeper, or it has started again");
+        }
+        if (survey.voters().isLone()) {
+            return new LoneServer(config, survey, false, this::printRemark).whole();
+        }
+        FolderProof folders = folders(config, survey.voters());
+        if (!folders.isEnoughFor(survey.voters())) {
+            throw new IOException("its data can be compared only with the data directories of a majority: give them");
+        }
+        return folders.rest(survey.voters(), -1, 0, this::printRemark);
+    }
+
+    private Source source(ZooCfg config, VoterSurvey survey, Ticker ticker) throws IOException {
+        Voters voters = survey.voters();
+        if (voters.isLone()) {
+            return new LoneServer(config, survey, stopped != null, this::printRemark);
+        }
+        QuorumAccess access = QuorumAccess.of(config);
+        Set<Long> declared = stopped == null ? Set.of() : stopped;
+        return new FollowedEnsemble(voters, access, folders(config, voters), declared, ticker, this::printRemark)
+                .start();
+    }
+
+    private FolderProof folders(ZooCfg config, Voters voters) throws IOException {
         List<ServerFolder> folders = new ArrayList<>();
         // Where the file is a copy, its folder is on another machine.
         ServerFolder own = config.get("dataDir").isEmpty() ? null : new ServerFolder(ServerConfig.of(config));
@@ -149,8 +172,7 @@ public final class MoveCommand extends BaseCommand {
         for (Path other : others) {
             folders.add(ServerFolder.of(other));
         }
-        return FollowedEnsemble.start(
-                voters, QuorumAccess.of(config), FolderProof.of(folders, voters), stopped, ticker, this::printRemark);
+        return FolderProof.of(folders, voters);
     }
 
     private void say(Move.Done done) {

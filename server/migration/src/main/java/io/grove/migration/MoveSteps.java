@@ -40,6 +40,7 @@ final class MoveSteps implements Mirror.Target, AutoCloseable {
     private long bytes = STEP_BYTES;
     private long bytesMax;
     private boolean isQuotaEnforced;
+    private boolean mayHaveFinished;
     private long run;
     private long step;
     private long sourceZxid;
@@ -97,12 +98,16 @@ final class MoveSteps implements Mirror.Target, AutoCloseable {
 
     /** The same as the last step, after which Grove serves. */
     void finish(long digest) {
-        try {
-            send(OptionalLong.of(digest), true);
-        } catch (GroveException e) {
-            progress.accept("Grove may have taken the last step: repeat this command before you start ZooKeeper");
-            throw e;
-        }
+        mayHaveFinished = true;
+        send(OptionalLong.of(digest), true);
+    }
+
+    /** Tells the operator how clients get their service back after a failure. */
+    String recovery() {
+        return mayHaveFinished
+                ? "Grove may have taken the last step: repeat this command before you start ZooKeeper"
+                : "This command has not let Grove serve. If you have stopped servers of ZooKeeper, start them again to"
+                        + " restore service, unless another `grove move` has taken over";
     }
 
     private void send(OptionalLong digest, boolean isLast) {

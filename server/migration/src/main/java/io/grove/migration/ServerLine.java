@@ -1,51 +1,43 @@
 package io.grove.migration;
 
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * The parts of the value of a ZooKeeper's setting {@code server.N}, as text. A missing part is empty.
+ * A ZooKeeper setting {@code server.N}.
  *
- * @param options what follows the election port: further addresses, and the role
+ * @param server with the first of its addresses
  * @param hasSecurePort whether anything follows the port for clients
  */
-record ServerLine(
-        String host,
-        String quorumPort,
-        String electionPort,
-        String options,
-        String clientHost,
-        String clientPort,
-        boolean hasSecurePort) {
+record ServerLine(Voters.Server server, boolean isObserver, boolean hasSeveralAddresses, boolean hasSecurePort) {
     static final String KEY = "server\\.\\d{1,18}";
-    static final String HOST = "(\\[[^]]++]|[^:|;\\[]++)";
 
-    private static final Pattern VALUE =
-            Pattern.compile(HOST + ":(\\d++):(\\d++)([^;]*+)(?:;\\s*+(?:(\\[[^]]++]|[^:;]++):)?(\\d*+)(;.*+)?)?");
+    private static final String HOST = "(\\[[^]]++]|[^:|;\\[]++)";
+    private static final Pattern VALUE = Pattern.compile("(?i)" + HOST + ":(\\d{1,5}):(\\d{1,5})(\\|[^;]*?)?"
+            + "(?::participant|(:observer))?(?:;(?:" + HOST + ":)?(\\d{1,5})?(;.*+)?)?");
+    private static final int PORT_MAX = 65_535;
 
-    /** Empty if the value has another form. */
-    static Optional<ServerLine> parse(String value) {
-        return Optional.of(VALUE.matcher(value))
-                .filter(Matcher::matches)
-                .map(parts -> new ServerLine(
-                        parts.group(1),
-                        parts.group(2),
-                        parts.group(3),
-                        parts.group(4),
-                        Objects.requireNonNullElse(parts.group(5), ""),
-                        Objects.requireNonNullElse(parts.group(6), ""),
-                        parts.group(7) != null));
+    /** Empty if the key or the value has another form. */
+    static Optional<ServerLine> parse(String key, String value) {
+        Matcher parts = VALUE.matcher(value.replaceAll("\\s", ""));
+        if (!key.matches(KEY) || !parts.matches() || Stream.of(2, 3, 7).anyMatch(i -> port(parts, i) > PORT_MAX)) {
+            return Optional.empty();
+        }
+        Voters.Server server = new Voters.Server(
+                Long.parseLong(key.substring("server.".length())),
+                parts.group(1),
+                port(parts, 2),
+                port(parts, 3),
+                Objects.requireNonNullElse(parts.group(6), ""),
+                port(parts, 7));
+        return Optional.of(
+                new ServerLine(server, parts.group(5) != null, parts.group(4) != null, parts.group(8) != null));
     }
 
-    boolean isObserver() {
-        return options.strip().toLowerCase(Locale.ROOT).endsWith(":observer");
-    }
-
-    /** The N of a key that matches {@link #KEY}. */
-    static long number(String key) {
-        return Long.parseLong(key.substring("server.".length()));
+    private static int port(Matcher parts, int group) {
+        return Integer.parseInt(Objects.requireNonNullElse(parts.group(group), "0"));
     }
 }

@@ -1,5 +1,6 @@
 package io.grove.migration;
 
+import io.grove.migration.Voters.Server;
 import io.grove.server.config.Settings;
 import io.grove.server.config.ZooKeeperSettings;
 import java.util.ArrayList;
@@ -18,9 +19,6 @@ final class ServerList {
     private final ZooSettings zoo;
     private final MoveAdvice advice;
 
-    /** A line {@code server.N}; address and port for clients may be empty. */
-    private record Server(long number, String host, boolean votes, String clientHost, String clientPort) {}
-
     private ServerList(ZooSettings zoo, MoveAdvice advice) {
         this.zoo = zoo;
         this.advice = advice;
@@ -32,13 +30,14 @@ final class ServerList {
     }
 
     private void translate(String myId) {
-        List<Server> servers = new ArrayList<>();
-        zoo.takeAll(ServerLine.KEY).forEach((name, value) -> parse(name, value).ifPresent(servers::add));
-        servers.sort(Comparator.comparing(Server::number));
-        List<Server> founders = founders(servers);
-        Server self = self(myId, servers, founders);
-        Optional<String> clientPort =
-                zoo.take("clientPort").or(() -> Optional.of(self.clientPort())).filter(port -> !port.isEmpty());
+        List<ServerLine> lines = new ArrayList<>();
+        zoo.takeAll(ServerLine.KEY).forEach((name, value) -> parse(name, value).ifPresent(lines::add));
+        lines.sort(Comparator.comparing(line -> line.server().number()));
+        List<Server> founders = founders(lines);
+        Server self = self(myId, lines, founders);
+        Optional<String> clientPort = zoo.take("clientPort")
+                .or(() ->
+                        Optional.of(self.clientPort()).filter(port -> port != 0).map(String::valueOf));
         String bound = bound(self, clientPort.isPresent(), founders.size());
         List<String> members = new ArrayList<>();
         for (int i = 0; i < founders.size(); i++) {
@@ -67,9 +66,10 @@ final class ServerList {
     }
 
     /** The server whose member is described; the first founder if that of this id is none. */
-    private Server self(String myId, List<Server> servers, List<Server> founders) {
+    private Server self(String myId, List<ServerLine> lines, List<Server> founders) {
         Server first = founders.get(0);
-        Server self = servers.stream()
+        Server self = lines.stream()
+                .map(ServerLine::server)
                 .filter(server -> myId.equals(Long.toString(server.number())))
                 .findFirst()
                 .orElse(null);
@@ -102,35 +102,37 @@ final class ServerList {
         }
     }
 
-    private Optional<Server> parse(String name, String value) {
-        ServerLine line = ServerLine.parse(value).orElse(null);
+    private Optional<ServerLine> parse(String name, String value) {
+        ServerLine line = ServerLine.parse(name, value).orElse(null);
         if (line == null) {
             advice.decide(name + " is not HOST:PORT:PORT, and is left out of members");
             return Optional.empty();
         }
-        if (line.options().contains("|")) {
+        if (line.hasSeveralAddresses()) {
             advice.decide(name + " has several addresses; a member has one, here the first");
         }
         if (line.hasSecurePort()) {
             advice.decide(name + " names a secure port for clients; give it as zookeeper.secure.port");
         }
-        if (ANY_ADDRESS.contains(line.host())) {
+        if (ANY_ADDRESS.contains(line.server().host())) {
             advice.decide(name + " names no host; put the name by which the others reach it into members");
         }
-        return Optional.of(new Server(
-                ServerLine.number(name), line.host(), !line.isObserver(), line.clientHost(), line.clientPort()));
+        return Optional.of(line);
     }
 
     /** An ensemble begins with 1, 3 or 5 voters. */
-    private List<Server> founders(List<Server> servers) {
-        List<Server> voters = servers.stream().filter(Server::votes).toList();
+    private List<Server> founders(List<ServerLine> lines) {
+        List<Server> voters = lines.stream()
+                .filter(line -> !line.isObserver())
+                .map(ServerLine::server)
+                .toList();
         if (voters.isEmpty()) {
-            return List.of(new Server(1, "localhost", true, "", ""));
+            return List.of(new Server(1, "localhost", 0, 0, "", 0));
         }
         List<Server> founders = voters.subList(0, Math.min(FOUNDERS_MAX, voters.size() - (voters.size() + 1) % 2));
-        for (Server server : servers) {
-            if (!founders.contains(server)) {
-                advice.step("server." + server.number() + (server.votes() ? "" : ", an observer,")
+        for (ServerLine line : lines) {
+            if (!founders.contains(line.server())) {
+                advice.step("server." + line.server().number() + (line.isObserver() ? ", an observer," : "")
                         + " is not in members, as an ensemble begins with 1, 3 or 5 voters:"
                         + " add it when the ensemble runs ('grove members add')");
             }

@@ -9,6 +9,8 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds out whether one server of an ensemble runs. It keeps a connection to the server's port for elections, which the
  * server accepts from a stranger, and so learns at once when the process ends. Silence proves nothing: only a port that
- * refuses connections shows that the server has stopped.
+ * refuses connections, at the address at which the server has answered, shows that the server has stopped.
  */
 final class ServerMonitor implements AutoCloseable {
     static final int ANSWER_MS = 5_000;
@@ -28,7 +30,7 @@ final class ServerMonitor implements AutoCloseable {
     private static final int PROXY_MS = 200;
 
     private static final int OBSERVING = 3;
-    /** The size of a vote without a configuration. Servers from 3.5 on send theirs behind it. */
+    /** The size of a vote without a configuration. Servers from 3.5 on send theirs behind it, after its length. */
     private static final int VOTE_BYTES = 40;
 
     private static final int VOTE_BYTES_MAX = 512 << 10;
@@ -40,14 +42,15 @@ final class ServerMonitor implements AutoCloseable {
     private final long stranger = LeaderLink.stranger();
     private volatile @Nullable Socket socket;
     private volatile InetSocketAddress address;
+    private @Nullable InetSocketAddress answeredAt;
     private boolean isStopped;
 
     /** What is known of a server. */
     enum State {
         /** It does not answer, and may run. */
         SILENT,
-        /** It runs ZooKeeper 3.4. */
-        RUNS_OLD_VERSION,
+        /** It has closed the connection on which it answered. */
+        HUNG_UP,
         RUNS,
         /** Its port refuses connections. */
         STOPPED
@@ -56,6 +59,9 @@ final class ServerMonitor implements AutoCloseable {
     /** Is called on the thread of the monitor. */
     interface Listener {
         void is(Voters.Server server, State state);
+
+        /** The server runs with these voters; none before 3.5. Comes before its state. */
+        void names(Voters.Server server, Voters named);
 
         /**
          * The server runs, and it is time to look whether it has begun to lead. Returns whether to ask it now: the
@@ -84,12 +90,9 @@ final class ServerMonitor implements AutoCloseable {
         return server;
     }
 
-    /** Where it listens while it leads. */
+    /** Where it listens while it leads. Only for a server that has answered, whose name is thus resolved. */
     InetSocketAddress quorumAddress() {
-        InetSocketAddress known = address;
-        return known.isUnresolved()
-                ? InetSocketAddress.createUnresolved(server.host(), server.quorumPort())
-                : new InetSocketAddress(known.getAddress(), server.quorumPort());
+        return new InetSocketAddress(address.getAddress(), server.quorumPort());
     }
 
     /** Whether that port is open, and stays so. A closed one costs the server nothing. */
@@ -102,14 +105,13 @@ final class ServerMonitor implements AutoCloseable {
         }
     }
 
-    /** Whether a server answers now. */
-    static boolean answers(Voters.Server server, QuorumAccess access) {
+    /** The voters with which a server runs now; empty if it does not answer. */
+    static Optional<Voters> votersOf(Voters.Server server, QuorumAccess access) {
         try (Socket opened = access.connect(new InetSocketAddress(server.host(), server.electionPort()), ANSWER_MS)) {
             introduce(opened, server, access, LeaderLink.stranger());
-            ask(opened);
-            return true;
+            return Optional.of(ask(opened));
         } catch (IOException silent) {
-            return false;
+            return Optional.empty();
         }
     }
 
@@ -138,30 +140,31 @@ final class ServerMonitor implements AutoCloseable {
 
     /** Watches one connection to its end. Returns whether the server has answered on it. */
     private boolean monitor() {
-
         boolean hasAnswered = false;
         try (Socket opened = access.connect(address, ANSWER_MS)) {
             socket = opened;
-
             if (isStopped) {
                 report(State.SILENT);
             }
             introduce(opened, server, access, stranger);
             while (closed.getCount() > 0) {
-                State state = ask(opened);
+                Voters named = ask(opened);
                 hasAnswered = true;
-                report(state);
+                answeredAt = address;
+                listener.names(server, named);
+                report(State.RUNS);
                 hold(opened);
             }
         } catch (ConnectException closedPort) {
-            report(State.STOPPED);
+            // The name may lead to another host by now, such as a member after a handover by DNS.
+            report(isStopped || answeredAt == null || answeredAt.equals(address) ? State.STOPPED : State.SILENT);
         } catch (AccessRefused e) {
             listener.refused(e);
             report(State.SILENT);
         } catch (IOException silent) {
             // A server that was seen to stop stays so when its host goes, too.
             if (!isStopped) {
-                report(State.SILENT);
+                report(hasAnswered && !(silent instanceof SocketTimeoutException) ? State.HUNG_UP : State.SILENT);
             }
         }
         return hasAnswered;
@@ -173,7 +176,7 @@ final class ServerMonitor implements AutoCloseable {
     }
 
     /** Sends a vote, which a server answers with its own, and otherwise ignores if it comes from a stranger. */
-    private static State ask(Socket socket) throws IOException {
+    private static Voters ask(Socket socket) throws IOException {
         socket.setSoTimeout(ANSWER_MS);
         socket.getOutputStream()
                 .write(ByteBuffer.allocate(Integer.BYTES + VOTE_BYTES)
@@ -185,8 +188,9 @@ final class ServerMonitor implements AutoCloseable {
         if (length <= 0 || length > VOTE_BYTES_MAX) {
             throw new IOException("it sent no vote");
         }
-        in.skipNBytes(length);
-        return length > VOTE_BYTES ? State.RUNS : State.RUNS_OLD_VERSION;
+        byte[] vote = new byte[length];
+        in.readFully(vote);
+        return Voters.in(Arrays.copyOfRange(vote, Math.min(length, VOTE_BYTES + Integer.BYTES), length));
     }
 
     private void hold(Socket held) throws IOException {

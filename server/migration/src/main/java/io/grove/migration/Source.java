@@ -2,7 +2,6 @@ package io.grove.migration;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 
 /** Where a move takes ZooKeeper's state from, until ZooKeeper has stopped. */
 interface Source extends AutoCloseable {
@@ -35,13 +34,8 @@ interface Source extends AutoCloseable {
      */
     List<Item> next() throws IOException, InterruptedException;
 
-    /** What the operator has to do to end the move; empty while the source is not in contact with ZooKeeper. */
+    /** What the operator has to do; empty if that is to wait. Begins with "stop" only if that can end the move. */
     String instruction();
-
-    /** What may keep the move from ending. It is no part of the instruction, which scripts read, and may pass. */
-    default Optional<String> doubt() {
-        return Optional.empty();
-    }
 
     @Override
     void close();

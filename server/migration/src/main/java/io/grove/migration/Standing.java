@@ -12,17 +12,23 @@ import java.util.TreeSet;
  *
  * <p>That is so if the link gets proposals, and the leader has answered a mark that was sent when too few servers were
  * left for a commit: a commit needs the acknowledgement of a server that had stopped by then, so its proposal is ahead
- * of the answer. Thread-safe.
+ * of the answer. Also says what the operator has to do for such a proof. Thread-safe.
  */
 final class Standing {
+    private static final String STOP_REST = "stop the rest of ZooKeeper now";
+
     private final Voters voters;
-    private final Set<Long> trusted;
+    private final boolean hasEnoughFolders;
     private final Map<Long, ServerMonitor.State> states = new HashMap<>();
     private final Set<Long> seenRunning = new HashSet<>();
+    /** The servers that have answered, and have neither hung up nor refused a connection since. */
+    private final Set<Long> connected = new HashSet<>();
+
     private final Set<Long> declared;
     /** The server at the other end of the link, which has caught up; -1 without one. */
     private long leader = -1;
 
+    private boolean wasLinked;
     private boolean getsProposals;
     /** Rises when the earlier marks no longer prove anything. */
     private long mark = 1;
@@ -40,8 +46,8 @@ final class Standing {
      */
     Standing(Voters voters, Set<Long> withFolders, Set<Long> declared) {
         this.voters = voters;
-        this.declared = Set.copyOf(declared);
-        trusted = Set.copyOf(withFolders);
+        this.declared = new HashSet<>(declared);
+        hasEnoughFolders = !voters.mayCommitWithout(withFolders);
     }
 
     /** Returns whether the server's state is another than before. */
@@ -50,6 +56,9 @@ final class Standing {
         boolean isNew = before != state;
         if (runs(server)) {
             seenRunning.add(server);
+            connected.add(server);
+        } else if (state != ServerMonitor.State.SILENT) {
+            connected.remove(server);
         }
         if (isNew && (runs(server) || before == ServerMonitor.State.STOPPED)) {
             forgetProof();
@@ -58,22 +67,17 @@ final class Standing {
     }
 
     synchronized boolean runs(long server) {
-        ServerMonitor.State state = states.get(server);
-        return state == ServerMonitor.State.RUNS || state == ServerMonitor.State.RUNS_OLD_VERSION;
+        return states.get(server) == ServerMonitor.State.RUNS;
     }
 
-    synchronized boolean isOldVersion(long server) {
-        return states.get(server) == ServerMonitor.State.RUNS_OLD_VERSION;
-    }
-
-    /** A port that was never seen open may be the wrong one, or behind a firewall. */
+    /** A port that was never seen open may be the wrong one. A server that falls silent may be paused or cut off. */
     synchronized Set<Long> stopped() {
         Set<Long> stopped = new TreeSet<>();
         for (long server : voters.servers().keySet()) {
             boolean isClosed = states.get(server) == ServerMonitor.State.STOPPED;
             if (declared.contains(server)
-                    ? states.containsKey(server) && !runs(server)
-                    : isClosed && (seenRunning.contains(server) || trusted.contains(server))) {
+                    ? states.containsKey(server) && !connected.contains(server)
+                    : isClosed && seenRunning.contains(server)) {
                 stopped.add(server);
             }
         }
@@ -106,6 +110,7 @@ final class Standing {
     /** A link to this server has caught up. */
     synchronized void linked(long server, boolean withProposals) {
         leader = server;
+        wasLinked = true;
         getsProposals = withProposals;
         forgetProof();
     }
@@ -119,16 +124,47 @@ final class Standing {
         return leader;
     }
 
-    /** Whether the link can prove anything, once the other servers have stopped. */
-    synchronized boolean canProve() {
-        return getsProposals && !voters.mayCommitWithout(followers());
-    }
-
-    /** The voters without the leader. */
-    synchronized Set<Long> followers() {
+    /** See {@link Source#instruction}. Asks for a stop only if the servers that can be seen to stop are enough. */
+    synchronized String instruction() {
+        if (isProven()) {
+            return STOP_REST + ": it can no longer write, and all its writes are here";
+        }
+        Set<Long> known = new TreeSet<>(voters.servers().keySet());
+        known.removeAll(unknown());
+        boolean canEndByFolders = wasLinked && hasEnoughFolders && !voters.mayCommitWithout(known);
+        if (leader < 0) {
+            return instructionWithoutLeader(canEndByFolders);
+        }
+        if (canEndByFolders) {
+            return "stop all servers of ZooKeeper, at once or with the leader " + leader + " last";
+        }
         Set<Long> followers = new TreeSet<>(voters.servers().keySet());
         followers.remove(leader);
-        return followers;
+        known.remove(leader);
+        if (getsProposals && !voters.mayCommitWithout(known)) {
+            return "stop the servers " + followers + ", but not yet the leader " + leader;
+        }
+        return hasEnoughFolders || (getsProposals && !voters.mayCommitWithout(followers))
+                ? "do not stop ZooKeeper: the servers " + unknown() + " do not answer, and may still vote. Start them,"
+                        + " or repeat the command with --stopped if you know that they are stopped"
+                : "do not stop ZooKeeper: for this ensemble, the command has to be repeated with the"
+                        + " folders of its servers";
+    }
+
+    private String instructionWithoutLeader(boolean canEndByFolders) {
+        long running = states.keySet().stream().filter(this::runs).count();
+        int all = voters.servers().size();
+        if (running == 0 || running > (voters.isMajority() ? all / 2 : all - 1)) {
+            return ""; // The move is about to end, or the servers can elect a leader.
+        }
+        if (canEndByFolders) {
+            return STOP_REST + (voters.mayCommitWithout(stopped()) ? "" : ": it can no longer write");
+        }
+        return "do not stop the rest of ZooKeeper: "
+                + (unknown().isEmpty()
+                        ? "the leader gave up before it had answered"
+                        : "the servers " + unknown() + " were not seen to stop (see --stopped)")
+                + ". Start the other servers again";
     }
 
     /** The mark that is to be sent now; 0 for none. */
@@ -145,11 +181,12 @@ final class Standing {
         provenZxid = number == mark ? proposedZxid : provenZxid;
     }
 
-    /** A commit of a later proposal shows that a server which was taken for stopped is not. */
+    /** A commit of a later proposal shows that a server which was treated as stopped is not, but not which. */
     synchronized void committed(long zxid) {
         if (provenZxid >= 0 && zxid > provenZxid) {
-            provenZxid = -1;
-            getsProposals = false;
+            seenRunning.removeIf(server -> !runs(server));
+            declared.clear();
+            forgetProof();
         }
     }
 

@@ -10,9 +10,6 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The servers of a ZooKeeper ensemble that have a vote, as its configuration lists them.
@@ -21,11 +18,6 @@ import org.jspecify.annotations.Nullable;
  * @param isMajority whether a commit needs more than half of them; not so with groups, weights or an oracle
  */
 record Voters(SortedMap<Long, Server> servers, boolean isMajority) {
-    /** Of several addresses, the first one counts. */
-    private static final Pattern OPTIONS = Pattern.compile("(?is)(\\|.*)?(:participant|:observer)?");
-
-    private static final int PORT_MAX = 65_535;
-
     /**
      * One server.
      *
@@ -59,37 +51,16 @@ record Voters(SortedMap<Long, Server> servers, boolean isMajority) {
         for (Map.Entry<String, String> line : lines.settings().entrySet()) {
             String key = line.getKey();
             isMajority &= !key.startsWith("group.") && !key.startsWith("weight.");
-            Server server = key.startsWith("server.") ? voter(lines.file(), key, line.getValue()) : null;
-            if (server != null) {
-                servers.put(server.number(), server);
+            if (key.startsWith("server.")) {
+                ServerLine parsed = ServerLine.parse(key, line.getValue())
+                        .orElseThrow(() -> new IOException(
+                                lines.file() + ": " + key + " is not of the form server.NUMBER=HOST:PORT:PORT"));
+                if (!parsed.isObserver()) {
+                    servers.put(parsed.server().number(), parsed.server());
+                }
             }
         }
         return new Voters(servers, isMajority);
-    }
-
-    private static @Nullable Server voter(Path file, String key, String value) throws IOException {
-        ServerLine line = ServerLine.parse(value.replaceAll("\\s", "")).orElse(null);
-        if (!key.matches(ServerLine.KEY)
-                || line == null
-                || !OPTIONS.matcher(line.options()).matches()
-                || !line.clientHost().matches(ServerLine.HOST + "?")
-                || Stream.of(line.quorumPort(), line.electionPort(), line.clientPort())
-                        .anyMatch(port -> port.length() > 5 || port(port) > PORT_MAX)) {
-            throw new IOException(file + ": " + key + " is not of the form server.NUMBER=HOST:PORT:PORT");
-        }
-        return line.isObserver()
-                ? null
-                : new Server(
-                        ServerLine.number(key),
-                        line.host(),
-                        port(line.quorumPort()),
-                        port(line.electionPort()),
-                        line.clientHost(),
-                        port(line.clientPort()));
-    }
-
-    private static int port(String digits) {
-        return digits.isEmpty() ? 0 : Integer.parseInt(digits);
     }
 
     /**
@@ -114,11 +85,15 @@ record Voters(SortedMap<Long, Server> servers, boolean isMajority) {
         return others > (isMajority ? servers.size() / 2 : 0);
     }
 
-    /** The voters that a tree names. Servers before 3.5 name none. */
+    /** The voters that a tree names. They may be outdated, and servers before 3.5 name none. */
     static Voters in(ForeignTree tree) throws IOException {
         ForeignZnode znode = tree.find(SystemPaths.CONFIG.value());
-        String text = znode == null || znode.data == null ? "" : new String(znode.data, StandardCharsets.UTF_8);
-        return of(ZooCfg.parse(Path.of(SystemPaths.CONFIG.value()), text));
+        return in(znode == null || znode.data == null ? new byte[0] : znode.data);
+    }
+
+    /** The voters in a configuration as ZooKeeper stores and sends it. */
+    static Voters in(byte[] config) throws IOException {
+        return of(ZooCfg.parse(Path.of(SystemPaths.CONFIG.value()), new String(config, StandardCharsets.UTF_8)));
     }
 
     /** Whether this is a server that stands alone, or the only voter. */
@@ -126,18 +101,23 @@ record Voters(SortedMap<Long, Server> servers, boolean isMajority) {
         return servers.size() < 2;
     }
 
-    /**
-     * Refuses a tree whose ensemble has other voters: no proof would hold. A server that stands alone keeps the list of
-     * an ensemble to which it once belonged.
-     */
-    void requireThoseOf(ForeignTree tree) throws IOException {
-        Voters actual = in(tree);
-        if (!isLone()
-                && !actual.servers.isEmpty()
-                && !(actual.servers.keySet().equals(servers.keySet()) && (actual.isMajority || !isMajority))) {
-            throw new IOException(
-                    "the ensemble has the voters " + actual.servers.keySet() + ", but the configuration names "
-                            + servers.keySet() + ", or lacks their weights: give the current one");
+    /** Rejects a running server that uses other voters: no proof would hold. Servers before 3.5 name none. */
+    void requireNamedBy(long server, Voters named) throws IOException {
+        if (!named.servers.isEmpty()
+                && !(named.servers.keySet().equals(servers.keySet()) && (named.isMajority || !isMajority))) {
+            throw new IOException("server " + server + " runs with the voters " + named.servers.keySet()
+                    + (named.isMajority ? "" : " and weights") + " instead of " + servers.keySet()
+                    + ": repeat the command when all servers run with the same configuration");
+        }
+    }
+
+    /** Stopped servers cannot be asked, and a file may be outdated: the proof has to hold for the tree's voters. */
+    static void requireProofFor(ForeignTree tree, Collection<Long> proven) throws IOException {
+        Voters stored = in(tree);
+        if (!stored.servers.isEmpty() && stored.mayCommitWithout(proven)) {
+            throw new IOException("by its data, the ensemble has the voters " + stored.servers.keySet()
+                    + ", and the stopped servers " + proven + " may lack writes of the others. Give the current"
+                    + " configuration, or start ZooKeeper so that the command can ask its servers");
         }
     }
 }

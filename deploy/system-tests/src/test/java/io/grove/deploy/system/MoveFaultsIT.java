@@ -122,7 +122,7 @@ class MoveFaultsIT {
         }
         if (victim == Victim.COMMAND) {
             run.process().kill();
-            run = old.move(old.data(2).toString());
+            run = old.move(old.data(2).toString(), old.data(200).toString(), "--stopped=1,2,200");
         } else if (victim == Victim.LEADER_OF_GROVE) {
             old.grove().kill(member);
             old.grove().start(member);

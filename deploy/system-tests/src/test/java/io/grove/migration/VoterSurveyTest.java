@@ -1,0 +1,121 @@
+package io.grove.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.awaitility.Awaitility.await;
+
+import io.grove.server.testing.TestEnsemble;
+import io.grove.server.time.SystemTicker;
+import io.grove.testing.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The running servers say who votes, not the file. */
+final class VoterSurveyTest {
+    private static final String THREE = "server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\n";
+
+    private static ZooCfg config(String text) throws IOException {
+        return ZooCfg.parse(Path.of("zoo.cfg"), text);
+    }
+
+    private static Voters voters(String text) throws IOException {
+        return Voters.of(config(text));
+    }
+
+    private static String unused(int number, String role) {
+        return "server.%d=127.0.0.1:%d:%d:%s%n".formatted(number, FreePorts.next(), FreePorts.next(), role);
+    }
+
+    @Test
+    void aRealServerCorrectsAnOutdatedFile(@TempDir Path folder) throws Exception {
+        String others = unused(2, "participant") + unused(3, "participant") + unused(4, "observer");
+        try (LeadingZooKeeper server = LeadingZooKeeper.start(folder, others)) {
+            String own = Files.readAllLines(folder.resolve("members")).get(0);
+            await().atMost(TestEnsemble.LONG)
+                    .until(() -> VoterSurvey.take(config(own)).isConfirmed());
+
+            assertThat(VoterSurvey.take(config(own)).voters()).isEqualTo(voters(own + "\n" + others));
+
+            ZooCfg noLines = config("dataDir=%s\nclientPort=%d".formatted(folder, server.clientPort()));
+            try (Source lone = new LoneServer(noLines, VoterSurvey.take(noLines), false, line -> {})) {
+                assertThatIOException().isThrownBy(lone::next).withMessageContaining("is from an ensemble");
+            }
+            Voters outdated = voters(own + "\n" + unused(5, "participant"));
+            try (Source source = follow(outdated, FolderProof.of(List.of(), outdated))) {
+                assertFails(source, "server 1 runs with the voters [1, 2, 3]");
+            }
+        }
+    }
+
+    @Test
+    void oldCopiesAreRejectedBeforeAnOutageIsAdvised(@TempDir Path folder) throws Exception {
+        Path copy = Files.createDirectory(folder.resolve("copy"));
+        Files.writeString(copy.resolve("myid"), "1");
+        try (LeadingZooKeeper server = LeadingZooKeeper.start(folder.resolve("live"))) {
+            ZooKeeper client = new ZooKeeper("127.0.0.1:" + server.clientPort(), 30_000, event -> {});
+            await().atMost(TestEnsemble.LONG).until(() -> client.getState().isConnected());
+            client.close();
+            Voters voters = Voters.of(ZooCfg.read(folder.resolve("live/zoo.cfg")));
+            FolderProof copies = FolderProof.of(List.of(new ServerFolder(new ServerConfig(copy, copy))), voters);
+
+            try (Source source = follow(voters, copies)) {
+                assertFails(source, "not copies");
+            }
+        }
+    }
+
+    private static Source follow(Voters voters, FolderProof folders) {
+        return new FollowedEnsemble(voters, QuorumAccess.PLAIN, folders, Set.of(), new SystemTicker(), line -> {})
+                .start();
+    }
+
+    private static void assertFails(Source source, String message) {
+        assertThatIOException()
+                .isThrownBy(() -> await().atMost(TestEnsemble.LONG).until(() -> {
+                    source.next();
+                    return source.instruction().startsWith("stop");
+                }))
+                .withMessageContaining(message);
+    }
+
+    @Test
+    void onlyAnAddressThatHasAnsweredIsTakenFromTheFile() throws IOException {
+        Voters named = voters("server.1=0.0.0.0:1:2\nserver.2=new:1:2\nserver.4=d:1:2\ngroup.1=1:2:4");
+
+        Voters found =
+                VoterSurvey.of(voters(THREE), new TreeMap<>(Map.of(1L, named))).voters();
+
+        assertThat(found.servers().values()).extracting(Voters.Server::host).containsExactly("a", "new", "d");
+        assertThat(found.isMajority()).isFalse();
+    }
+
+    @Test
+    void anOracleIsKnownOnlyFromTheFile() throws IOException {
+        VoterSurvey survey = VoterSurvey.of(voters(THREE + "oraclePath=o"), new TreeMap<>(Map.of(1L, voters(THREE))));
+
+        assertThat(survey.voters().isMajority()).isFalse();
+    }
+
+    @Test
+    void serversThatDisagreeAreRejected() throws IOException {
+        var answers = new TreeMap<>(Map.of(1L, voters(THREE), 2L, voters(THREE + "server.4=d:1:2")));
+
+        assertThatIOException()
+                .isThrownBy(() -> VoterSurvey.of(voters(THREE), answers))
+                .withMessageContaining("server 2 runs with the voters [1, 2, 3, 4] instead of [1, 2, 3]");
+    }
+
+    @Test
+    void anOldServerConfirmsNothing() throws IOException {
+        assertThat(VoterSurvey.of(voters(THREE), new TreeMap<>(Map.of(1L, voters("")))))
+                .isEqualTo(new VoterSurvey(voters(THREE), false, true));
+    }
+}

@@ -1,0 +1,59 @@
+package io.grove.migration;
+
+import io.grove.Grove;
+import io.grove.cli.subtree.CheckedScan;
+import io.grove.client.ClientConfig;
+import io.grove.client.GroveReader;
+import io.grove.client.ReadOptions;
+import io.grove.client.ScanOptions;
+import io.grove.client.ScannedZnode;
+import io.grove.client.Stat;
+import io.grove.tree.SystemPaths;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks that a move which has finished earlier came from the given ZooKeeper, and that this has taken no write since.
+ * Grove's clients may have written, so all that has a later zxid than the move is left out of the comparison.
+ */
+final class FinishedMove {
+    private static final List<String> OWN = List.of(SystemPaths.ZOOKEEPER.value(), SystemPaths.CONFIG.value());
+
+    private FinishedMove() {}
+
+    /** Compares the Grove whose move has finished at this zxid with the whole tree and the end of a source. */
+    static void compare(ClientConfig grove, long zxid, List<Source.Item> source) throws IOException {
+        ForeignTree tree = ((Source.Tree) source.get(0)).tree();
+        long last = ((Source.End) source.get(1)).seenZxid(tree.zxid());
+        if (last != zxid) {
+            throw new IOException("the given data ends at 0x%x: that is another ZooKeeper, or it has started again%s"
+                    .formatted(last, last < zxid ? ", or the data directory of its last leader is missing" : ""));
+        }
+        try (GroveReader reader = Grove.reader(grove);
+                CheckedScan scan = new CheckedScan(
+                        reader.blocking(), "/", ScanOptions.all().includingData(), ReadOptions.linearizable())) {
+            while (scan.hasNext()) {
+                ScannedZnode znode = scan.next();
+                if (znode.stat().czxid() <= zxid
+                        && !OWN.contains(znode.path())
+                        && !agrees(znode, tree.find(znode.path()), zxid)) {
+                    throw new IOException(znode.path() + " differs from the given data: that is another ZooKeeper");
+                }
+            }
+            if (!scan.gaps().outsideTheSystem().missing().isEmpty()) {
+                throw new IOException("some znodes cannot be read for the comparison: give a superuser's --auth");
+            }
+        }
+    }
+
+    private static boolean agrees(ScannedZnode znode, @Nullable ForeignZnode source, long zxid) {
+        Stat stat = znode.stat();
+        return source != null
+                && stat.czxid() == source.stat.getCzxid()
+                && stat.ctimeMs() == source.stat.getCtime()
+                && (stat.mzxid() > zxid || Arrays.equals(znode.data(), source.data))
+                && (stat.pzxid() > zxid || stat.numChildren() == source.children.size());
+    }
+}

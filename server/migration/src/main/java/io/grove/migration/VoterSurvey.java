@@ -1,0 +1,46 @@
+package io.grove.migration;
+
+import java.io.IOException;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Asks the servers in a configuration file who votes. The file may be outdated, but each running server from 3.5 on
+ * sends the configuration that it uses.
+ *
+ * @param voters those that the running servers name; those of the file if no server names any
+ * @param isConfirmed whether a running server has named them
+ * @param isAnyRunning whether any server has answered
+ */
+record VoterSurvey(Voters voters, boolean isConfirmed, boolean isAnyRunning) {
+    /** Rejects servers that disagree. */
+    static VoterSurvey take(ZooCfg config) throws IOException {
+        Voters listed = Voters.of(config);
+        QuorumAccess access = listed.servers().isEmpty() ? QuorumAccess.PLAIN : QuorumAccess.of(config);
+        SortedMap<Long, Voters> answers = new TreeMap<>();
+        for (Voters.Server server : listed.servers().values()) {
+            ServerMonitor.votersOf(server, access).ifPresent(named -> answers.put(server.number(), named));
+        }
+        return of(listed, answers);
+    }
+
+    /** Combines the voters of the file with those that each answering server has named. */
+    static VoterSurvey of(Voters listed, SortedMap<Long, Voters> answers) throws IOException {
+        Voters named = answers.values().stream()
+                .filter(answer -> !answer.servers().isEmpty())
+                .findFirst()
+                .orElse(null);
+        if (named == null) {
+            return new VoterSurvey(listed, false, !answers.isEmpty());
+        }
+        SortedMap<Long, Voters.Server> servers = new TreeMap<>(named.servers());
+        Voters voters = new Voters(servers, named.isMajority() && listed.isMajority());
+        for (var answer : answers.entrySet()) {
+            voters.requireNamedBy(answer.getKey(), answer.getValue());
+            // The file's address is known to work from here. The server may call itself 0.0.0.0.
+            servers.computeIfPresent(
+                    answer.getKey(), (number, own) -> listed.servers().get(number));
+        }
+        return new VoterSurvey(new Voters(servers, voters.isMajority()), true, true);
+    }
+}
