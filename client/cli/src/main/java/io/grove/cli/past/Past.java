@@ -11,7 +11,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A history of the whole tree. Each call replays it, and gives only what a digest has proven. Failures are
+ * A history of the whole tree. Each call replays it, and succeeds only with what a digest has proven. Failures are
  * {@link PastException}s, and those of the connection.
  */
 public interface Past extends AutoCloseable {
@@ -34,7 +34,7 @@ public interface Past extends AutoCloseable {
         /** The next change. Returns whether more are wanted. */
         boolean changed(Entry entry);
 
-        /** Changes are missing here; with a human-readable line. */
+        /** Changes are missing here, or those before are not proven; with a human-readable line. */
         void gap(String what);
     }
 

@@ -23,9 +23,16 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the changes of a subtree in a replay, and holds them back until a mark has proven them. */
+/**
+ * Finds the changes of a subtree in a replay. It holds them back until a mark has proven them, unless they need too
+ * much memory. Then it lists them at once, and reports a gap if no later mark proves them.
+ */
 final class ChangeList implements Replay.Listener {
     private static final AuditRecord.Client ENSEMBLE = new AuditRecord.Client(List.of(), "", 0, "", true);
+    private static final long HELD_BYTES_MAX = 4 << 20;
+
+    /** The estimated size of an entry without its path and values. */
+    private static final int ENTRY_BYTES = 500;
 
     private final ZnodePath top;
     private final int depth;
@@ -34,6 +41,14 @@ final class ChangeList implements Replay.Listener {
     private final Past.Timeline timeline;
     private final @Nullable Consumer<String> remarks;
     private final List<Past.Entry> unproven = new ArrayList<>();
+    private long heldBytes;
+    private boolean isReaderGone;
+
+    /** The state after the last change that was listed without a proof; null if there is none. */
+    private @Nullable Mark listed;
+
+    /** Whether the replay has passed that state. After a rewind, another source must lead to the same one. */
+    private boolean hasPassedListed;
 
     /** The zxid of the last step of a move among the unproven commands; 0 for none. */
     private long movedAt;
@@ -75,6 +90,10 @@ final class ChangeList implements Replay.Listener {
         if (applied.isMove()) {
             movedAt = next.zxid();
         }
+        if (listed != null && next.zxid() <= listed.zxid()) {
+            hasPassedListed = next.zxid() == listed.zxid() && Mark.of(-1, next).equals(listed);
+            return;
+        }
         Set<ZnodePath> paths = new LinkedHashSet<>();
         applied.changes().forEach(change -> paths.add(change.path()));
         ZnodePath withoutEvent = applied.changedWithoutEvent();
@@ -88,9 +107,27 @@ final class ChangeList implements Replay.Listener {
                 for (Change change : changes(
                         path.value(), before.tree().find(path), next.tree().find(path))) {
                     unproven.add(new Past.Entry(next.zxid(), Instant.ofEpochMilli(next.timeMs()), client, change));
+                    heldBytes += ENTRY_BYTES + path.value().length() + length(change.before()) + length(change.after());
                 }
             }
         }
+        if (heldBytes > HELD_BYTES_MAX) {
+            hasPassedListed |= listed == null;
+            listed = Mark.of(-1, next);
+            flush();
+        }
+    }
+
+    private static int length(byte @Nullable [] data) {
+        return data == null ? 0 : data.length;
+    }
+
+    private void flush() {
+        gap.run();
+        gap = () -> {};
+        isReaderGone = isReaderGone || !unproven.stream().allMatch(timeline::changed);
+        unproven.clear();
+        heldBytes = 0;
     }
 
     @Override
@@ -116,7 +153,8 @@ final class ChangeList implements Replay.Listener {
             }
             return changes;
         }
-        if (old != null) {
+        // The root of an arriving tenant replaces its newer, empty placeholder. That is no deletion.
+        if (old != null && (now == null || now.czxid() > old.czxid())) {
             changes.add(new Change(Kind.DELETE, path, old.data(), null, null, null));
         }
         if (now != null) {
@@ -143,20 +181,27 @@ final class ChangeList implements Replay.Listener {
 
     @Override
     public boolean proven(Mark mark, MachineState state) {
-        gap.run();
-        gap = () -> {};
+        if (listed != null && mark.zxid() >= listed.zxid()) {
+            if (!hasPassedListed) {
+                timeline.gap("the changes listed up to " + listed + " are not proven, and may be wrong");
+            }
+            listed = null;
+        }
+        flush();
         proven = mark;
         if (movedAt != 0) {
             timeline.gap("the writes of a move from ZooKeeper, up to zxid " + movedAt + ", are not listed");
         }
-        boolean isWanted = unproven.stream().allMatch(timeline::changed);
         rewound();
-        wantsMore = isWanted && mark.isWithin(until) && mark.zxid() != until.zxid();
+        wantsMore = !isReaderGone && mark.isWithin(until) && mark.zxid() != until.zxid();
         return wantsMore;
     }
 
     /** After the replay, names a requested zxid that the history has not reached. It may be a mistyped time. */
     void requireZxids() {
+        if (listed != null) {
+            timeline.gap("the history ends without a proof of the changes listed up to " + listed);
+        }
         if (proven == null || !wantsMore) {
             return;
         }
@@ -171,6 +216,8 @@ final class ChangeList implements Replay.Listener {
     @Override
     public void rewound() {
         unproven.clear();
+        heldBytes = 0;
+        hasPassedListed = false;
         sender = null;
         movedAt = 0;
     }
