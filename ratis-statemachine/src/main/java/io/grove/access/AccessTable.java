@@ -85,6 +85,14 @@ public final class AccessTable {
         return tenants.isEmpty() || !path.startsWith("/") ? null : index.tenantAt(path);
     }
 
+    /** Whether a path belongs to a tenant that moved here after this zxid. What was there then is not the tenant's. */
+    public boolean isBeforeArrival(ZnodePath path, long zxid) {
+        Tenant tenant = tenantAt(path.value());
+        return tenant != null
+                && zxid < tenant.sinceZxid()
+                && !tenant.moveState().equals(MoveState.NONE);
+    }
+
     /**
      * The tenant whose owners manage a role; null if there is none. The name of the role begins with that of the
      * tenant, and the role, if it exists, gives nothing outside of the tenant's subtree.

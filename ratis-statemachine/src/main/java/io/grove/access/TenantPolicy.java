@@ -63,20 +63,36 @@ public record TenantPolicy(AccessTable table, Tenant tenant) {
         return some;
     }
 
-    /** A sentence for each role that concerns the subtree, and that {@link #part} has not or only in part. */
-    public List<String> omissions() {
+    /**
+     * A sentence for each role and user that the tenant's clients may need, and that its {@link #part} lacks in whole
+     * or in part. Each begins with "The role NAME " or "The user NAME ".
+     */
+    public List<String> omissions(AccessTable part) {
         List<String> omissions = new ArrayList<>();
+        Set<Identity> granted = new TreeSet<>();
         for (Map.Entry<String, Role> role : table.roles()) {
+            List<Identity> members = new ArrayList<>();
+            role.getValue().members().forEach((member, unused) -> members.add(member));
             boolean reaches = false;
             for (Map.Entry<ZnodePath, Integer> grant : role.getValue().grants()) {
                 reaches |=
                         grant.getKey().isWithin(tenant.root()) || tenant.root().isWithin(grant.getKey());
             }
-            if (moves(role) ? !tenant.confines(role.getValue()) : reaches) {
+            granted.addAll(reaches ? members : List.of());
+            if (!tenant.confines(role.getValue())
+                    && (moves(role) || reaches || members.stream().anyMatch(part::names))) {
                 omissions.add("The role " + role.getKey() + " gives rights outside of " + tenant.root()
-                        + (moves(role) ? ", which are left out." : ", and is left out."));
+                        + (moves(role) ? ", which are left out." : ", and is left out.") + " Its members: "
+                        + members.stream().map(Identity::masked).toList() + ".");
             }
         }
+        // In report mode, any user may be a client of the tenant.
+        boolean isClosed = part.paths().get(tenant.root()) == PathMode.CLOSED;
+        table.users().forEach((name, secrets) -> {
+            if (!part.users().containsKey(name) && (!isClosed || granted.contains(new Identity(Identity.USER, name)))) {
+                omissions.add("The user " + name + " has access to " + tenant.root() + ", and is left out.");
+            }
+        });
         return omissions;
     }
 

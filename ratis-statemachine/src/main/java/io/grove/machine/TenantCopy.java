@@ -1,5 +1,6 @@
 package io.grove.machine;
 
+import io.grove.access.AccessTable;
 import io.grove.access.MoveState;
 import io.grove.access.Tenant;
 import io.grove.access.TenantPolicy;
@@ -31,7 +32,7 @@ public record TenantCopy(MachineState state, Tenant tenant) {
     /**
      * Takes a tenant from a state, in time proportional to the size of the tenant.
      *
-     * @param omissions receives a sentence for each role that is left out
+     * @param omissions receives a sentence for each role and user that is left out
      * @throws IllegalArgumentException if there is no such tenant, or if it has left and its sessions have not ended
      */
     public static TenantCopy of(MachineState whole, String name, Consumer<String> omissions) {
@@ -60,16 +61,11 @@ public record TenantCopy(MachineState state, Tenant tenant) {
             quotas = quotas.with(path, Objects.requireNonNull(whole.quotas().find(path)));
         }
         TenantPolicy policy = new TenantPolicy(whole.access(), tenant);
-        policy.omissions().forEach(omissions);
+        AccessTable part = policy.part(listed);
+        policy.omissions(part).forEach(omissions);
         return new TenantCopy(
                 MachineState.restored(
-                        tree,
-                        SessionTable.empty(),
-                        quotas,
-                        policy.part(listed),
-                        whole.zxid(),
-                        whole.timeMs(),
-                        whole.featureLevel()),
+                        tree, SessionTable.empty(), quotas, part, whole.zxid(), whole.timeMs(), whole.featureLevel()),
                 tenant);
     }
 

@@ -164,7 +164,7 @@ final class TenantMoveHandler implements Handler<Command.MoveTenant> {
         }
         draft.skipBeyond(move.number());
         List<AccessEdit> edits = new ArrayList<>(policy.arrival(part));
-        // Its owners must not see what happened here before.
+        // The tenant keeps the beginning that the step names, so the sender must predict the zxid of this command.
         edits.add(new AccessEdit.SetTenant(tenant.in(arriving).since(0)));
         Result result = change(draft, edits);
         if (move.step() == TenantStep.CHECK) {

@@ -4,6 +4,7 @@ import io.grove.client.ClientConfig;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Moves one tenant between ensembles. The client does not know the state machine: a program that contains the server
@@ -25,8 +26,8 @@ public interface TenantMoves {
     /** Restores the tenant from a backup of itself or of its ensemble, and serves it. */
     Arrival restore(Path file, ClientConfig destination) throws IOException, InterruptedException;
 
-    /** Checks the destination, freezes the tenant, copies it, and serves it there. */
-    Arrival move(ClientConfig source, ClientConfig destination) throws InterruptedException;
+    /** Checks both ensembles, freezes the tenant, copies it, and serves it at the destination. */
+    Arrival move(ClientConfig source, ClientConfig destination, Options options) throws InterruptedException;
 
     /**
      * Deletes a tenant that has moved, or an incomplete copy; if it is forced, any frozen tenant. Returns whether there
@@ -35,11 +36,20 @@ public interface TenantMoves {
     boolean discard(ClientConfig ensemble, boolean isForced);
 
     /**
+     * The options of a move.
+     *
+     * @param isDryRun whether it ends after the checks, and changes nothing
+     * @param mayLeaveBehind whether the operator accepts that roles and users stay behind
+     * @param omissions receives a sentence for each of these roles and users, before anything changes
+     */
+    record Options(boolean isDryRun, boolean mayLeaveBehind, Consumer<String> omissions) {}
+
+    /**
      * The backup of a tenant.
      *
      * @param zxid the zxid of its state
      * @param znodes the number of its znodes
-     * @param omissions a sentence for each role that is left out
+     * @param omissions a sentence for each role and user that is left out
      * @param content writes it
      */
     record Backup(long zxid, long znodes, List<String> omissions, DataFolders.Writer content) {}

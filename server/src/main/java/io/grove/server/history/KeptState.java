@@ -1,6 +1,7 @@
 package io.grove.server.history;
 
 import io.grove.access.Access;
+import io.grove.access.Duty;
 import io.grove.collection.PersistentSortedMap;
 import io.grove.machine.MachineState;
 import io.grove.server.history.Deletions.Deletion;
@@ -66,13 +67,16 @@ public final class KeptState {
         return access.isGranted(permission, path) && isListed(access, permission, path, znode);
     }
 
-    /** The same by the lists alone. */
+    /** The same without the grants. Reading a moved tenant's path before its arrival needs the duty BACKUP. */
     public boolean isListed(Access access, Permission permission, ZnodePath path, Znode znode) {
         if (!access.isListed(permission, znode.acl())) {
             return false;
         }
         if (state.zxid() == present.zxid()) {
             return true;
+        }
+        if (present.access().isBeforeArrival(path, state.zxid()) && !access.has(Duty.BACKUP, present.tree())) {
+            return false;
         }
         Znode now = findInPresent(path);
         if (now != null && !access.isListed(permission, now.acl())) {

@@ -235,6 +235,9 @@ public final class ChangeHistory {
                     continue;
                 }
                 if (watchable.isVisibleTo(access)) {
+                    if (policy.isBeforeArrival(watchable.path(), at)) {
+                        return resync(zxid, watch);
+                    }
                     missed.add(at, watchable, states.apply(at), FiredWatches.of(List.of(watch)));
                 }
                 if (missed.isOverfull()) {

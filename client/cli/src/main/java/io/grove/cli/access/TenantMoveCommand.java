@@ -75,13 +75,23 @@ abstract class TenantMoveCommand extends ConnectedCommand {
                 description = "The context of the destination.")
         private String context = "";
 
+        @Option(names = "--dry-run", description = "Only checks, and lists the roles and users that would stay behind.")
+        private boolean isDryRun;
+
+        @Option(names = "--leave-behind", description = "Moves the tenant although roles or users stay behind.")
+        private boolean mayLeaveBehind;
+
         @Override
         int run(TenantMoves moves) throws InterruptedException {
             if (context.isEmpty()) {
                 throw wrongUsage("--to is empty; it takes the name of a context");
             }
             ClientConfig destination = reached(ownConnection().ofContext(context));
-            return print(moves.move(reached(connection()), destination), "by " + context);
+            TenantMoves.Options options = new TenantMoves.Options(isDryRun, mayLeaveBehind, output()::incomplete);
+            TenantMoves.Arrival arrival = moves.move(reached(connection()), destination, options);
+            return isDryRun && arrival.znodes() > 0
+                    ? print(new JsonLine().put("dry_run", true), name + " can move; nothing was changed.")
+                    : print(arrival, "by " + context);
         }
     }
 

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.grove.Grove;
 import io.grove.cli.GroveCli;
+import io.grove.cli.TenantMoves.Options;
 import io.grove.client.AccessEdit;
 import io.grove.client.Acl;
 import io.grove.client.AclOptions;
@@ -26,6 +27,7 @@ import io.grove.client.Tenant;
 import io.grove.client.UserSecret;
 import io.grove.client.WatchEvent;
 import io.grove.client.WatchMode;
+import io.grove.client.WatchOptions;
 import io.grove.client.recipe.DistributedLock;
 import io.grove.machine.Invariants;
 import io.grove.machine.MachineState;
@@ -44,8 +46,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -64,6 +68,7 @@ class TenantMoveTest {
     private static final UserSecret SECRET = UserSecret.generate();
     private static final Tenant.Limits LIMITS = new Tenant.Limits(1 << 24, 5_000, 20, 100, 0, 0);
     private static final CreateOptions PLAIN = CreateOptions.persistent();
+    private static final Options STRICT = new Options(false, false, omission -> {});
 
     @TempDir
     static Path folder;
@@ -147,7 +152,7 @@ class TenantMoveTest {
                         throw new CancellationException();
                     }
                 })
-                .move(source.config(), destination.config());
+                .move(source.config(), destination.config(), STRICT);
     }
 
     private static void fill(String path, int children) throws InterruptedException {
@@ -302,7 +307,7 @@ class TenantMoveTest {
         assertThat(destination.grove(1, "tenant", "discard", "often")).contains("is served here");
         assertThat(source.grove(1, "tenant", "unfreeze", "often", "--force")).contains("served by another");
         source.grove(0, "tenant", "discard", "often");
-        new TenantMover("often", step -> {}).move(destination.config(), source.config());
+        new TenantMover("often", step -> {}).move(destination.config(), source.config(), STRICT);
         assertThat(source.tree().get("/teams/often/last").data()).hasSize(3);
     }
 
@@ -313,10 +318,12 @@ class TenantMoveTest {
         long version = destination.admin().policy().join().version();
 
         assertThatThrownBy(() -> move("twin", "never"))
-                .hasMessageContainingAll("the role twin.other", "the user twin with other secrets");
+                .hasMessageContainingAll(
+                        "the role twin.other", "the user twin with other secrets", "grove role unbind");
         assertThatThrownBy(() -> move("missing", "never")).hasMessageContaining("there is no tenant missing");
         TenantMover mover = new TenantMover("twin", step -> {});
-        assertThatThrownBy(() -> mover.move(source.config(), source.config())).hasMessageContaining("same ensemble");
+        assertThatThrownBy(() -> mover.move(source.config(), source.config(), STRICT))
+                .hasMessageContaining("same ensemble");
         ClientConfig owner = source.config().withCredentials(List.of(SECRET.credential("twin")));
         assertThatThrownBy(() -> mover.freeze(owner)).hasMessageContaining("needs ADMIN");
         assertThatThrownBy(() -> mover.backup(owner)).hasMessageContaining("duty");
@@ -367,6 +374,114 @@ class TenantMoveTest {
         }
         assertThat(source.grove(0, "tenant", "unfreeze", "filed")).contains("Waiting 4000 ms");
         source.tree().set("/teams/filed/a", null);
+    }
+
+    /** Adds a user with a role of the same name. */
+    private static void addReader(Site site, String name, Permission permission, String... paths) {
+        site.change(
+                new AccessEdit.AddUser(name),
+                new AccessEdit.AddRole(name),
+                new AccessEdit.Bind(name, new Identity("user", name)));
+        for (String path : paths) {
+            site.change(new AccessEdit.SetGrant(name, path, Set.of(permission)));
+        }
+    }
+
+    @Test
+    void rolesAndUsersStayBehindOnlyWithConsent() throws Exception {
+        source.add("team");
+        addReader(source, "api", Permission.READ, "/teams/team", "/rates");
+        addReader(source, "rates", Permission.READ, "/rates");
+        source.change(new AccessEdit.Bind("rates", new Identity("user", "team")));
+        List<String> lines = new ArrayList<>();
+        TenantMover mover = new TenantMover("team", step -> {});
+
+        assertThatThrownBy(
+                        () -> mover.move(source.config(), destination.config(), new Options(false, false, lines::add)))
+                .hasMessageContaining("--leave-behind");
+        assertThat(String.join("\n", lines)).contains("The role api ", "The user api ", "The role rates ");
+        mover.move(source.config(), destination.config(), new Options(true, true, omission -> {}));
+        source.tree().set("/teams/team", null);
+        assertThat(destination.admin().policy().join().tenants()).doesNotContainKey("team");
+
+        Options consent = new Options(false, true, omission -> {});
+        Map<String, Runnable> changes = Map.of(
+                "Freezing", () -> addReader(source, "early", Permission.READ, "/teams/team", "/x"),
+                "Copying", () -> addReader(source, "late", Permission.READ, "/teams/team", "/x"),
+                "Verifying", () -> addReader(source, "inside", Permission.READ, "/teams/team"));
+        for (String changedAt : List.of("Freezing", "Copying", "Verifying")) {
+            TenantMover disturbed = new TenantMover("team", step -> {
+                if (step.startsWith(changedAt)) {
+                    changes.get(changedAt).run();
+                }
+            });
+            assertThatThrownBy(() -> disturbed.move(source.config(), destination.config(), consent))
+                    .hasMessageContaining("policy has changed");
+        }
+        assertThatThrownBy(() -> move("team", "never")).hasMessageContainingAll("--leave-behind", "stays frozen");
+
+        mover.move(source.config(), destination.config(), consent);
+        assertThat(destination.admin().policy().join().users())
+                .containsKey("inside")
+                .doesNotContainKey("api");
+    }
+
+    @Test
+    void onlyAdministratorsOfBothEnsemblesNeedNoConsent() throws Exception {
+        source.add("run");
+        addReader(source, "ops", Permission.ADMIN, "/");
+        try {
+            assertThatThrownBy(() -> move("run", "never")).hasMessageContaining("--leave-behind");
+            addReader(destination, "ops", Permission.ADMIN, "/");
+            move("run", "never");
+        } finally {
+            source.change(new AccessEdit.RemoveRole("ops"));
+        }
+        destination.change(new AccessEdit.RemoveRole("ops"));
+    }
+
+    @Test
+    void theOwnerHasAHistoryAndSeesNothingOfAnEarlierTenant() throws Exception {
+        source.add("heir");
+        source.tree().create("/teams/heir/db", "moved".getBytes(UTF_8), PLAIN);
+        destination.add("heir");
+        long earlier = destination
+                .tree()
+                .create("/teams/heir/earlier", null, PLAIN)
+                .stat()
+                .czxid();
+        destination.change(new AccessEdit.RemoveTenant("heir"), new AccessEdit.RemoveRole("heir.owner"));
+        long unowned = destination.tree().sync();
+        destination.grove(0, "rm", "-r", "/teams/heir");
+
+        move("heir", "never");
+
+        Commands owner = Commands.at(destination.servers()).with("--auth=digest:heir:" + SECRET.text());
+        String arrived = "--at=" + destination.tree().sync();
+        owner.ok("rm", "/teams/heir/db");
+        assertThat(owner.ok("history", "list", "/teams/heir"))
+                .contains("- /teams/heir/db")
+                .doesNotContain("earlier", "- /teams/heir ");
+        owner.ok("history", "restore", "/teams/heir", arrived, "--yes");
+        assertThat(owner.ok("get", "/teams/heir/db")).contains("moved");
+        assertThat(owner.run("history", "show", "/teams/heir", "--at=" + earlier)
+                        .err())
+                .contains("NO_HISTORY");
+        assertThat(owner.ok("audit", "--limit=1000")).contains("/teams/heir/db").doesNotContain("earlier");
+        assertThat(owner.run("get", "/teams/heir/earlier", "--at-zxid=" + earlier)
+                        .err())
+                .contains("NO_AUTH");
+        destination.grove(0, "get", "/teams/heir/earlier", "--at-zxid=" + earlier);
+        try (GroveClient client = destination.connect("heir")) {
+            CompletableFuture<WatchEvent> first = new CompletableFuture<>();
+            client.addWatch(
+                            "/teams/heir",
+                            WatchMode.PERSISTENT_RECURSIVE,
+                            WatchOptions.all().resumingFrom(unowned),
+                            first::complete)
+                    .join();
+            assertThat(first.join().type()).isEqualTo(WatchEvent.Type.RESYNC);
+        }
     }
 
     @Test

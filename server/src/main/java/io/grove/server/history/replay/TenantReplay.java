@@ -121,9 +121,7 @@ public final class TenantReplay implements Replay.Listener {
     @Override
     public void applied(MachineState before, Applied applied) {
         MachineState next = applied.next();
-        if (!hasBegun
-                && (before.zxid() < question.tenant().sinceZxid()
-                        || question.from().includes(next.zxid(), next.timeMs()))) {
+        if (!hasBegun && (!hasTenant(before) || question.from().includes(next.zxid(), next.timeMs()))) {
             first = next;
             return;
         }
@@ -141,14 +139,13 @@ public final class TenantReplay implements Replay.Listener {
         if (hasBegun) {
             return;
         }
-        if (first.zxid() < question.tenant().sinceZxid() || !question.from().includes(first.zxid(), first.timeMs())) {
+        if (!hasTenant(first) || !question.from().includes(first.zxid(), first.timeMs())) {
             Mark begin = Mark.of(-1, first);
             throw new HistoryException(
                     "the history of the tenant " + question.tenant().name() + " begins at " + begin
                             + ", when it was added",
                     begin);
         }
-        requireTenant(first);
         writer.whole(first, true);
         first = MachineState.EMPTY;
         hasBegun = true;
@@ -157,7 +154,9 @@ public final class TenantReplay implements Replay.Listener {
     @SuppressWarnings("ReferenceEquality") // States share the znodes that have not changed.
     private void follow(MachineState before, Applied applied) throws IOException {
         ZnodePath root = question.tenant().root();
-        requireTenant(applied.next());
+        if (!hasTenant(applied.next())) {
+            throw new HistoryException("the tenant " + question.tenant().name() + " was removed meanwhile", null);
+        }
         if (before.tree().find(root) == applied.next().tree().find(root) && !writer.setsQuota(applied)) {
             return;
         }
@@ -185,11 +184,10 @@ public final class TenantReplay implements Replay.Listener {
         return !question.isOnlyState();
     }
 
-    private void requireTenant(MachineState state) throws HistoryException {
+    /** A tenant that an earlier release has moved here has its source's sinceZxid, so zxids alone do not tell. */
+    private boolean hasTenant(MachineState state) {
         Tenant then = state.access().tenants().get(question.tenant().name());
-        if (then == null || then.sinceZxid() != question.tenant().sinceZxid()) {
-            throw new HistoryException("the tenant " + question.tenant().name() + " was removed meanwhile", null);
-        }
+        return then != null && then.sinceZxid() == question.tenant().sinceZxid();
     }
 
     /** As for reads of recent states, the list of then and that of now have to allow it. */

@@ -1,7 +1,13 @@
 package io.grove.tools.tenant;
 
+import static io.grove.cli.admin.SessionsCommand.AdminCommand.await;
+
+import io.grove.Grove;
 import io.grove.access.MoveState;
+import io.grove.api.v1.SyncRequest;
+import io.grove.api.v1.TreeServiceGrpc;
 import io.grove.client.ClientConfig;
+import io.grove.client.GroveAdmin;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
 import io.grove.client.internal.InternalCalls;
@@ -18,12 +24,12 @@ import io.grove.snapshot.SnapshotReader;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.List;
-import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
 /** The calls for the move of a tenant, at any member that answers. Failures are thrown as {@link GroveException}. */
 public final class TenantCalls implements AutoCloseable {
     private final InternalCalls calls;
+    private final GroveAdmin admin;
 
     /**
      * A tenant at an ensemble.
@@ -40,26 +46,33 @@ public final class TenantCalls implements AutoCloseable {
     /** Connects with the first call. */
     public TenantCalls(ClientConfig config) {
         calls = new InternalCalls(config);
+        admin = Grove.admin(config);
     }
 
     /** Applies a step. */
     public Standing apply(Command.MoveTenant step) {
         MoveTenantRequest request =
                 MoveTenantRequest.newBuilder().setStep(MoveCodec.bytes(step)).build();
-        try {
-            MoveTenantResponse answer =
-                    calls.call(MoveServiceGrpc.getMoveTenantMethod(), request).join();
-            boolean exists = !answer.getPhase().isEmpty();
-            MoveState.Phase phase = exists ? MoveState.Phase.valueOf(answer.getPhase()) : MoveState.Phase.NONE;
-            return new Standing(
-                    exists,
-                    new MoveState(phase, answer.getMark(), answer.getDestination(), answer.getLeaseMs()),
-                    answer.getSessionsList(),
-                    answer.getEnsemble(),
-                    answer.getStepBytesMax());
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof GroveException refused ? refused : e;
-        }
+        MoveTenantResponse answer = await(calls.call(MoveServiceGrpc.getMoveTenantMethod(), request));
+        boolean exists = !answer.getPhase().isEmpty();
+        MoveState.Phase phase = exists ? MoveState.Phase.valueOf(answer.getPhase()) : MoveState.Phase.NONE;
+        return new Standing(
+                exists,
+                new MoveState(phase, answer.getMark(), answer.getDestination(), answer.getLeaseMs()),
+                answer.getSessionsList(),
+                answer.getEnsemble(),
+                answer.getStepBytesMax());
+    }
+
+    /** The zxid of the last write. */
+    long zxid() {
+        return await(calls.call(TreeServiceGrpc.getSyncMethod(), SyncRequest.getDefaultInstance()))
+                .getHeader()
+                .getZxid();
+    }
+
+    GroveAdmin admin() {
+        return admin;
     }
 
     /** Reads and checks a state that has only this tenant. */
@@ -84,5 +97,6 @@ public final class TenantCalls implements AutoCloseable {
     @Override
     public void close() {
         calls.close();
+        admin.close();
     }
 }

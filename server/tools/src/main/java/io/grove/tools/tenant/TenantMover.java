@@ -1,14 +1,19 @@
 package io.grove.tools.tenant;
 
-import io.grove.Grove;
+import static io.grove.cli.admin.SessionsCommand.AdminCommand.await;
+
+import io.grove.access.AccessEdit;
+import io.grove.access.AccessTable;
 import io.grove.access.MoveState;
 import io.grove.access.MoveState.Phase;
 import io.grove.access.Tenant;
 import io.grove.cli.TenantMoves;
+import io.grove.client.AccessPolicy;
 import io.grove.client.ClientConfig;
-import io.grove.client.GroveAdmin;
 import io.grove.client.GroveException;
 import io.grove.client.GroveException.Reason;
+import io.grove.client.Identity;
+import io.grove.client.Permission;
 import io.grove.command.Command;
 import io.grove.command.MoveEdit;
 import io.grove.command.TenantStep;
@@ -25,10 +30,11 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -47,6 +53,9 @@ public final class TenantMover implements TenantMoves {
 
     private static final int KILLS_AT_ONCE = 32;
 
+    /** More zxids than a destination uses between two calls. */
+    private static final long ZXID_MARGIN = 1 << 20;
+
     private final String name;
     private final Consumer<String> progress;
     private final Ticker ticker = new SystemTicker();
@@ -59,7 +68,7 @@ public final class TenantMover implements TenantMoves {
     }
 
     @Override
-    public Arrival move(ClientConfig source, ClientConfig destination) throws InterruptedException {
+    public Arrival move(ClientConfig source, ClientConfig destination, Options options) throws InterruptedException {
         try (TenantCalls from = new TenantCalls(source);
                 TenantCalls to = new TenantCalls(destination)) {
             Standing here = ask(from);
@@ -71,23 +80,20 @@ public final class TenantMover implements TenantMoves {
             if (hasLeft
                     && there.moveState()
                             .equals(MoveState.settled(here.moveState().mark()))) {
-                from.apply(new Command.MoveTenant(
-                        TenantStep.CONFIRM, name, here.moveState().mark()));
+                if (!options.isDryRun()) {
+                    from.apply(new Command.MoveTenant(
+                            TenantStep.CONFIRM, name, here.moveState().mark()));
+                }
                 return new Arrival(0, List.of());
             }
-            if (!hasLeft || here.moveState().destination().isEmpty()) {
-                if (hasLeft) {
-                    freeze(source, from, "");
-                }
-                progress.accept("Checking the destination.");
-                TenantCopy trial = copy(from, omission -> {});
-                to.apply(beginning(
-                        TenantStep.CHECK,
-                        trial,
-                        prepare(to, trial),
-                        trial.state().zxid()));
+            if (hasLeft && !options.isDryRun()) {
+                freeze(from, here.moveState().destination().isEmpty() ? "" : there.ensemble());
             }
-            freeze(source, from, there.ensemble());
+            Arrival trial = check(from, to, options);
+            if (options.isDryRun()) {
+                return trial;
+            }
+            freeze(from, there.ensemble());
             long endedNanos = ticker.nanos();
             List<String> omissions = new ArrayList<>();
             TenantCopy copy = copy(from, omissions::add);
@@ -98,52 +104,102 @@ public final class TenantMover implements TenantMoves {
             if (!ask(from).moveState().equals(copy.tenant().moveState())) {
                 throw refused("another command has unfrozen or discarded the tenant " + name);
             }
-            Arrival arrival = finish(copy, to, omissions);
+            if (hasPolicyChanged(from, copy, omissions) || !trial.omissions().containsAll(omissions)) {
+                throw refused("the source's policy has changed during the move, so " + name
+                        + " is frozen and not served: repeat the command");
+            }
+            Arrival arrival = finish(copy, to, List.of());
             from.apply(new Command.MoveTenant(TenantStep.CONFIRM, name, mark));
             return arrival;
         }
     }
 
+    /** Lists what stays behind, and rejects a move that would fail or that the operator has not accepted. */
+    private Arrival check(TenantCalls from, TenantCalls to, Options options) {
+        progress.accept("Checking the destination.");
+        List<String> omissions = new ArrayList<>();
+        TenantCopy trial = copy(from, omissions::add);
+        List<String> administrators = administrators(from, to);
+        boolean isLoss = false;
+        for (String omission : omissions) {
+            boolean isHarmless = administrators.stream().anyMatch(omission::startsWith);
+            options.omissions().accept(omission + (isHarmless ? " This concerns only administrators." : ""));
+            isLoss |= !isHarmless;
+        }
+        MoveState moveState = trial.tenant().moveState();
+        if (options.isDryRun()
+                && (!moveState.destination().isEmpty() || ask(to).moveState().phase() == Phase.ARRIVING)) {
+            throw refused("a move of " + name + " has begun: repeat the command without --dry-run");
+        }
+        begin(TenantStep.CHECK, trial, to, prepare(to, trial), trial.state().zxid());
+        if (isLoss && !options.mayLeaveBehind()) {
+            throw refused("the roles and users listed above would stay behind, and their clients would lose access. "
+                    + name + (moveState.hasLeft() ? " stays frozen" : " was not touched") + ". Grant what they need"
+                    + " through roles with grants only within " + trial.tenant().root() + ", or add --leave-behind");
+        }
+        return new Arrival(trial.znodes(), omissions);
+    }
+
+    /** How the omissions begin that concern only the operator and others who administer both ensembles. */
+    private static List<String> administrators(TenantCalls from, TenantCalls to) {
+        Set<Identity> known = new HashSet<>(await(from.admin().whoAmI()));
+        await(to.admin().policy()).roles().values().stream()
+                .filter(TenantMover::isAdministrative)
+                .forEach(role -> known.addAll(role.members()));
+        List<String> beginnings = new ArrayList<>();
+        await(from.admin().policy()).roles().forEach((name, role) -> {
+            if (isAdministrative(role) && known.containsAll(role.members())) {
+                beginnings.add("The role " + name + " ");
+                role.members().forEach(member -> beginnings.add("The " + member.scheme() + " " + member.id() + " "));
+            }
+        });
+        return beginnings;
+    }
+
+    private static boolean isAdministrative(AccessPolicy.Role role) {
+        return role.grants().getOrDefault("/", Set.of()).contains(Permission.ADMIN);
+    }
+
+    /** Whether the tenant's part of the policy differs from the copy's. Adds the omissions of a newer policy. */
+    private boolean hasPolicyChanged(TenantCalls from, TenantCopy copy, List<String> omissions) {
+        AccessTable copied = copy.state().access();
+        return await(from.admin().policy()).version() != copied.version()
+                && !copy(from, omissions::add).state().access().edits().equals(copied.edits());
+    }
+
     @Override
     public int freeze(ClientConfig source) {
         try (TenantCalls from = new TenantCalls(source)) {
-            return freeze(source, from, "");
+            return freeze(from, "");
         }
     }
 
-    private int freeze(ClientConfig source, TenantCalls from, String destination) {
+    private int freeze(TenantCalls from, String destination) {
         progress.accept("Freezing " + name + ".");
         Standing left =
                 from.apply(new Command.MoveTenant(TenantStep.LEAVE, name, 0, 0, destination, List.of(), List.of()));
         progress.accept("Ending its sessions.");
         int ended = 0;
-        try (GroveAdmin admin = Grove.admin(source)) {
-            for (List<Long> ids = left.sessions();
-                    !ids.isEmpty();
-                    ids = ask(from).sessions()) {
-                for (int first = 0; first < ids.size(); first += KILLS_AT_ONCE) {
-                    ids.stream()
-                            .skip(first)
-                            .limit(KILLS_AT_ONCE)
-                            .map(admin::killSession)
-                            .toList()
-                            .forEach(TenantMover::awaitEnd);
-                }
-                ended += ids.size();
+        for (List<Long> ids = left.sessions(); !ids.isEmpty(); ids = ask(from).sessions()) {
+            for (int first = 0; first < ids.size(); first += KILLS_AT_ONCE) {
+                ids.stream()
+                        .skip(first)
+                        .limit(KILLS_AT_ONCE)
+                        .map(from.admin()::killSession)
+                        .toList()
+                        .forEach(TenantMover::awaitEnd);
             }
+            ended += ids.size();
         }
         return ended;
     }
 
     private static void awaitEnd(CompletableFuture<?> kill) {
         try {
-            kill.join();
-        } catch (CompletionException e) {
-            if (!(e.getCause() instanceof GroveException refused)) {
+            await(kill);
+        } catch (GroveException e) {
+            if (e.reason() != Reason.SESSION_EXPIRED) {
                 throw e;
-            }
-            if (refused.reason() != Reason.SESSION_EXPIRED) {
-                throw refused;
             }
         }
     }
@@ -227,8 +283,7 @@ public final class TenantMover implements TenantMoves {
     private long send(TenantCopy copy, TenantCalls to, long usedZxid, long endedNanos) throws InterruptedException {
         long mark = prepare(to, copy);
         long bytesMax = Math.min(
-                STEP_BYTES,
-                to.apply(beginning(TenantStep.BEGIN, copy, mark, usedZxid)).stepBytesMax());
+                STEP_BYTES, begin(TenantStep.BEGIN, copy, to, mark, usedZxid).stepBytesMax());
         progress.accept("Copying " + copy.znodes() + " znodes.");
         Steps steps = new Steps(to, mark, bytesMax);
         copy.forEachEdit(steps::add);
@@ -287,9 +342,28 @@ public final class TenantMover implements TenantMoves {
                 state, Objects.requireNonNull(state.access().tenants().get(name)));
     }
 
-    private Command.MoveTenant beginning(TenantStep step, TenantCopy copy, long mark, long usedZxid) {
-        return new Command.MoveTenant(
-                step, name, mark, usedZxid, "", copy.state().access().edits(), List.of());
+    /**
+     * Owners see nothing from before a tenant's beginning, which must be the zxid of its arrival and not that from the
+     * source. The step skips to a zxid that the destination has not reached, so that zxid is known in advance.
+     */
+    private Standing begin(TenantStep step, TenantCopy copy, TenantCalls to, long mark, long usedZxid) {
+        long skipped = Math.max(usedZxid, to.zxid() + ZXID_MARGIN);
+        List<AccessEdit> edits = new ArrayList<>(copy.state().access().edits());
+        edits.replaceAll(edit -> edit instanceof AccessEdit.SetTenant set
+                ? new AccessEdit.SetTenant(set.tenant().since(skipped + 1))
+                : edit);
+        try {
+            return to.apply(new Command.MoveTenant(step, name, mark, skipped, "", edits, List.of()));
+        } catch (GroveException e) {
+            if (!String.valueOf(e.getMessage()).contains("with other secrets")) {
+                throw e;
+            }
+            throw new GroveException(
+                    e.reason(),
+                    e.getMessage() + ". To keep the destination's user, run `grove role unbind ROLE user:NAME` at the"
+                            + " source, remove the user from the tenant's ACLs, and bind it again after the move."
+                            + " To keep the source's user, run `grove user remove NAME` at the destination");
+        }
     }
 
     private static long mark(TenantCopy copy) {
