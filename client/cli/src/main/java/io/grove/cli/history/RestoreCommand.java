@@ -1,16 +1,28 @@
 package io.grove.cli.history;
 
+import static io.grove.cli.admin.SessionsCommand.AdminCommand.await;
+
+import io.grove.Grove;
 import io.grove.cli.past.Past;
+import io.grove.cli.subtree.Exposure;
 import io.grove.cli.subtree.Recovery;
 import io.grove.cli.subtree.Subtree;
 import io.grove.cli.subtree.Undelete;
 import io.grove.cli.subtree.Writing;
 import io.grove.cli.znode.ChangeText;
 import io.grove.cli.znode.WritingOptions;
+import io.grove.client.AccessPolicy;
+import io.grove.client.Duty;
+import io.grove.client.GroveAdmin;
 import io.grove.client.GroveClient;
 import io.grove.client.GroveException;
+import io.grove.client.GroveException.Reason;
 import io.grove.client.MemberStatus;
+import io.grove.client.PathMode;
 import io.grove.client.internal.request.PathRules;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -49,6 +61,9 @@ final class RestoreCommand extends HistoryReaderCommand {
     @Option(names = "--other-ensemble", description = "Allows --from with the files of another ensemble.")
     private boolean mayBeForeign;
 
+    @Option(names = "--allow-exposure", description = "Restores even if protected data becomes readable to others.")
+    private boolean mayExpose;
+
     @Option(names = "--yes", description = "Makes the changes.")
     private boolean isConfirmed;
 
@@ -64,7 +79,7 @@ final class RestoreCommand extends HistoryReaderCommand {
         Recovery recovery = past.recovery(path(), top, pointOf(point));
         if (!recovery.then().znodes().containsKey(top)) {
             throw new GroveException(
-                    GroveException.Reason.NO_NODE,
+                    Reason.NO_NODE,
                     path() + " did not exist at zxid " + recovery.zxid() + "; 'grove history list' shows when it did",
                     GroveException.Facts.ofPath(path()));
         }
@@ -76,6 +91,15 @@ final class RestoreCommand extends HistoryReaderCommand {
             // The members' history ends with the present, and has it in full, whatever the lists hide from the caller.
             Recovery.Branch present = isFromFiles() ? recovery.present(client.blocking(), top) : recovery.end();
             Undelete plan = new Undelete(recovery, present, new Undelete.Choice(top, isOverwriting, isPruning));
+            List<String> exposed = exposure(recovery, top, client).of(recovery, plan.changes());
+            exposed.forEach(output()::warning);
+            if (!exposed.isEmpty() && !mayExpose) {
+                String advice = "close the destination with the grants that the data had, or add --allow-exposure";
+                if (isConfirmed) {
+                    throw new GroveException(Reason.BAD_ARGUMENTS, "nothing was changed: " + advice);
+                }
+                output().warning("--yes is not enough: " + advice);
+            }
             Writing how = writing.ofZnodes(client, isInParts, this);
             if (isConfirmed) {
                 plan.run(how);
@@ -84,6 +108,45 @@ final class RestoreCommand extends HistoryReaderCommand {
             return 0;
         } finally {
             source().giveBack(client);
+        }
+    }
+
+    private Exposure exposure(Recovery recovery, String top, GroveClient client) throws InterruptedException {
+        AccessPolicy then = recovery.thenPolicy();
+        AccessPolicy end = recovery.endPolicy();
+        // A member sends no policy to the owner of a tenant.
+        boolean isOwner = !isFromFiles() && end.version() == 0;
+        AccessPolicy now = isFromFiles() || isOwner ? presentPolicy(top) : end;
+        if (isOwner) {
+            Map<String, PathMode> closed = new HashMap<>(now.paths());
+            closed.replaceAll((root, mode) -> PathMode.CLOSED);
+            then = new AccessPolicy(0, Map.of(), now.roles(), closed, Map.of());
+        }
+        return new Exposure(
+                connection().root(),
+                path(),
+                top,
+                List.of(then, end, now),
+                client.blocking().whoAmI());
+    }
+
+    /** What the caller may read of the policy. Without that right, all paths are treated as open. */
+    private AccessPolicy presentPolicy(String top) {
+        try (GroveAdmin admin = Grove.admin(connection().configWithoutSession())) {
+            AccessPolicy policy = await(admin.policy());
+            if ((isFromFiles() || !top.equals(path()))
+                    && !await(admin.checkDuty(Duty.OBSERVE, List.of())).isAllowed()) {
+                output().warning("only your tenant's roles were checked: other roles may have grants at " + top);
+            }
+            return policy;
+        } catch (GroveException refused) {
+            if (refused.reason() == Reason.NO_AUTH) {
+                output().warning(
+                                "reading the policy needs the duty observe, so " + top + " is treated as an open path");
+            } else if (refused.reason() != Reason.UNIMPLEMENTED) {
+                throw refused;
+            }
+            return new AccessPolicy(0, Map.of(), Map.of(), Map.of(), Map.of());
         }
     }
 

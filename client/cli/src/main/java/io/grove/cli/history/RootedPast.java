@@ -44,6 +44,9 @@ public record RootedPast(Root root, Past whole) implements Past {
                 relative(found.end()),
                 found.endZxid(),
                 relative(found.used()),
+                relative(found.laterAcls()),
+                found.thenPolicy(),
+                found.endPolicy(),
                 found.unknown(),
                 found.ensemble());
     }

@@ -29,6 +29,11 @@ final class ListChanges {
         entries.add(new Entry(path, aversion, before, after));
     }
 
+    /** Whether the change of an ACL follows the commit. */
+    static boolean isSetLast(Acl before, Acl after) {
+        return Caller.isReadWithoutProof(after) && !Caller.isReadWithoutProof(before);
+    }
+
     /** Commits the operations and sets the lists. */
     void around(List<Operation> operations, Writing writing) throws InterruptedException {
         around(operations, Counters.afterNames(operations), writing);
@@ -43,7 +48,7 @@ final class ListChanges {
         int done = 0;
         try {
             for (Entry entry : entries) {
-                if (Caller.isReadWithoutProof(entry.after()) && !Caller.isReadWithoutProof(entry.before())) {
+                if (isSetLast(entry.before(), entry.after())) {
                     afterwards.put(entry.path(), entry.after());
                     continue;
                 }

@@ -1,5 +1,6 @@
 package io.grove.cli.subtree;
 
+import io.grove.client.AccessPolicy;
 import io.grove.client.Acl;
 import io.grove.client.BlockingReader;
 import io.grove.client.GroveException;
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * @param end what is in its place at the end of the history
  * @param endZxid the zxid of that end
  * @param used the highest numbers that the paths of {@code then} have had since
+ * @param laterAcls the last ACL of each znode of {@code then} whose ACL was set while it still had that data
+ * @param thenPolicy the policy of the restored state, with whole paths; empty in the history of a tenant's owner
+ * @param endPolicy the same at the end of the history
  * @param unknown a sentence for each stretch of time whose numbers the history lacks
  * @param ensemble the id of the ensemble, if the history names one
  */
@@ -33,6 +37,9 @@ public record Recovery(
         Branch end,
         long endZxid,
         Map<String, Used> used,
+        Map<String, Acl> laterAcls,
+        AccessPolicy thenPolicy,
+        AccessPolicy endPolicy,
         List<String> unknown,
         Optional<UUID> ensemble) {
     /** A znode with its access control list. */

@@ -385,7 +385,9 @@ class UndoTest {
                     .contains("NO_AUTH");
             restore(admin, "/billing", deletion);
             owner.ok("rm", "/billing/db");
-            restore(owner, "/billing/db", "--from=" + backup);
+            assertThat(ExposureTest.rejected(owner, "/billing/db", "--from=" + backup))
+                    .contains("needs the duty observe");
+            restore(owner, "/billing/db", "--from=" + backup, "--allow-exposure");
 
             assertThat(owner.ok("get", "/billing/db")).contains("1");
             assertThat(stranger.run("get", "/billing/db").err()).contains("NO_AUTH");
@@ -394,7 +396,10 @@ class UndoTest {
             assertThat(foreign.exitCode()).isEqualTo(2);
             assertThat(foreign.err()).contains("--other-ensemble");
             assertThat(grove.exists("/billing")).isFalse();
-            restore(ann, "/billing", "--from=" + backup, "--other-ensemble");
+            assertThat(ExposureTest.rejected(ann, "/billing", "--from=" + backup, "--other-ensemble"))
+                    .contains("readable to every client: /billing, /billing/db");
+            assertThat(grove.exists("/billing")).isFalse();
+            restore(ann, "/billing", "--from=" + backup, "--other-ensemble", "--allow-exposure");
             assertThat(value("/billing/db")).isEqualTo("1");
         }
     }

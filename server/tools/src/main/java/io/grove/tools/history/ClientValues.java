@@ -1,5 +1,7 @@
 package io.grove.tools.history;
 
+import io.grove.access.AccessTable;
+import io.grove.client.AccessPolicy;
 import io.grove.client.Acl;
 import io.grove.client.AclEntry;
 import io.grove.client.AuditRecord;
@@ -8,6 +10,8 @@ import io.grove.client.NodeKind;
 import io.grove.client.Permission;
 import io.grove.client.ScannedZnode;
 import io.grove.client.Stat;
+import io.grove.server.endpoint.grpc.mapping.AccessMapping;
+import io.grove.server.request.Reply;
 import io.grove.tree.Znode;
 import io.grove.tree.ZnodePath;
 import java.util.stream.Collectors;
@@ -43,6 +47,11 @@ final class ClientValues {
                                 .mapToObj(letter -> Permission.ofLetter((char) letter))
                                 .collect(Collectors.toSet())))
                 .toList());
+    }
+
+    static AccessPolicy policy(AccessTable table) {
+        return io.grove.client.internal.request.AccessMapping.policy(
+                AccessMapping.policy(new Reply.Policy(table, true)).build());
     }
 
     static AuditRecord.Client client(io.grove.server.audit.AuditRecord.Client client) {

@@ -26,6 +26,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds a subtree at a moment, and replays on to the end of the history for the highest numbers that its paths have had
@@ -38,6 +40,7 @@ final class RecoverySearch implements Replay.Listener {
     private final StateAt search;
     private final Map<String, Used> used = new HashMap<>();
     private final Map<String, Used> unproven = new HashMap<>();
+    private final Map<String, Acl> laterAcls = new HashMap<>();
     private MachineState then = MachineState.EMPTY;
     private MachineState end = MachineState.EMPTY;
     private boolean isFound;
@@ -79,6 +82,9 @@ final class RecoverySearch implements Replay.Listener {
                 branch(end, target),
                 end.zxid(),
                 used,
+                laterAcls,
+                ClientValues.policy(then.access()),
+                ClientValues.policy(end.access()),
                 unknown,
                 history.ensemble());
     }
@@ -108,6 +114,20 @@ final class RecoverySearch implements Replay.Listener {
             then = applied.next();
         } else if (applied.changes().stream().anyMatch(Change.NodeDeleted.class::isInstance)) {
             noteDeletions(before, applied.changes());
+        } else {
+            // In the history of a tenant's owner, a changed ACL has an event.
+            Stream.concat(
+                            Stream.ofNullable(applied.changedWithoutEvent()),
+                            applied.changes().stream().map(Change::path))
+                    .filter(path -> path.isWithin(source))
+                    .forEach(path -> noteAcl(
+                            path, then.tree().find(path), applied.next().tree().find(path)));
+        }
+    }
+
+    private void noteAcl(ZnodePath path, @Nullable Znode old, @Nullable Znode now) {
+        if (old != null && now != null && old.mzxid() == now.mzxid()) {
+            laterAcls.put(moved(path, source, target), ClientValues.acl(now.acl()));
         }
     }
 
