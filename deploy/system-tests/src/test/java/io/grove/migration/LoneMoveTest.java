@@ -15,6 +15,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -136,6 +138,25 @@ final class LoneMoveTest {
                     line.formatted(1, FreePorts.next()) + line.formatted(2, FreePorts.next()));
             assertThat(move(grove)).as("an ensemble of which nothing is known").isOne();
             assertThat(output.toString()).contains("data directories of a majority");
+        }
+    }
+
+    @Test
+    void aDirectoryWithAGapOrWithoutLogsDoesNotMove() throws Exception {
+        ZooKeeperHistory history = new ZooKeeperHistory(new Random(0), 3, true, folder);
+        Path data = folder.resolve("data");
+        history.write(data, 1, 0, Map.of("snapshot.0", history.snapshot(0)));
+        Files.writeString(folder.resolve("zoo.cfg"), "dataDir=data\nclientPort=" + FreePorts.next());
+        try (TestEnsemble grove = TestEnsemble.start(folder.resolve("grove"), 1)) {
+            assertThat(move(grove, "--stopped")).isOne();
+            assertThat(output.toString()).contains("there are no logs in");
+
+            history.write(data, 1, 0, Map.of("log.100000001", history.log(1, 5), "log.200000001", history.log(15, 20)));
+            assertThat(move(grove, "--stopped")).isOne();
+            assertThat(output.toString()).contains("differs from ZooKeeper's digest");
+
+            history.write(data, 1, 0, Map.of("log.100000001", history.log(1, 14)));
+            assertThat(move(grove, "--stopped")).as(output.toString()).isZero();
         }
     }
 

@@ -38,6 +38,18 @@ record FolderProof(SortedMap<Long, ServerFolder> folders) {
         return !voters.mayCommitWithout(folders.keySet());
     }
 
+    /** Rejects the directories if one has a damaged log, or none has a zxid that ZooKeeper has committed. */
+    void requireReach(long zxid) throws IOException {
+        long last = 0;
+        for (ServerFolder folder : folders.values()) {
+            last = Math.max(last, folder.extent().zxid());
+        }
+        if (last < zxid && !DataFolder.isEpochStart(zxid)) {
+            throw new IOException("the data directories " + folders.values() + " lack writes that ZooKeeper has"
+                    + " committed: give those in which the servers write, not copies");
+        }
+    }
+
     /**
      * The items that follow a zxid, up to the end.
      *

@@ -159,15 +159,13 @@ final class FollowedEnsemble implements Source, ServerMonitor.Listener, LeaderLi
         }
     }
 
-    /** A majority has logged each commit. Old copies would otherwise be noticed only after the outage has begun. */
-    private void checkFolders() throws IOException {
-        for (ServerFolder folder : folders.folders().values()) {
-            if (folder.lastZxid() >= zxid || DataFolder.isEpochStart(zxid)) {
-                return;
-            }
+    /** A majority has logged each commit. Old or damaged logs would otherwise be noticed only during the outage. */
+    private void checkFolders() {
+        try {
+            folders.requireReach(zxid);
+        } catch (IOException e) {
+            backlog.fail(e);
         }
-        backlog.fail(new IOException("the data directories " + folders.folders().values() + " lack writes that"
-                + " ZooKeeper has committed: give those in which the servers write, not copies"));
     }
 
     /** ZooKeeper has stopped. Proposals that it has not committed are kept, as a restart of its leader would do. */

@@ -150,6 +150,7 @@ final class LoneServer implements Source {
     }
 
     private End end() throws IOException {
+        folder.requireLogs();
         return new End("the server has stopped, and its logs were read to their end", folder.epoch());
     }
 

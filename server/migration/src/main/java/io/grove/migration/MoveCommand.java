@@ -64,7 +64,8 @@ public final class MoveCommand extends BaseCommand {
 
     @Option(
             names = "--ignore-digest",
-            description = "Continues although the digests in ZooKeeper's transactions differ from its tree.")
+            description =
+                    "Continues although ZooKeeper's digests differ from its tree, or are missing after an election.")
     private boolean isDigestIgnored;
 
     @Mixin
@@ -125,7 +126,11 @@ public final class MoveCommand extends BaseCommand {
     private void requireMoved(ZooCfg config, VoterSurvey survey, long zxid) throws IOException {
         printRemark("Grove serves since an earlier move. Do not start the ZooKeeper from which it has moved");
         try {
-            FinishedMove.compare(connection.configWithoutSession(), zxid, stoppedData(config, survey));
+            List<Source.Item> data = stoppedData(config, survey);
+            if (!isDigestIgnored && data.get(0) instanceof Source.Tree whole) {
+                whole.tree().digest().requireNoDoubt();
+            }
+            FinishedMove.compare(connection.configWithoutSession(), zxid, data);
         } catch (IOException e) {
             throw new IOException(
                     "a move into this ensemble has finished at ZooKeeper's zxid 0x" + Long.toHexString(zxid) + ", but "

@@ -74,11 +74,6 @@ final class ServerFolder {
         return new Extent(this, Math.max(epoch(), zxid >>> Integer.SIZE), zxid, ByteBuffer.wrap(last[0]));
     }
 
-    /** The newest zxid in its files. */
-    long lastZxid() throws IOException {
-        return extent().zxid();
-    }
-
     /** Whether its logs have this very transaction, with the same time and session. */
     boolean has(byte[] transaction) throws IOException {
         boolean[] isFound = {false};
@@ -99,7 +94,7 @@ final class ServerFolder {
 
     /** All that it has. A server that never had a client has no logs. */
     ForeignTree tree(Consumer<String> progress) throws IOException {
-        boolean isUnused = DataFolder.logsAfter(paths.logs(), 0).isEmpty() && lastZxid() == 0;
+        boolean isUnused = DataFolder.logsAfter(paths.logs(), 0).isEmpty() && extent().zxid() == 0;
         return DataFolder.read(paths.snapshots(), isUnused ? null : paths.logs(), progress);
     }
 
