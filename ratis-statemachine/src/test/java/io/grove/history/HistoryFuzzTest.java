@@ -1,7 +1,6 @@
 package io.grove.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.grove.codec.FormatException;
@@ -22,7 +21,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Any bytes as a history, as a file of commands, and inside the intact chunks of such a file. */
@@ -104,16 +102,5 @@ class HistoryFuzzTest {
 
     private static Replay replay() {
         return new Replay((mark, state) -> true, Replay.Progress.NONE);
-    }
-
-    @Test
-    void aDamagedSnapshotIsNamed() throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        new HistoryWriter(bytes).begin(new Mark(26, 29, 0, 0), new ByteArrayInputStream(new byte[100]));
-        Replay replay = new Replay(new StateAt(Moment.LATEST), Replay.Progress.NONE);
-
-        assertThatThrownBy(() -> HistoryReader.read(new ByteArrayInputStream(bytes.toByteArray()), replay))
-                .isInstanceOf(FormatException.class)
-                .hasMessageStartingWith("the snapshot at log entry 26, with zxid 29");
     }
 }

@@ -7,7 +7,6 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.grove.client.internal.transport.TokenText;
 import java.util.Base64;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Any output of a token's source is refused, or fits into a header; any claims have an expiry or none. */
@@ -16,7 +15,7 @@ class TokenTextFuzzTest {
         return List.of("{\"exp\":17}".getBytes(UTF_8), "\uFEFFa.e30.c\r\n".getBytes(UTF_8), "a.*.c".getBytes(UTF_8));
     }
 
-    private static String withClaims(byte[] claims) {
+    static String withClaims(byte[] claims) {
         return "a." + Base64.getUrlEncoder().withoutPadding().encodeToString(claims) + ".c";
     }
 
@@ -32,13 +31,5 @@ class TokenTextFuzzTest {
         }
         assertThat(token).matches("[!-~]+");
         assertThat(TokenText.expiryMs(token).orElse(0)).isNotNegative();
-    }
-
-    @Test
-    void theEarliestExpiryCounts() {
-        assertThat(TokenText.expiryMs(withClaims("{\"a\":{\"exp\":99},\"exp\" : 17.5}".getBytes(UTF_8))))
-                .hasValue(17_000);
-        assertThat(TokenText.expiryMs(withClaims("{\"exp\":1.7e9}".getBytes(UTF_8))))
-                .isEmpty();
     }
 }

@@ -79,11 +79,12 @@ class ArchitectureTest {
         "io.grove.server.console..",
         "io.grove.server.peer..",
         "io.grove.client.internal..",
-        "io.grove.client.grpc..",
-        "io.grove.tools.history..",
-        "io.grove.tools.tenant..",
-        "io.grove.migration.."
+        "io.grove.client.grpc.."
     };
+
+    /** The adapters of the tools, which have no packages of their own. */
+    private static final String ADAPTER_CLASSES =
+            "io\\.grove\\.(tools|migration)\\b.*\\b(HistoryCalls|TenantCalls|MoveCalls|SnappyStream)\\b.*";
 
     /** The packages below the server's own, from the highest layer to the lowest. */
     private static final List<String[]> SERVER_LAYERS = List.of(
@@ -243,6 +244,8 @@ class ArchitectureTest {
         check(noClasses()
                 .that()
                 .resideOutsideOfPackages(PROTOCOL_ADAPTERS)
+                .and()
+                .haveNameNotMatching(ADAPTER_CLASSES)
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(
@@ -261,6 +264,8 @@ class ArchitectureTest {
         check(noClasses()
                 .that()
                 .resideOutsideOfPackages(allowed)
+                .and()
+                .haveNameNotMatching(ADAPTER_CLASSES)
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("com.google.protobuf..", "io.grove.log..")

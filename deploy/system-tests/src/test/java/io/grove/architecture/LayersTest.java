@@ -69,6 +69,15 @@ class LayersTest {
                 });
     }
 
+    /** Only the fuzzers of such a class are run. */
+    @Test
+    void fuzzClassesHaveNoOtherTests() {
+        assertThat(SOURCES)
+                .filteredOn(source -> source.name().endsWith("FuzzTest"))
+                .isNotEmpty()
+                .noneMatch(source -> source.code().matches("(?s).*@(Parameterized)?Test\\b.*"));
+    }
+
     @Test
     void onlyTaggedTestsStartSeveralMembers() {
         assertThat(testsThatCall(STARTS_SEVERAL))
