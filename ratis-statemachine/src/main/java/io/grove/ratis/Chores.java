@@ -62,7 +62,9 @@ final class Chores implements AutoCloseable {
         StepDownMonitor stepDown = new StepDownMonitor(division, majority, membership, settings.timing());
         candidacy = new Candidacy(division, () -> standing.admission() == Admissions.JOINING);
         committedBefore = member.before().committedIndex();
-        disk = new DiskMonitor(settings.storage().disk(), settings.storage().folder(), member, failStop);
+        RatisSettings.Storage storage = settings.storage();
+        DiskPressure pressure = new DiskPressure(storage.disk(), division, member.snapshots());
+        disk = new DiskMonitor(storage.disk(), storage.folder(), member, pressure, failStop);
         lock = new RatisMutexMonitor(division, (int) (LOCK_HELD_MS / CHORES_MS), disk::stalledMs, failStop);
         round = List.of(
                 this::commitWhatWasKnown,

@@ -3,7 +3,9 @@ package io.grove.ratis;
 import io.grove.ratis.folder.MemberMemory;
 import io.grove.ratis.folder.RatisSettings;
 import java.io.IOException;
+import java.nio.file.FileStore;
 import java.nio.file.Path;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +27,7 @@ final class DiskMonitor implements AutoCloseable {
     private static final long PROBE_MS_MAX = 1_000;
     private static final long LOOK_MS_MAX = 500;
     private static final long CLOSE_MS = 2_000;
+    private static final long GROWTH_BYTES = 2 << 20;
 
     private final RatisSettings.Disk settings;
     private final Path folder;
@@ -38,6 +41,7 @@ final class DiskMonitor implements AutoCloseable {
     private volatile boolean isStarted;
     private volatile long stalledMs;
     private final AtomicLong stalls = new AtomicLong();
+    private final AtomicLong grownBytes = new AtomicLong();
 
     // Used by the watching thread only.
     private long probesSeen;
@@ -54,20 +58,23 @@ final class DiskMonitor implements AutoCloseable {
 
         /** Tries to transfer leadership, within a time limit. */
         void handOver();
-
-        /** Frees space, if possible. */
-        void purge();
-
-        /** Deletes at once the history that the free space no longer allows. */
-        default void pruneHistory() {}
     }
 
-    DiskMonitor(RatisSettings.Disk settings, Path folder, Member member, FailStop failStop) {
+    /** How the disk monitor frees space. */
+    interface Space {
+        /** Whether optional files have to be released. */
+        boolean isLow(FileStore volume) throws IOException;
+
+        /** Releases as many optional files as needed. */
+        void release(FileStore volume);
+    }
+
+    DiskMonitor(RatisSettings.Disk settings, Path folder, Member member, Space space, FailStop failStop) {
         this.settings = settings;
         this.folder = folder;
         this.member = member;
         this.failStop = failStop;
-        this.probe = new DiskProbe(settings, folder, member, failStop);
+        this.probe = new DiskProbe(settings, folder, member, space, failStop);
         this.prober = Timers.named("grove-disk-probe");
         this.checker = Timers.named("grove-disk-watch");
         this.checkMs = Math.min(LOOK_MS_MAX, settings.stallMaxMs() / 4);
@@ -80,6 +87,21 @@ final class DiskMonitor implements AutoCloseable {
         ScheduledFuture<?> looking =
                 checker.scheduleWithFixedDelay(this::checkAgain, checkMs, checkMs, TimeUnit.MILLISECONDS);
         LOG.debug("event=disk_watched by={},{}", probing, looking);
+    }
+
+    /** Counts an applied entry. Large writes can fill the volume between two periodic probes. */
+    void logGrew(int bytes) {
+        long before = grownBytes.getAndAdd(bytes);
+        if (before < GROWTH_BYTES && before + bytes >= GROWTH_BYTES) {
+            try {
+                prober.execute(() -> {
+                    grownBytes.set(0);
+                    probe.runIfLow();
+                });
+            } catch (RejectedExecutionException closed) {
+                LOG.debug("event=disk_not_probed", closed);
+            }
+        }
     }
 
     /** Whatever goes wrong once, the next check takes place. */

@@ -23,6 +23,7 @@ final class DiskProbe {
     private final RatisSettings.Disk settings;
     private final Path folder;
     private final DiskMonitor.Member member;
+    private final DiskMonitor.Space space;
     private final FailStop failStop;
 
     private volatile boolean isProbing;
@@ -33,19 +34,23 @@ final class DiskProbe {
     private boolean isSpaceReported;
     private @Nullable FileStore store;
 
-    DiskProbe(RatisSettings.Disk settings, Path folder, DiskMonitor.Member member, FailStop failStop) {
+    DiskProbe(
+            RatisSettings.Disk settings,
+            Path folder,
+            DiskMonitor.Member member,
+            DiskMonitor.Space space,
+            FailStop failStop) {
         this.settings = settings;
         this.folder = folder;
         this.member = member;
+        this.space = space;
         this.failStop = failStop;
     }
 
     void run() {
         isProbing = true;
         try {
-            if (store().getUsableSpace() < 2 * settings.freeBytesMin()) {
-                member.pruneHistory();
-            }
+            space.release(store());
             member.memory().write(folder);
             freeBytes = store().getUsableSpace();
             checkSpace();
@@ -60,6 +65,17 @@ final class DiskProbe {
         } finally {
             probes.incrementAndGet();
             isProbing = false;
+        }
+    }
+
+    /** Does not sync to disk while there is enough space. */
+    void runIfLow() {
+        try {
+            if (space.isLow(store())) {
+                run();
+            }
+        } catch (IOException e) {
+            LOG.debug("event=disk_not_probed", e); // The periodic probe reports it.
         }
     }
 
@@ -87,7 +103,6 @@ final class DiskProbe {
                     folder,
                     freeBytes >> 20,
                     settings.freeBytesMin() >> 20);
-            member.purge();
         }
         isSpaceReported = isLow;
     }

@@ -43,6 +43,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.protocol.TermIndex;
 
 /**
  * Recovers everything from the data folder of a stopped member, which may be the last copy. So it requires less than a
@@ -62,8 +63,11 @@ final class FolderReader {
 
     private long term;
 
-    /** The first entry that no longer counts, because an interrupted cut was removing it. */
+    /** The first entry that is not read, such as the one from which an interrupted cut was removing the log. */
     private long endIndex = Long.MAX_VALUE;
+
+    /** Reading also ends before a member list after this index. */
+    private long lastListIndex = Long.MAX_VALUE;
 
     private long committedZxid;
     /** The faults that keep data from being read, in the order in which they were found. */
@@ -77,6 +81,20 @@ final class FolderReader {
 
     static StoppedMember read(Path folder) throws FolderRefusedException {
         return locked(folder, FolderReader::read);
+    }
+
+    /**
+     * The newest state that may become a snapshot; the caller holds the lock of the directory. It is committed, and
+     * precedes every member list that Ratis has not yet copied to its own file, because a snapshot contains none.
+     */
+    static SnapshotFiles.Loaded committed(Path folder) throws IOException, FolderRefusedException {
+        FolderReader reader = new FolderReader(folder);
+        reader.endIndex = reader.memory.committedIndex() + 1;
+        reader.lastListIndex = reader.memory.configurationIndex();
+        Path group = reader.group();
+        reader.readSnapshot(group);
+        reader.readLog(group.resolve("current"));
+        return new SnapshotFiles.Loaded(TermIndex.valueOf(reader.term, reader.index), reader.state);
     }
 
     /** Replays the history up to the last entry that the member knew as committed; returns the id of the ensemble. */
@@ -207,7 +225,7 @@ final class FolderReader {
 
     /** Applies the entries after the snapshot; returns whether these are all that the member had. */
     private boolean readLog(Path current) throws IOException {
-        endIndex = LogCut.interrupted(current).orElse(Long.MAX_VALUE);
+        endIndex = Math.min(endIndex, LogCut.interrupted(current).orElse(Long.MAX_VALUE));
         for (LogFile file : LogFiles.list(current)) {
             if (file.last().orElse(Long.MAX_VALUE) <= index || file.first() >= endIndex) {
                 continue;
@@ -246,6 +264,10 @@ final class FolderReader {
             return;
         }
         LogEntryProto entry = LogEntryProto.parseFrom(ByteBuffer.wrap(bytes, from, length));
+        if (entry.hasConfigurationEntry() && next > lastListIndex) {
+            endIndex = next;
+            return;
+        }
         if (entry.hasStateMachineLogEntry()) {
             state = RatisStateMachine.after(
                     state, RatisStateMachine.apply(state, LogRecords.batch(entry), FeatureLevel.KNOWN));

@@ -76,6 +76,12 @@ final class LogPurge {
         return purgeable;
     }
 
+    /** The index up to which the log may be purged if no entries are retained before the snapshot at this index. */
+    long purgeableUnderPressure(long index) throws IOException {
+        Path log = logFolder;
+        return log == null ? RaftLog.INVALID_LOG_INDEX : Math.min(index - 1, neededFrom(log));
+    }
+
     /** When the disk is nearly full, the log is purged anyway, and a follower that lags gets another snapshot. */
     private long neededFrom(Path log) throws IOException {
         return sentUpTo.isEmpty() || Files.getFileStore(log).getUsableSpace() < freeBytesMin

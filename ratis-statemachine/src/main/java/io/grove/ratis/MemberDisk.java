@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
@@ -87,19 +86,5 @@ record MemberDisk(
     @Override
     public void handOver() {
         new Handover(division, membership, timing).run();
-    }
-
-    @Override
-    public void pruneHistory() {
-        try {
-            snapshots.history().prune(Long.MIN_VALUE);
-        } catch (IOException e) {
-            snapshots.history().failed(e);
-        }
-    }
-
-    @Override
-    public void purge() {
-        CompletableFuture<Long> unused = snapshots.request();
     }
 }

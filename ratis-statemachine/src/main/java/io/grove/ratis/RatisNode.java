@@ -111,7 +111,13 @@ public final class RatisNode implements ReplicatedLog, MembershipLog, Succession
      */
     public boolean enter() throws StartRefusedException {
         StartFailure.requireTestedRatis();
-        folder.enter();
+        StorageGuard entered = folder.enter();
+        try {
+            StartSpace.require(settings.storage(), entered.historyFiles());
+        } catch (StartRefusedException e) {
+            folder.release();
+            throw e;
+        }
         return folder.isAdmitted();
     }
 

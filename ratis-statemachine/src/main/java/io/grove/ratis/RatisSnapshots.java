@@ -12,6 +12,7 @@ import java.lang.ref.WeakReference;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -46,6 +47,9 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
     private volatile @Nullable SnapshotInfo damaged;
     private volatile Supplier<CompletableFuture<?>> ratisSnapshot =
             () -> CompletableFuture.failedFuture(new IOException("not started"));
+    private volatile IntConsumer logGrew = bytes -> {};
+    private volatile long logBytesWhileWriting = Long.MAX_VALUE;
+    private volatile CompletableFuture<Void> writing = CompletableFuture.completedFuture(null);
     private volatile long lastBytes;
     private volatile long lastWriteMs;
     private final LongAdder written = new LongAdder();
@@ -80,6 +84,18 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
         return info == null ? RaftLog.INVALID_LOG_INDEX : info.getIndex();
     }
 
+    /** An estimate of the size of this state's snapshot: it has grown by at most the log since the last one. */
+    long expectedBytes(MachineState state) {
+        SingleFileSnapshotInfo info = store.latest();
+        long grown = (info == null ? 0 : info.getFile().getFileSize()) + schedule.bytesSinceCapture();
+        return Math.min(grown, state.footprint().bytes());
+    }
+
+    /** Whether the last snapshot failed too recently for another attempt. */
+    boolean isPaused() {
+        return schedule.isPaused();
+    }
+
     long lastBytes() {
         return lastBytes;
     }
@@ -100,8 +116,9 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
         return failures.get();
     }
 
-    /** Sets how to make Ratis call {@link #take}. */
-    void connect(Supplier<CompletableFuture<?>> ratisSnapshot) {
+    /** Sets how to make Ratis call {@link #take}, and who is notified of the size of each applied entry. */
+    void connect(Supplier<CompletableFuture<?>> ratisSnapshot, IntConsumer logGrew) {
+        this.logGrew = logGrew;
         this.ratisSnapshot = ratisSnapshot;
     }
 
@@ -125,9 +142,21 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
         return loaded;
     }
 
-    /** Counts an applied log entry. */
+    /**
+     * Sets how many bytes of log are applied while a snapshot is being written. After that the apply waits for the
+     * snapshot, which applies backpressure to the clients of a leader, and to the leader of a follower.
+     */
+    void limitLogWhileWriting(long bytes) {
+        logBytesWhileWriting = bytes;
+    }
+
+    /** Counts an applied log entry; on the apply thread. */
     void applied(int entryBytes) {
         schedule.applied(entryBytes);
+        logGrew.accept(entryBytes);
+        if (schedule.bytesSinceCapture() > logBytesWhileWriting) {
+            writing.join();
+        }
     }
 
     @Override
@@ -269,15 +298,23 @@ final class RatisSnapshots implements StateMachineStorage, SnapshotSource, AutoC
     }
 
     private void startWriter(Job mine, TermIndex at, MachineState state) {
-        Thread writer = new Thread(() -> write(mine, at, state), "grove-snapshot-writer");
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        Thread writer = new Thread(() -> write(mine, at, state, ended), "grove-snapshot-writer");
         writer.setDaemon(true);
         writer.start();
+        writing = ended;
     }
 
-    private void write(Job mine, TermIndex at, MachineState state) {
+    private void write(Job mine, TermIndex at, MachineState state, CompletableFuture<Void> ended) {
         Timestamp begun = Timestamp.currentTime();
         try {
-            SingleFileSnapshotInfo info = store.write(at, state, () -> mine.isCancelled);
+            SingleFileSnapshotInfo info;
+            try {
+                info = store.write(at, state, () -> mine.isCancelled);
+            } finally {
+                // The apply thread may be waiting, and must continue before Ratis is called.
+                ended.complete(null);
+            }
             // The purge does this again on the apply thread, which then finds the files in the page cache.
             history.keepLog(at.getIndex());
             lastBytes = info.getFile().getFileSize();

@@ -42,6 +42,10 @@ final class SnapshotSchedule {
         bytesSinceCapture.set(0);
     }
 
+    long bytesSinceCapture() {
+        return bytesSinceCapture.get();
+    }
+
     void attempted() {
         lastAttempt = Timestamp.currentTime();
     }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.grove.ratis.folder.MemberMemory;
 import io.grove.ratis.folder.RatisSettings;
+import java.nio.file.FileStore;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -32,12 +33,18 @@ class DiskMonitorTest {
 
             @Override
             public void handOver() {}
+        };
+        DiskMonitor.Space plenty = new DiskMonitor.Space() {
+            @Override
+            public boolean isLow(FileStore volume) {
+                return false;
+            }
 
             @Override
-            public void purge() {}
+            public void release(FileStore volume) {}
         };
         FailStop failStop = new FailStop(why -> stops.incrementAndGet());
-        try (DiskMonitor monitor = new DiskMonitor(new RatisSettings.Disk(0, 400), folder, failing, failStop)) {
+        try (DiskMonitor monitor = new DiskMonitor(new RatisSettings.Disk(0, 400), folder, failing, plenty, failStop)) {
             monitor.start();
 
             await().atMost(Duration.ofSeconds(30)).until(() -> probes.get() > 2);

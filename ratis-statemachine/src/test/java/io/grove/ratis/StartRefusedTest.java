@@ -137,10 +137,6 @@ class StartRefusedTest {
     /** What an unfinished snapshot takes is free again before the member looks. */
     @Test
     void tooLittleSpace() throws IOException {
-        Path unfinished = Files.createDirectories(
-                        data.resolve("raft").resolve("group").resolve("sm"))
-                .resolve("snapshot.1_1.tmp");
-        Files.writeString(unfinished, "half of it");
         RatisSettings.Storage storage = new RatisSettings.Storage(
                 data,
                 true,
@@ -150,11 +146,15 @@ class StartRefusedTest {
                 null,
                 0,
                 RatisSettings.History.OFF);
+        RatisSettings settings = new RatisSettings(
+                "c1", self.id(), List.of(self), "127.0.0.1", storage, TIMING, PeerTls.OFF, PeerRoute.NONE);
+        assertThat(refusal(settings)).startsWith("DISK_FULL").contains("MiB free");
+        Path unfinished = Files.createDirectories(
+                        data.resolve("raft").resolve("group").resolve("sm"))
+                .resolve("snapshot.1_1.tmp");
+        Files.writeString(unfinished, "half of it");
 
-        assertThat(refusal(new RatisSettings(
-                        "c1", self.id(), List.of(self), "127.0.0.1", storage, TIMING, PeerTls.OFF, PeerRoute.NONE)))
-                .startsWith("DISK_FULL")
-                .contains("MiB free");
+        assertThat(refusal(settings)).startsWith("DISK_FULL");
         assertThat(unfinished).doesNotExist();
     }
 

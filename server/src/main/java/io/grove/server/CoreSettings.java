@@ -4,6 +4,7 @@ import io.grove.ratis.folder.RatisSettings;
 import io.grove.replication.Member;
 import io.grove.replication.PeerRoute;
 import io.grove.replication.PeerTls;
+import io.grove.server.audit.AuditReserve;
 import io.grove.server.config.GroveConfig;
 import io.grove.server.config.HistorySettings;
 import io.grove.server.config.MemberAddress;
@@ -76,7 +77,10 @@ final class CoreSettings {
         return new RatisSettings.Storage(
                 config.get(Settings.DATA),
                 beginsEnsemble(config),
-                new RatisSettings.Disk(config.get(Settings.DISK_FREE_MIN), config.get(Settings.DISK_STALL_MAX)),
+                new RatisSettings.Disk(
+                        config.get(Settings.DISK_FREE_MIN),
+                        config.get(Settings.DISK_STALL_MAX),
+                        bytes -> AuditReserve.release(config, bytes)),
                 log.withBatchBytesMax(loggedRequestBytesMax(config) + RequestPipeline.ENVELOPE_BYTES_MAX)
                         .keeping(
                                 Math.min(config.get(Settings.LOG_ENTRIES_KEPT), snapshotEntries),

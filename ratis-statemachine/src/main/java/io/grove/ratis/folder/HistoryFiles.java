@@ -93,11 +93,11 @@ public final class HistoryFiles {
         return kept;
     }
 
-    Path snapshots() {
+    public Path snapshots() {
         return group.resolve("sm");
     }
 
-    Path log() {
+    public Path log() {
         return group.resolve("current");
     }
 

@@ -243,7 +243,7 @@ public final class HistoryFolder {
     }
 
     /** Deletes the history in a data folder. */
-    static void clear(Path folder) throws IOException {
+    public static void clear(Path folder) throws IOException {
         for (Path file : SnapshotFiles.entries(folder.resolve(HistoryFiles.FOLDER), "")) {
             if (Files.isDirectory(file)) {
                 DurableFiles.deleteTree(file);

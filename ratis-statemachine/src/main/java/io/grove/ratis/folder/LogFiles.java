@@ -146,6 +146,20 @@ public final class LogFiles {
         return wantedIndex;
     }
 
+    /** The closed files that end before this index, the oldest first. */
+    public static List<LogFile> before(Path logFolder, long index) throws IOException {
+        return list(logFolder).stream()
+                .filter(file -> file.last().orElse(Long.MAX_VALUE) < index)
+                .toList();
+    }
+
+    /** Deletes the files {@link #before} the end of a snapshot, while Ratis does not run. */
+    public static void deleteBefore(Path logFolder, long snapshotIndex) throws IOException {
+        for (LogFile file : before(logFolder, snapshotIndex)) {
+            Files.delete(file.path());
+        }
+    }
+
     /** Removes all entries from an index on, including partly removed ones. Damage before that index stays as it is. */
     static void cut(Path logFolder, long index) throws IOException {
         for (LogFile file : list(logFolder)) {

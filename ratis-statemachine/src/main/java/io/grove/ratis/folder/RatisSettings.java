@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -138,8 +139,10 @@ public record RatisSettings(
      *     it, the member stops
      * @param stallMaxMs how long, in milliseconds, a write may take before a leader transfers leadership; after twice
      *     that time the member stops
+     * @param lastReserve deletes other optional files on the volume, up to the given number of bytes; called when
+     *     releasing history, log and snapshots is not enough
      */
-    public record Disk(long freeBytesMin, long stallMaxMs) {
+    public record Disk(long freeBytesMin, long stallMaxMs, LongConsumer lastReserve) {
         /** 64 MiB, 10 seconds. */
         public static final Disk DEFAULT = new Disk(64L << 20, 10_000);
 
@@ -147,6 +150,11 @@ public record RatisSettings(
         public Disk {
             require(freeBytesMin >= 0, "freeBytesMin " + freeBytesMin + " is negative");
             require(stallMaxMs >= 100, "stallMaxMs " + stallMaxMs + " is less than 100");
+        }
+
+        /** The same without a last reserve. */
+        public Disk(long freeBytesMin, long stallMaxMs) {
+            this(freeBytesMin, stallMaxMs, bytes -> {});
         }
     }
 

@@ -86,6 +86,19 @@ public final class SnapshotFiles {
         return -1;
     }
 
+    /** The same as {@link #newestSound}, after syncing the snapshots to disk, so that older data may be deleted. */
+    public static long newestDurable(Path folder) throws IOException {
+        long index = newestSound(folder);
+        if (index >= 0) {
+            for (Path file : entries(folder, "snapshot.")) {
+                DurableFiles.force(file);
+            }
+            DurableFiles.force(folder);
+            DurableFiles.force(folder.resolve(".."));
+        }
+        return index;
+    }
+
     /**
      * Whether the snapshot matches its MD5 file. That file may itself be missing or damaged, for example by a full
      * disk, and the snapshot has checksums of its own: if they agree, the MD5 file is written again.

@@ -59,7 +59,6 @@ public final class StorageGuard implements AutoCloseable {
         try {
             guard.lock.take();
             guard.removeLeftovers();
-            checkFreeSpace(folder, settings.storage().disk().freeBytesMin());
             guard.checkMarker();
             return guard;
         } catch (StartRefusedException e) {
@@ -194,19 +193,6 @@ public final class StorageGuard implements AutoCloseable {
                     Reason.NOT_EMPTY,
                     "data folder " + folder + " holds data that does not come from backup " + restore.file()
                             + ": a backup is restored into empty folders only");
-        }
-    }
-
-    private static void checkFreeSpace(Path folder, long freeBytesMin) throws IOException, StartRefusedException {
-        if (Files.getFileStore(folder).getUsableSpace() < freeBytesMin) {
-            HistoryFolder.clear(folder);
-        }
-        long free = Files.getFileStore(folder).getUsableSpace();
-        if (free < freeBytesMin) {
-            throw new StartRefusedException(
-                    Reason.DISK_FULL,
-                    "data folder " + folder + " has " + (free >> 20) + " MiB free, at least " + (freeBytesMin >> 20)
-                            + " MiB are needed");
         }
     }
 

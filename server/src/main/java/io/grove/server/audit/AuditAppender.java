@@ -75,6 +75,8 @@ final class AuditAppender implements AutoCloseable {
         PrivateFiles.ensureFolder(files.folder());
         long free = files.folder().toFile().getUsableSpace();
         if (free < limits.freeBytesMin() + bytes) {
+            // A deleted file keeps its space while it is open.
+            close();
             throw new IOException("only " + (free >> 20) + " MiB are free, and " + (limits.freeBytesMin() >> 20)
                     + " MiB have to stay free");
         }

@@ -58,8 +58,7 @@ public final class AuditLog implements AutoCloseable {
     public AuditLog(GroveConfig config, Ticker ticker, Executor writer, Executor searches) {
         this(
                 config.ensemble().self().value(),
-                config.get(Settings.AUDIT_FOLDER)
-                        .orElse(config.get(Settings.DATA).resolve(AuditSearch.FOLDER)),
+                folder(config),
                 config.get(Settings.AUDIT_ENABLED),
                 new AuditAppender.Limits(
                         config.get(Settings.AUDIT_BYTES_MAX),
@@ -96,6 +95,11 @@ public final class AuditLog implements AutoCloseable {
         this.isEnabled = isEnabled;
         this.files = new AuditWriter(member, folder, limits, ticker, queue);
         this.search = new AuditSearch(folder);
+    }
+
+    static Path folder(GroveConfig config) {
+        return config.get(Settings.AUDIT_FOLDER)
+                .orElse(config.get(Settings.DATA).resolve(AuditSearch.FOLDER));
     }
 
     /** Whether anything is recorded. */

@@ -409,8 +409,9 @@ public final class Settings {
             "64MiB",
             0,
             1 << 30,
-            "Free space of the data folder that a member needs to start. While it runs, it warns below this value and"
-                    + " takes a snapshot, so that the log is purged; below a quarter of it, the member ends."));
+            "Free space of the data folder that a member needs to start. Below twice this value plus one snapshot, it"
+                    + " releases history, retained log and old snapshots; below this value, it warns and deletes audit"
+                    + " files; below a quarter of it, the member exits."));
     public static final Setting<Long> DISK_STALL_MAX = ROWS.add(duration(
             "disk.stall.max",
             "10s",

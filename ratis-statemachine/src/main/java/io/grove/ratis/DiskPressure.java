@@ -1,0 +1,111 @@
+package io.grove.ratis;
+
+import io.grove.ratis.folder.LogFiles;
+import io.grove.ratis.folder.RatisSettings;
+import java.io.IOException;
+import java.nio.file.FileStore;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.server.RaftServer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Releases the optional files of a running member while its volume is nearly full: history, retained log, old
+ * snapshots, and last the {@link RatisSettings.Disk#lastReserve}. {@link StartSpace} does the same before the start.
+ * Used by the thread of the {@link DiskProbe}.
+ */
+final class DiskPressure implements DiskMonitor.Space {
+    private static final Logger LOG = LoggerFactory.getLogger(DiskPressure.class);
+    private static final long PURGE_MS = 5_000;
+
+    private final RatisSettings.Disk settings;
+    private final RaftServer.Division division;
+    private final RatisSnapshots snapshots;
+    private final RatisStateMachine machine;
+    private boolean isFailing;
+
+    DiskPressure(RatisSettings.Disk settings, RaftServer.Division division, RatisSnapshots snapshots) {
+        this.settings = settings;
+        this.division = division;
+        this.snapshots = snapshots;
+        this.machine = (RatisStateMachine) division.getStateMachine();
+    }
+
+    /** Pressure begins while the next snapshot still fits, because the log cannot be purged without one. */
+    @Override
+    public boolean isLow(FileStore volume) throws IOException {
+        return volume.getUsableSpace() < 2 * settings.freeBytesMin() + snapshotBytes();
+    }
+
+    private boolean isSnapshotUrgent(FileStore volume) throws IOException {
+        return volume.getUsableSpace() < settings.freeBytesMin() + snapshotBytes();
+    }
+
+    private long snapshotBytes() {
+        return snapshots.expectedBytes(machine.state());
+    }
+
+    /** A failure is only logged, because the probe decides whether the member stops. */
+    @Override
+    public void release(FileStore volume) {
+        try {
+            if (isLow(volume)) {
+                snapshots.history().prune(Long.MIN_VALUE);
+            }
+            if (isLow(volume) && division.getInfo().isAlive()) {
+                releaseCovered();
+                releaseUncovered(volume);
+            }
+            // Writes would otherwise take the space that the rest of the snapshot needs.
+            snapshots.limitLogWhileWriting(isSnapshotUrgent(volume) ? settings.freeBytesMin() / 8 : Long.MAX_VALUE);
+            isFailing = false;
+        } catch (IOException | RuntimeException e) {
+            if (!isFailing) {
+                LOG.warn("event=disk_space_not_released reason=\"{}\"", e.toString());
+            }
+            isFailing = true;
+        }
+    }
+
+    /** Deletes what the newest snapshot makes unnecessary. */
+    private void releaseCovered() throws IOException {
+        long snapshot = snapshots.latestIndex();
+        long purgeable = snapshots.purge().purgeableUnderPressure(snapshot);
+        if (logBytesEnding(0, purgeable) > 0) {
+            division.getRaftLog()
+                    .purge(purgeable)
+                    .copy()
+                    .orTimeout(PURGE_MS, TimeUnit.MILLISECONDS)
+                    .join();
+        }
+        snapshots.history().purge(snapshot);
+    }
+
+    /**
+     * Requests a snapshot that frees more than it writes, or any that frees a log file if it cannot wait. The last
+     * reserve stays while the snapshot is likely to help.
+     */
+    private void releaseUncovered(FileStore volume) throws IOException {
+        long needed = settings.freeBytesMin();
+        long freed = logBytesEnding(snapshots.latestIndex(), division.getInfo().getLastAppliedIndex() - 1);
+        if (freed > 0 && snapshots.isPaused()) {
+            needed += snapshotBytes();
+        } else if (freed > (isSnapshotUrgent(volume) ? 0 : snapshotBytes())) {
+            needed /= 2;
+            CompletableFuture<Long> unused = snapshots.request();
+        }
+        long missing = needed - volume.getUsableSpace();
+        if (missing > 0) {
+            settings.lastReserve().accept(missing);
+        }
+    }
+
+    /** The size of the closed log files that end within this range of indexes, both inclusive. */
+    private long logBytesEnding(long from, long to) throws IOException {
+        return LogFiles.before(snapshots.history().files().log(), to + 1).stream()
+                .filter(file -> file.last().orElseThrow() >= from)
+                .mapToLong(file -> file.path().toFile().length())
+                .sum();
+    }
+}

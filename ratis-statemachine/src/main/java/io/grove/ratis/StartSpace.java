@@ -1,0 +1,115 @@
+package io.grove.ratis;
+
+import io.grove.ratis.folder.FileFault;
+import io.grove.ratis.folder.FolderRefusedException;
+import io.grove.ratis.folder.HistoryFiles;
+import io.grove.ratis.folder.HistoryFolder;
+import io.grove.ratis.folder.LogFiles;
+import io.grove.ratis.folder.Quarantine;
+import io.grove.ratis.folder.RatisSettings;
+import io.grove.ratis.folder.SnapshotFiles;
+import io.grove.ratis.folder.StartRefusedException;
+import io.grove.ratis.folder.StartRefusedException.Reason;
+import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Frees the disk space that a member needs to start, in its locked data directory. This happens before Ratis runs,
+ * because the leader's entries would otherwise take the space that is left. {@link DiskPressure} continues afterwards.
+ */
+final class StartSpace {
+    private static final Logger LOG = LoggerFactory.getLogger(StartSpace.class);
+
+    private final Path folder;
+    private final RatisSettings.Disk settings;
+    private final HistoryFiles files;
+    private final HistoryFolder history;
+    private final FileStore volume;
+
+    private StartSpace(RatisSettings.Storage storage, HistoryFiles files) throws IOException {
+        this.folder = storage.folder();
+        this.settings = storage.disk();
+        this.files = files;
+        this.history = new HistoryFolder(storage, files);
+        this.volume = Files.getFileStore(folder);
+    }
+
+    /** Frees the missing space, or throws the reason why the member cannot start. */
+    static void require(RatisSettings.Storage storage, HistoryFiles files) throws StartRefusedException {
+        try {
+            new StartSpace(storage, files).require();
+        } catch (IOException e) {
+            throw StartFailure.refusal(storage.folder(), e);
+        }
+    }
+
+    private void require() throws IOException, StartRefusedException {
+        // Nothing is deleted for a minimum that the empty volume would miss, too.
+        if (missing() > 0 && volume.getTotalSpace() > settings.freeBytesMin()) {
+            // The files of a member that has diverged are evidence.
+            Quarantine.check(folder);
+            long before = volume.getUsableSpace();
+            release();
+            LOG.warn(
+                    "event=disk_space_released folder={} free_mib_before={} free_mib={}",
+                    folder,
+                    before >> 20,
+                    volume.getUsableSpace() >> 20);
+        }
+        if (missing() > 0) {
+            throw new StartRefusedException(
+                    Reason.DISK_FULL,
+                    "data folder " + folder + " has " + (volume.getUsableSpace() >> 20) + " MiB free, at least "
+                            + (settings.freeBytesMin() >> 20) + " MiB are needed: delete other files on its volume,"
+                            + " enlarge the volume, or lower disk.free.min");
+        }
+    }
+
+    private long missing() throws IOException {
+        return settings.freeBytesMin() - volume.getUsableSpace();
+    }
+
+    private void release() throws IOException {
+        HistoryFolder.clear(folder);
+        if (missing() > 0) {
+            releaseCovered();
+        }
+        if (missing() > 0 && Files.isDirectory(files.snapshots())) {
+            snapshotCommittedLog();
+        }
+        if (missing() > 0) {
+            settings.lastReserve().accept(missing());
+        }
+    }
+
+    /** Deletes the snapshots and the log before the newest snapshot that is intact. */
+    private void releaseCovered() throws IOException {
+        long snapshot = SnapshotFiles.newestDurable(files.snapshots());
+        if (snapshot >= 0) {
+            history.purge(snapshot);
+            LogFiles.deleteBefore(files.log(), snapshot);
+        }
+    }
+
+    private void snapshotCommittedLog() throws IOException {
+        try {
+            SnapshotFiles.Loaded committed = FolderReader.committed(folder);
+            if (LogFiles.before(files.log(), committed.at().getIndex()).isEmpty()) {
+                return;
+            }
+            long missing = committed.state().footprint().bytes() - volume.getUsableSpace();
+            if (missing > 0) {
+                settings.lastReserve().accept(missing);
+            }
+            SnapshotFiles.write(files.snapshots(), committed.at(), committed.state(), () -> {});
+        } catch (IOException | FolderRefusedException e) {
+            LOG.warn("event=snapshot_failed reason=\"{}\"", FileFault.text(e));
+            return;
+        }
+        releaseCovered();
+    }
+}

@@ -1,0 +1,43 @@
+package io.grove.server.audit;
+
+import io.grove.server.audit.AuditFiles.AuditFile;
+import io.grove.server.config.GroveConfig;
+import io.grove.server.config.Settings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Deletes audit files when the member has nothing else left to free on the volume of its data directory. */
+public final class AuditReserve {
+    private static final Logger LOG = LoggerFactory.getLogger(AuditLog.class);
+
+    private AuditReserve() {}
+
+    /** Deletes the oldest files until their sizes add up to this many bytes. Files on another volume stay. */
+    public static void release(GroveConfig config, long bytes) {
+        Path folder = AuditLog.folder(config);
+        try {
+            List<AuditFile> files = new AuditFiles(folder).list();
+            if (files.isEmpty() || !device(folder).equals(device(config.get(Settings.DATA)))) {
+                return;
+            }
+            long released = 0;
+            for (int at = files.size() - 1; at >= 0 && released < bytes; at--) {
+                AuditFile oldest = files.get(at);
+                Files.deleteIfExists(oldest.path());
+                released += oldest.bytes();
+                LOG.warn("event=audit_file_deleted file={} reason=\"the disk is nearly full\"", oldest.path());
+            }
+        } catch (IOException | UnsupportedOperationException e) {
+            LOG.warn("event=audit_file_not_deleted folder={} cause=\"{}\"", folder, e.toString());
+        }
+    }
+
+    /** Two mounts of one volume have the same device, but are different file stores. */
+    private static Object device(Path folder) throws IOException {
+        return Files.getAttribute(folder, "unix:dev");
+    }
+}
