@@ -85,7 +85,7 @@ def _zookeeper_jars() -> list[Path]:
 
 def _deliver(namespace: Namespace, folder: Path) -> None:
     """Compile the program against the jars of the pod's image, and let the pod start it."""
-    classes, jars = folder / "witness", folder / "jars"
+    classes, jars = folder / "witness", folder / "witness-jars"
     classes.mkdir(exist_ok=True)
     for jar in _zookeeper_jars():
         shutil.copy(jar, classes)
@@ -101,9 +101,9 @@ def _deliver(namespace: Namespace, folder: Path) -> None:
 class Witness:
     """Grove's and ZooKeeper's Java clients, by each kind of address of the ensemble. They write all the time."""
 
-    def __init__(self, namespace: Namespace, image: str, folder: Path) -> None:
-        """Start the pod, and follow its log."""
-        clients = _clients(namespace)
+    def __init__(self, namespace: Namespace, image: str, folder: Path, clients: dict[str, str] | None = None) -> None:
+        """Start the pod, and follow its log. `clients` gives the servers of each, in place of the ensemble's."""
+        clients = clients or _clients(namespace)
         self._namespace = namespace
         self._lock = threading.Lock()
         self._figures = dict.fromkeys(clients, Figures())
