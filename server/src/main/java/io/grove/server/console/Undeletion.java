@@ -3,6 +3,8 @@ package io.grove.server.console;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.grove.access.Access;
+import io.grove.access.AccessTable;
+import io.grove.access.PathMode;
 import io.grove.api.internal.undelete.UndeleteRules;
 import io.grove.command.FeatureLevel;
 import io.grove.machine.MachineState;
@@ -37,6 +39,7 @@ final class Undeletion {
     private enum Obstacle {
         UNREADABLE,
         EPHEMERAL,
+        POLICY_CHANGED,
         TOO_LARGE,
         BEGAN_EARLIER,
         HIDDEN_HASHES,
@@ -151,7 +154,21 @@ final class Undeletion {
                 parents.add(Map.entry(path, child.getValue()));
             }
         }
+        if (obstacle == null && mayBeExposed(topPath)) {
+            return Obstacle.POLICY_CHANGED;
+        }
         return obstacle == null && wouldBeNamedAgain(topPath) ? Obstacle.NUMBERS : obstacle;
+    }
+
+    /** Whether a closed path protected the subtree, under another policy. The command line finds the new readers. */
+    private boolean mayBeExposed(ZnodePath top) {
+        AccessTable then = kept.state().access();
+        for (Map.Entry<ZnodePath, PathMode> path : then.paths()) {
+            if (path.getValue() == PathMode.CLOSED && (path.getKey().isWithin(top) || top.isWithin(path.getKey()))) {
+                return then.version() != kept.now().access().version();
+            }
+        }
+        return false;
     }
 
     /** A parent that a client has created again counts from 0. Its sequential creations would jam at this name. */

@@ -205,6 +205,17 @@ class UndeletePageTest {
     }
 
     @Test
+    void dataOfAPathThatWasOpenedSinceIsLeftToTheCommandLine() throws Exception {
+        create("/reopened", "");
+        create("/reopened/secret", "");
+        root.change("{'setMode':{'path':'/reopened/secret','mode':'PATH_MODE_CLOSED'}}");
+        delete("/reopened");
+        root.change("{'setMode':{'path':'/reopened/secret','mode':'PATH_MODE_OPEN'}}");
+
+        assertThat(plan("/reopened").toString()).contains("policy_changed").doesNotContain("operations");
+    }
+
+    @Test
     void hashesStayHidden() throws Exception {
         create("/hashes", list(ANYONE.formatted(READ), OWNER));
         assertThat(obstacle("/hashes")).isEqualTo("hidden_hashes");

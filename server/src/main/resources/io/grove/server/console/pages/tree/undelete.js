@@ -34,6 +34,7 @@ const NAMED_MAX = 100;
 const obstacles = {
   unkept: "The member no longer has the state before the deletion in memory, or you may not read it.",
   unreadable: "You may not read all of it.",
+  policy_changed: "A closed path protected it, and the policy has changed since.",
   too_large: "It is too large for one commit.",
   began_earlier: "The deletion may have begun before the oldest state in the member's memory.",
   hidden_hashes: "Its lists have hashes of passwords that you may not see.",
