@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -65,7 +66,7 @@ record FolderProof(SortedMap<Long, ServerFolder> folders) {
             }
         }
         List<Extent> newest = newest(extents);
-        SortedMap<Long, Extent> agreeing = agreeing(newest, extents, voters);
+        Map<Long, Extent> agreeing = agreeing(newest, extents, voters);
         List<Extent> usable = newest.stream().filter(agreeing::containsValue).toList();
         Extent best = usable.get(0);
         // The zxid with which an epoch begins is in no log.
@@ -102,10 +103,10 @@ record FolderProof(SortedMap<Long, ServerFolder> folders) {
     }
 
     /** Enough servers whose last transaction is in one of the newest logs: zxids alone do not tell ensembles apart. */
-    private static SortedMap<Long, Extent> agreeing(List<Extent> newest, List<Extent> all, Voters voters)
+    private static Map<Long, Extent> agreeing(List<Extent> newest, List<Extent> all, Voters voters)
             throws IOException {
         for (Extent one : newest) {
-            SortedMap<Long, Extent> servers = new TreeMap<>();
+            Map<Long, Extent> servers = new TreeMap<>();
             for (Extent other : all) {
                 if (other.last().equals(one.last())
                         || one.folder().has(other.last().array())) {
