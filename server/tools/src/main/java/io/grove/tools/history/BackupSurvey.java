@@ -86,5 +86,6 @@ public final class BackupSurvey {
     private void forked(HistoryException evidence) {
         fork = Optional.of(evidence);
         covered.clear();
+        gaps.clear();
     }
 }
