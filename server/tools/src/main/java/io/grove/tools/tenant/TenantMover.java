@@ -95,8 +95,7 @@ public final class TenantMover implements TenantMoves {
             }
             freeze(from, there.ensemble());
             long endedNanos = ticker.nanos();
-            List<String> omissions = new ArrayList<>();
-            TenantCopy copy = copy(from, omissions::add);
+            TenantCopy copy = copy(from, omission -> {});
             if (copy.tenant().moveState().phase() != Phase.LEFT) {
                 throw refused("another command has unfrozen the tenant " + name);
             }
@@ -104,7 +103,7 @@ public final class TenantMover implements TenantMoves {
             if (!ask(from).moveState().equals(copy.tenant().moveState())) {
                 throw refused("another command has unfrozen or discarded the tenant " + name);
             }
-            if (hasPolicyChanged(from, copy, omissions) || !trial.omissions().containsAll(omissions)) {
+            if (hasPolicyChanged(from, copy, trial.omissions())) {
                 throw refused("the source's policy has changed during the move, so " + name
                         + " is frozen and not served: repeat the command");
             }
@@ -117,9 +116,10 @@ public final class TenantMover implements TenantMoves {
     /** Lists what stays behind, and rejects a move that would fail or that the operator has not accepted. */
     private Arrival check(TenantCalls from, TenantCalls to, Options options) {
         progress.accept("Checking the destination.");
-        List<String> omissions = new ArrayList<>();
-        TenantCopy trial = copy(from, omissions::add);
-        List<String> administrators = administrators(from, to);
+        TenantCopy trial = copy(from, omission -> {});
+        AccessPolicy policy = await(from.admin().policy());
+        List<String> omissions = Omissions.of(policy, trial);
+        List<String> administrators = administrators(policy, from, to);
         boolean isLoss = false;
         for (String omission : omissions) {
             boolean isHarmless = administrators.stream().anyMatch(omission::startsWith);
@@ -135,19 +135,20 @@ public final class TenantMover implements TenantMoves {
         if (isLoss && !options.mayLeaveBehind()) {
             throw refused("the roles and users listed above would stay behind, and their clients would lose access. "
                     + name + (moveState.hasLeft() ? " stays frozen" : " was not touched") + ". Grant what they need"
-                    + " through roles with grants only within " + trial.tenant().root() + ", or add --leave-behind");
+                    + " through roles with grants only within " + trial.tenant().root()
+                    + " and remove the listed roles, or add --leave-behind");
         }
         return new Arrival(trial.znodes(), omissions);
     }
 
     /** How the omissions begin that concern only the operator and others who administer both ensembles. */
-    private static List<String> administrators(TenantCalls from, TenantCalls to) {
+    private static List<String> administrators(AccessPolicy source, TenantCalls from, TenantCalls to) {
         Set<Identity> known = new HashSet<>(await(from.admin().whoAmI()));
         await(to.admin().policy()).roles().values().stream()
                 .filter(TenantMover::isAdministrative)
                 .forEach(role -> known.addAll(role.members()));
         List<String> beginnings = new ArrayList<>();
-        await(from.admin().policy()).roles().forEach((name, role) -> {
+        source.roles().forEach((name, role) -> {
             if (isAdministrative(role) && known.containsAll(role.members())) {
                 beginnings.add("The role " + name + " ");
                 role.members().forEach(member -> beginnings.add("The " + member.scheme() + " " + member.id() + " "));
@@ -160,11 +161,13 @@ public final class TenantMover implements TenantMoves {
         return role.grants().getOrDefault("/", Set.of()).contains(Permission.ADMIN);
     }
 
-    /** Whether the tenant's part of the policy differs from the copy's. Adds the omissions of a newer policy. */
-    private boolean hasPolicyChanged(TenantCalls from, TenantCopy copy, List<String> omissions) {
+    /** Whether the tenant's part of the policy differs from the copy's, or more stays behind than was listed. */
+    private boolean hasPolicyChanged(TenantCalls from, TenantCopy copy, List<String> listed) {
         AccessTable copied = copy.state().access();
-        return await(from.admin().policy()).version() != copied.version()
-                && !copy(from, omissions::add).state().access().edits().equals(copied.edits());
+        AccessPolicy now = await(from.admin().policy());
+        return !listed.containsAll(Omissions.of(now, copy))
+                || (now.version() != copied.version()
+                        && !copy(from, omission -> {}).state().access().edits().equals(copied.edits()));
     }
 
     @Override

@@ -1,0 +1,38 @@
+package io.grove.tools.tenant;
+
+import io.grove.access.AccessEdit;
+import io.grove.access.AccessTable;
+import io.grove.access.Duty;
+import io.grove.access.EditRefusedException;
+import io.grove.access.TenantPolicy;
+import io.grove.client.AccessPolicy;
+import io.grove.machine.TenantCopy;
+import io.grove.tree.Identity;
+import io.grove.tree.Permission;
+import io.grove.tree.ZnodePath;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds what a move leaves behind. The command does this itself, because members of earlier versions list less. */
+final class Omissions {
+    private Omissions() {}
+
+    /** A sentence for each role and user of the source that the copy lacks. */
+    static List<String> of(AccessPolicy source, TenantCopy copy) {
+        List<AccessEdit> edits = new ArrayList<>();
+        source.users().keySet().forEach(user -> edits.add(new AccessEdit.AddUser(user)));
+        // It matters only where a role has grants and whether it has duties, not which ones.
+        source.roles().forEach((name, role) -> {
+            edits.add(new AccessEdit.AddRole(name));
+            role.members().forEach(member -> edits.add(new AccessEdit.Bind(name, new Identity(member.scheme(), member.id()))));
+            role.grants().keySet().forEach(path -> edits.add(new AccessEdit.SetGrant(name, new ZnodePath(path), Permission.READ.bit())));
+            edits.add(new AccessEdit.SetDuties(name, role.duties().isEmpty() ? 0 : Duty.OBSERVE.bit()));
+        });
+        try {
+            AccessTable table = AccessTable.EMPTY.with(edits, source.version());
+            return new TenantPolicy(table, copy.tenant()).omissions(copy.state().access());
+        } catch (EditRefusedException e) {
+            throw new IllegalStateException("the source has sent an inconsistent policy", e);
+        }
+    }
+}
