@@ -57,7 +57,7 @@ final class AdviceModelTest {
                 lines.append("server.%d=zk%d:1:2\n".formatted(server, server));
                 Fate fate = server == LEADER || random.nextBoolean()
                         ? Fate.RUNS
-                        : Fate.values()[random.nextInt(Fate.values().length)];
+                        : List.of(Fate.values()).get(random.nextInt(Fate.values().length));
                 fates.put(server, fate);
                 if (fate != Fate.WAS_STOPPED_BEFORE) {
                     alive.add(server);

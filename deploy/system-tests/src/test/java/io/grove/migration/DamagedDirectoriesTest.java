@@ -92,7 +92,7 @@ final class DamagedDirectoriesTest {
         void damage(Random random, ZooKeeperHistory foreign) throws IOException {
             // Only the newest files are read, so they are chosen more often.
             File file = files.get(Math.max(random.nextInt(files.size()), random.nextInt(files.size())));
-            Fault fault = Fault.values()[random.nextInt(Fault.values().length)];
+            Fault fault = List.of(Fault.values()).get(random.nextInt(Fault.values().length));
             String name = history.name(file);
             byte[] bytes = history.content(file);
             int written = bytes.length - (file.isLog() ? PADDING_BYTES : 0);

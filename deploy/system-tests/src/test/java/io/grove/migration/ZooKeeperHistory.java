@@ -49,7 +49,7 @@ final class ZooKeeperHistory {
 
     ZooKeeperHistory(Random random, int epochs, boolean hasDigests, Path scratch) throws IOException, KeeperException {
         this.hasDigests = hasDigests;
-        long startMs = 1_000_000 + random.nextInt(1_000_000);
+        long startMs = 1_000_000L + random.nextInt(1_000_000);
         record(0, new byte[0], scratch);
         long zxid = 0;
         for (int i = 0; i < LENGTH; i++) {

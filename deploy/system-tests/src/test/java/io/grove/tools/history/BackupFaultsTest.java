@@ -92,7 +92,7 @@ class BackupFaultsTest {
                 int index = 1 + random.nextInt(current.last());
                 check(Moment.ofZxid(index), report);
                 ModelTimeline then = index <= LAST && random.nextBoolean() ? old : current;
-                check(new Moment(Long.MAX_VALUE, then.mark(index).timeMs() + 500 * random.nextInt(2)), report);
+                check(new Moment(Long.MAX_VALUE, then.mark(index).timeMs() + 500L * random.nextInt(2)), report);
             }
         }
 
